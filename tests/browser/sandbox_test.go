@@ -96,7 +96,7 @@ func (v visitor) skip(spans ...string) {
 func (v visitor) catchAck() string {
 	for range 40 {
 		frame := v.frame()
-		i := slices.IndexFunc(frame.Ops, func(o draw.Op) bool { return o.Text == "ack" })
+		i := slices.IndexFunc(frame.Ops, func(o draw.Op) bool { return o.Text == "OK" })
 		if i >= 0 {
 			return frame.HitAt(frame.Ops[i].Box().Mid()).Line
 		}

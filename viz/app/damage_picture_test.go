@@ -99,7 +99,7 @@ func TestRecordsThatWaitDoNotLookLost(t *testing.T) {
 	s := operate(t, "restart app acks=1; 14s; split brokers=(b1); 20s; pause; fix; 100ms; end")
 	require.NotZero(t, s.playhead.World().Counters().Lost)
 	f := s.Frame(1040, 700)
-	assert.Contains(t, stageTexts(s, draw.P(f.W, f.H)), "awaiting ack")
+	assert.Contains(t, stageTexts(s, draw.P(f.W, f.H)), "awaiting OK")
 	assert.False(t, slices.ContainsFunc(f.Ops,
 		func(op draw.Op) bool { return op.Y > f.H*0.55 && op.Flags&draw.Strike != 0 }))
 	for _, size := range []draw.Pt{{X: 1040, Y: 700}, {X: 390, Y: 500}} {

@@ -79,6 +79,10 @@ func (s *snapshot) account() *incidentState {
 	}
 	a.headline = a.Headline(at.told, w, gravest)
 	a.news = a.News(at.told, w)
+	if s.run().Live() && !s.run().Lesson.IsMachine() {
+		hint := s.say("incident.catch-up-steps")
+		a.headline, a.news = a.WithCatchUpHint(a.headline, hint), a.WithCatchUpHint(a.news, hint)
+	}
 	return a
 }
 

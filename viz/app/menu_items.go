@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"highwater/core/amount"
 	"highwater/core/network"
 	"highwater/core/world"
 	"highwater/viz/cluster"
@@ -32,8 +33,12 @@ type menuKey struct {
 }
 
 func (s *snapshot) actionContext() *actions.Context {
-	return &actions.Context{World: s.playhead.World(), Say: s.say, Cluster: s.shownCluster(),
-		Storage: !screenOf(s.run()).runsOn(), Live: s.run().Live()}
+	c := &actions.Context{World: s.playhead.World(), Say: s.say, Cluster: s.shownCluster(),
+		Storage: !screenOf(s.run()).runsOn(), Live: s.run().Live(), Lang: amount.Lang(s.lang)}
+	if s.zoomLevel() == levelSegments {
+		c.Segments = &s.closeUp.place
+	}
+	return c
 }
 
 // menuItems returns a page of a menu; it is empty if there is no such page.

@@ -69,7 +69,7 @@ func TestDamageShowsItsPartitionAndALinkShowsTheSame(t *testing.T) {
 
 func TestTheStripLabelsActionsAndDamage(t *testing.T) {
 	s := operate(t, "incident lose-writes; pause")
-	assert.Regexp(t, `restart shop.*split brokers=\(b1\)\|Your actions\|lost\|Damage\|`,
+	assert.Regexp(t, `\|restart\|The network split[^|]*\|Your actions\|lost\|Damage\|`,
 		strings.Join(drawnWords(s.Frame(1040, 640)), "|"))
 }
 

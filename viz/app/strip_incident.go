@@ -2,6 +2,7 @@ package app
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"highwater/core/api"
@@ -23,12 +24,8 @@ func (s *snapshot) incidentStrip() *timestrip.Strip {
 		ActionsName: s.say("strip.actions"), DamageName: s.say("strip.damage")}
 	for _, action := range a.Actions {
 		if action.At <= history.Now && !incident.PassesTime(action.Command) {
-			if own.ShownBrokers() != "" { // a command has other numbers than the picture
-				action.Command, _, _ = strings.Cut(action.Command, " ")
-			}
 			history.Actions = append(history.Actions,
-				timestrip.Action{At: action.At, Text: plain(action.Sentence),
-					Command: action.Command})
+				s.stripAction(action, own.ShownBrokers() != ""))
 		}
 	}
 	for _, d := range a.damage {
@@ -48,6 +45,20 @@ func (s *snapshot) incidentStrip() *timestrip.Strip {
 		return nil
 	}
 	return timestrip.OfHistory(history)
+}
+
+// stripAction words an action at three lengths. If only some brokers of a layout are shown, the
+// command has other numbers than the picture, so its broker is not named.
+func (s *snapshot) stripAction(action incident.Action, isRenumbered bool) timestrip.Action {
+	verb, rest, _ := strings.Cut(action.Command, " ")
+	object, _, _ := strings.Cut(rest, " ")
+	out := timestrip.Action{At: action.At, Text: plain(action.Sentence),
+		Name: s.say("strip.verb." + verb)}
+	number, isBroker := strings.CutPrefix(object, "b")
+	if _, err := strconv.Atoi(number); err == nil && isBroker && !isRenumbered {
+		out.Brief = s.say("noun.broker", "name", number) + ": " + out.Name
+	}
+	return out
 }
 
 func (s *snapshot) writesFlow(o *world.Outcome) timestrip.Flow {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"highwater/core/amount"
 	"highwater/core/api"
 	"highwater/core/line"
 	"highwater/core/sim"
@@ -27,6 +28,7 @@ type Action struct {
 type Context struct {
 	World *world.World
 	Say   func(key string, args ...any) string
+	Lang  amount.Lang
 	// Cluster is the index of the cluster on screen, or cluster.All.
 	Cluster int
 	// Storage is set on screens that show files instead of requests: writes are larger there.
@@ -35,12 +37,17 @@ type Context struct {
 	Live bool
 	// Sent is the number of records sent so far; new records are numbered after it.
 	Sent int
+	// Segments is the replica whose files a close-up shows, or nil.
+	Segments *view.Selection
 }
 
 // For lists the actions of an object. With nothing selected, it lists the objects themselves.
 func (c *Context) For(sel view.Selection) []Action {
 	m := &menu{Context: c}
 	at := partition{sel.Node.Cluster(), sel.Topic, sel.Part}
+	if c.Segments != nil && (sel.Kind == view.SelectNothing || sel.Kind == view.SelectSegment) {
+		m.fillSegment(*c.Segments)
+	}
 	switch sel.Kind {
 	case view.SelectNothing:
 		m.index()

@@ -9,6 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/producer"
 	"highwater/core/world"
+	"highwater/internal/model/quantity"
 	"highwater/viz/cluster"
 )
 
@@ -62,7 +63,7 @@ func (m *menu) valueLabel(key, value string) string {
 	case strings.HasSuffix(key, ".ms"):
 		return m.Say("menu.duration", "n", n)
 	case strings.HasSuffix(key, ".bytes"):
-		return m.Say("menu.size", "n", n)
+		return quantity.Bytes.Words(m.Lang, n)
 	}
 	return value
 }

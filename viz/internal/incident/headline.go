@@ -41,6 +41,17 @@ func (a *Account) News(n int, w *world.World) string {
 	return others.Headline(n, w, "")
 }
 
+// WithCatchUpHint adds a hint to a headline that tells of a broker's return to the ISR. The list
+// has no entry for the copying itself.
+func (a *Account) WithCatchUpHint(headline, hint string) string {
+	for _, item := range a.Items {
+		if item.Text == headline && item.Notable != nil && isFullJoin(item.Notable) {
+			return headline + " " + hint
+		}
+	}
+	return headline
+}
+
 // failureAfterAction returns the latest failure that has followed the last action, if any.
 func failureAfterAction(items []Item) string {
 	for _, item := range slices.Backward(items) {

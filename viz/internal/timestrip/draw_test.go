@@ -155,8 +155,8 @@ func TestACrowdedAxisLabelsWhereTheOutcomeChanges(t *testing.T) {
 
 func TestMarksShareTheLongestLabelThatFits(t *testing.T) {
 	action := func(at api.Span, broker int) Action {
-		return Action{At: api.Start.Add(at * second), Command: fmt.Sprintf("stop b%d now", broker),
-			Text: fmt.Sprintf("Broker %d is down.", broker)}
+		return Action{At: api.Start.Add(at * second), Brief: fmt.Sprintf("stop b%d now", broker),
+			Name: fmt.Sprint("stop b", broker), Text: fmt.Sprintf("Broker %d is down.", broker)}
 	}
 	for _, c := range []struct {
 		name    string
@@ -164,8 +164,8 @@ func TestMarksShareTheLongestLabelThatFits(t *testing.T) {
 		want    string
 	}{
 		{"a sentence", []Action{action(2, 1)}, "Broker 1 is down"},
-		{"a command", []Action{action(2, 1), action(10, 2)}, "stop b1 now Broker 2 is down"},
-		{"a verb and its object, in the order of time", []Action{action(8, 2), action(2, 1)},
+		{"a brief", []Action{action(2, 1), action(10, 2)}, "stop b1 now Broker 2 is down"},
+		{"a name, in the order of time", []Action{action(8, 2), action(2, 1)},
 			"stop b1 Broker 2 is down"},
 		{"close marks share one", []Action{action(2, 1), action(3, 2)},
 			"Broker 1 is down · Broker 2 is down"},

@@ -23,9 +23,10 @@ type History struct {
 
 // Action is a command of the user, and the sentence that says what it did.
 type Action struct {
-	At      api.Time
-	Text    string
-	Command string // stands in for a Text that does not fit; may be empty
+	At   api.Time
+	Text string
+	// Brief and then Name stand in for a Text that does not fit. Both may be empty.
+	Brief, Name string
 }
 
 // Flow is the periods in which the writes or the reads of a run stood, the earliest first.
@@ -62,16 +63,12 @@ func OfHistory(h History) *Strip {
 
 // marks places actions on an axis, from left to right.
 func (h *History) marks(actions []Action, a axis) (marks []Mark) {
-	const shortWords = 2 // a verb and its object
 	for _, action := range actions {
-		command := cmp.Or(action.Command, action.Text)
-		short := command
-		if words := strings.Fields(action.Command); len(words) > shortWords {
-			short = strings.Join(words[:shortWords], " ")
-		}
+		text := strings.TrimSuffix(action.Text, ".")
+		name := cmp.Or(action.Name, text)
 		marks = append(marks, Mark{At: a.at(action.At), Reached: true,
 			Tip:    h.Clock(action.At) + " " + action.Text,
-			labels: [labelForms]string{strings.TrimSuffix(action.Text, "."), command, short}})
+			labels: [labelForms]string{text, cmp.Or(action.Brief, name), name}})
 	}
 	slices.SortStableFunc(marks, func(a, b Mark) int { return cmp.Compare(a.At, b.At) })
 	return marks

@@ -162,7 +162,7 @@ func (s *scene) message(m *network.Message) {
 	case m.Answer && slices.ContainsFunc(m.Response.Parts, rejected):
 		text, tint = s.in.Say("cluster.error"), s.T.Gone
 	default:
-		text, tint = "ack", s.T.Live
+		text, tint = "OK", s.T.Live
 	}
 	s.messageTarget(s.token(path.at(progress), text, tint), m)
 }
