@@ -35,7 +35,8 @@ func TestAQuestionFindsItsAnswerWithoutTheBooksTerms(t *testing.T) {
 	for address, queries := range map[string][]string{
 		"procedures/#rebuild-in-place": {"can I rm the partition folder",
 			"опасно ли удалять папку партиции"},
-		"procedures/#replace-broker":    {"disk died, how to replace it", "замена диска на брокере"},
+		"procedures/#replace-broker": {"disk died, how to replace it",
+			"замена диска на брокере"},
 		"procedures/#reset-offsets":     {"is resetting offsets dangerous"},
 		"procedures/#shorten-retention": {"disk full, can I lower retention"},
 		"procedures/#abort-transaction": {"как отменить зависшую транзакцию"},

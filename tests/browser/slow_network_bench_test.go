@@ -42,7 +42,7 @@ const timeAside = `{
 	const timer = setInterval(() => {
 		if (!document.querySelector("highwater-figure")?.ready) return;
 		clearInterval(timer);
-		const aside = document.querySelector(".highwater-aside");
+		const aside = document.querySelector(".highwater-aside:has(highwater-figure)");
 		aside.scrollIntoView({ block: "center", behavior: "instant" });
 		setTimeout(() => {
 			const pressed = performance.now();
