@@ -217,3 +217,8 @@ func BenchmarkSteps(b *testing.B) {
 		b.Run(age+"/press", func(b *testing.B) { benchmarkPresses(b, s) })
 	}
 }
+
+func TestWithoutHarmTheSandboxStepsFromItsLatestMove(t *testing.T) {
+	s := operate(t, "stop b3; 10s; start b3; 8s; steps on; steps next")
+	assert.Contains(t, spaced(s.caption()), "Broker 3 starts")
+}

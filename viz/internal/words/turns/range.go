@@ -2,6 +2,7 @@ package turns
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -69,9 +70,14 @@ func opening(r *player.Run, last int) (first int, at api.Time) {
 	if at = r.TimeAfter(last); len(all) > 0 {
 		at = all[0].At
 	}
-	for _, entry := range tl.Journal().Lines {
+	entries := slices.Clone(tl.Journal().Lines)
+	if len(all) == 0 && !r.IsMachine() { // without harm, the reader asks about the latest move
+		slices.Reverse(entries)
+	}
+	for _, entry := range entries {
 		moved := r.TimeAfter(entry.At)
 		if entry.RunOn || entry.At < start || entry.At >= last || moved > at ||
+			!r.IsMachine() && strings.HasPrefix(entry.Text, "wait") ||
 			!r.IsMachine() && moved < at.Add(-moveReach) {
 			continue
 		}
