@@ -89,7 +89,7 @@ func (c pageColumn) offerToKeyboard(stop pageStop) {
 	}
 	if c.visible(stop.box) && hand.focus.id == stop.id && c.dialog == nil {
 		ringed := stop.box
-		if stop.nudge != nil {
+		if stop.drag != nil {
 			ringed = ringed.Pad(0, max(ringed.H-sliderRing, 0)/2)
 		}
 		c.ring(ringed)

@@ -29,8 +29,8 @@ func (v figureView) drawStopButtons(row draw.Box) draw.Box {
 	}
 	previous, row := row.CutLeft(width, 0)
 	next, row := row.CutLeft(width, 0)
-	button(previous, "previous-stop", ui.Back, -1)
-	button(next, "next-stop", ui.Forward, 1)
+	button(previous, "previous-stop", ui.ToStart, -1)
+	button(next, "next-stop", ui.ToEnd, 1)
 	return row
 }
 
