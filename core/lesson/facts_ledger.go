@@ -13,7 +13,7 @@ func ledgerFact(w *world.World, m *world.Member, what string) (value, bool) {
 	switch what {
 	case "missed", "missed-last", "missed-cause", "delay":
 		return debtFact(w, m, what), true
-	case "saved", "doubled", "known", "repeat-last", "repeat-cause":
+	case "saved", "doubled", "known", "ids", "repeat-last", "repeat-cause":
 		return resultFact(m, what), true
 	case "working":
 		var values []string
@@ -75,6 +75,8 @@ func resultFact(m *world.Member, what string) value {
 	switch what {
 	case "saved":
 		return value{n: int64(len(m.Results.Saved)) - known}
+	case "ids":
+		return value{n: (int64(len(m.Results.Saved)) - repeats) * oneIf(m.Results.HasIDs)}
 	case "doubled":
 		return value{n: repeats - known}
 	case "known":

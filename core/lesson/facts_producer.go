@@ -26,6 +26,8 @@ func producerFact(w *world.World, p *world.Producer, fact, what string) (value, 
 		return value{n: int64(broker.Local()), none: broker == 0}, nil
 	case "resent":
 		return resentFact(p), nil
+	case "outbox-writes":
+		return value{n: p.Sends.OutboxWrites()}, nil
 	case "pending":
 		return value{n: p.Pending()}, nil
 	case "throughput":

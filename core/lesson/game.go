@@ -121,11 +121,15 @@ func isPause(item string) bool {
 	return err == nil && span > 0
 }
 
-// checkSolution requires that each item is a pause, or one of the stop's moves with its object.
 func checkSolution(stop *Stop, items []string) error {
 	if len(items) > 0 && stop.Game == nil {
 		return errors.New("solution= needs a machine with card= on its sandbox line")
 	}
+	return checkScript(stop, "solution", items)
+}
+
+// checkScript requires that each item is a pause, or one of the stop's moves with its object.
+func checkScript(stop *Stop, argument string, items []string) error {
 	var length api.Span
 	for _, item := range items {
 		id, object, _ := strings.Cut(item, " ")
@@ -136,11 +140,11 @@ func checkSolution(stop *Stop, items []string) error {
 		if pause, err := api.ParseSpan(item); err == nil && pause >= 0 {
 			length += pause
 		} else if !slices.ContainsFunc(stop.Moves, isNamed) {
-			return fmt.Errorf("solution=: %.40q is neither a time such as 2s, nor a move that is "+
-				"declared above, with its object", item)
+			return fmt.Errorf("%s=: %.40q is neither a time such as 2s, nor a move that is "+
+				"declared above, with its object", argument, item)
 		}
 		if length > solutionMax {
-			return fmt.Errorf("solution=: it may take at most %s", solutionMax)
+			return fmt.Errorf("%s=: it may take at most %s", argument, solutionMax)
 		}
 	}
 	return nil

@@ -31,7 +31,11 @@ type Round struct {
 	Rival Design
 	// Configs are those of the run, without what its configs blocks omit.
 	Configs []*Configs
+	// Trial has the pauses and moves after which the Price is read, and Basis tells them in words.
+	Trial []string
+	Basis Say
 
+	price   []outcome
 	lesson  *Lesson
 	variant string
 	// others are the reader's values besides the dials.
@@ -165,7 +169,8 @@ func (r *runner) beginRound(b *Block, ln line.Line) error {
 	for _, hint := range texts.Hints {
 		round.Hints = append(round.Hints, expand(hint))
 	}
-	return err
+	round.Basis = expand(texts.Note)
+	return cmp.Or(err, r.bindPrice(round, ln))
 }
 
 func (r *runner) bindDials(round *Round, names []string) error {
@@ -211,5 +216,5 @@ func finishRound(stop *Stop) error {
 	if len(stop.Moves) == 0 {
 		return fmt.Errorf("round %s needs a promise with moves", round.variant)
 	}
-	return nil
+	return checkScript(stop, "trial", round.Trial)
 }

@@ -48,16 +48,26 @@ type moveLimit struct {
 
 // Covers reports whether the promise must survive some moves.
 func (p *Promise) Covers(moves []string) bool {
-	count := func(among []string) (n int) {
-		for _, move := range moves {
-			if slices.Contains(among, move) {
-				n++
-			}
+	counted, _ := p.Excess(moves)
+	return counted == nil
+}
+
+// Excess finds a limit that some moves pass. It returns those that count towards it, or nil, and
+// how many the promise allows. A move that it does not name has a limit of 0.
+func (p *Promise) Excess(moves []string) (counted []string, most int) {
+	for _, move := range moves {
+		if !slices.Contains(p.Moves, move) {
+			return []string{move}, 0
 		}
-		return n
 	}
-	return count(p.Moves) == len(moves) &&
-		!slices.ContainsFunc(p.limits, func(l moveLimit) bool { return count(l.moves) > l.most })
+	for _, limit := range p.limits {
+		counted = slices.DeleteFunc(slices.Clone(moves),
+			func(move string) bool { return !slices.Contains(limit.moves, move) })
+		if len(counted) > limit.most {
+			return counted, limit.most
+		}
+	}
+	return nil, 0
 }
 
 // promise adds that of a block to the round above it, if that is the run's.

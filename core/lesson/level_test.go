@@ -88,6 +88,7 @@ func TestAVerdictCountsOnlyForTheRulesThatWereSearched(t *testing.T) {
 	}
 	assert.True(t, holds("\n", " \r\n"))
 	assert.True(t, holds("en: Choose.", "en: Pick one."))
+	assert.True(t, holds("\nen: Choose.", " price=(lost) trial=(1s)\nen: Choose.\nnote en: idle"))
 	assert.True(t, holds("breaks=lost given=(b1.up=0)", "breaks=lost given=(b1.up=1)"))
 	assert.True(t, holds("", "", Setting{Name: "rename", Value: "shop=app"}))
 	assert.True(t, holds("en: Choose.", "en: Choose the\nconfigs with acks=all."))
@@ -149,5 +150,20 @@ func TestMistakesInALevel(t *testing.T) {
 	} {
 		_, err := playLevel(strings.Replace(smallLevel, c.old, c.edited, 1))
 		assert.ErrorContains(t, err, c.message, c.edited)
+	}
+}
+
+func TestAPriceNeedsItsTrialAndItsBasis(t *testing.T) {
+	const basis = "\nnote en: in a crash"
+	for arguments, want := range map[string]string{
+		"price=(lost)" + basis:               "need each other",
+		"price=(lost) trial=(1s)":            "needs a note",
+		"price=(gold) trial=(1s)" + basis:    `no outcome "gold"`,
+		"price=(lost) trial=(stop)" + basis:  `trial=: "stop"`,
+		"price=(lost) trial=(2m)" + basis:    "trial=: it may take at most",
+		"price=(a, b, c) trial=(1s)" + basis: "at most 2",
+	} {
+		_, err := playLevel(strings.Replace(smallLevel, "(flight)", "(flight) "+arguments, 1))
+		assert.ErrorContains(t, err, want)
 	}
 }

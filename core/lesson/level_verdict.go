@@ -41,7 +41,7 @@ func (l *Lesson) takeVerdict(b *Block, ln line.Line) error {
 }
 
 // shownOnly matches the arguments of a param or a round that no search reads.
-var shownOnly = regexp.MustCompile(` config=\S+| rival=\([^)]*\)`)
+var shownOnly = regexp.MustCompile(` config=\S+| (rival|price|trial)=\([^)]*\)`)
 
 // rulesChecksum covers all that a search depends on. Texts and explanations may change after it.
 func (l *Lesson) rulesChecksum() string {

@@ -18,9 +18,11 @@ func levelVerbs() []Verb {
 		{Name: "round", Group: OnStory,
 			Help: "Makes a machine's variant a round of a level. dials= are the parameters that " +
 				"the reader sets to keep the promises below it. A winner is shown against the " +
-				"accident of the design in rival=.",
+				"accident of the design in rival=. The outcomes in price= tell what a design " +
+				"costs, after the moves of trial=.",
 			Args: []Spec{place("variant", IsName), must("dials", IsList),
-				{Name: "rival", Kind: IsList}}},
+				{Name: "rival", Kind: IsList}, {Name: "price", Kind: IsList},
+				{Name: "trial", Kind: IsList}}},
 		{Name: "promise", Group: OnStory,
 			Help: "Promises that a row of the card never turns bad. A search makes up to steps= " +
 				"of the moves=, within limits=, each after one of the pauses=, and then lets the " +

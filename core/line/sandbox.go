@@ -36,9 +36,9 @@ func sandboxVerbs() []Verb {
 			"next. dare goes on to the next dare, and restore back to a replaced accident. world= "+
 			"shows a world, and share= a place on the time bar, from 0 to 1. In a level, round=, "+
 			"dial=NAME:VALUE and design= choose, attack lets the ghost try, by-hand the reader, "+
-			"and impossible answers that no design holds.",
+			"impossible answers that no design holds, and clear, given twice, forgets all tries.",
 			optional(must2(choice("action", "solve", "tour", "next", "why", "earlier", "later",
-				"replay", "dare", "restore", "attack", "by-hand", "impossible", "hint"))),
+				"replay", "dare", "restore", "attack", "by-hand", "impossible", "hint", "clear"))),
 			number("world", 1, 2), Spec{Name: "share", Kind: IsText},
 			Spec{Name: "round", Kind: IsName}, Spec{Name: "dial", Kind: IsText},
 			Spec{Name: "design", Kind: IsList}, Spec{Name: "promise", Kind: IsName}),

@@ -96,6 +96,17 @@ func (l *Sends) Crash(now api.Time) {
 	}
 }
 
+// OutboxWrites counts one for each remembered record, and another for marking it after its OK.
+func (l *Sends) OutboxWrites() (writes int64) {
+	if !l.IsOutbox {
+		return 0
+	}
+	for i := range l.List {
+		writes += 1 + key.Flag(l.List[i].AckedAt != 0)
+	}
+	return writes
+}
+
 // NextRetry is api.Never if no record waits for one.
 func (l *Sends) NextRetry() api.Time {
 	at := api.Never
