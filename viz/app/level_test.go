@@ -12,6 +12,9 @@ import (
 	"highwater/viz/draw"
 )
 
+// broadGame is the width of a machine or a level in a chapter on a laptop.
+const broadGame = 1040
+
 // builtInLevels lists the built-in levels.
 func builtInLevels(t testing.TB) (names []string) {
 	for _, l := range allLessons(t, open(t, Options{})) {
@@ -42,12 +45,21 @@ func assertLevelIsWhole(t *testing.T, s *Session) {
 		board := boardOf(s)
 		texts := []string{board.Title, board.Line, board.Level.Main.Label, board.Level.GiveUp.Label}
 		for _, promise := range board.Level.Promises {
-			texts = append(texts, promise.Title, promise.Faults, promise.Status)
+			if board.Level.Ruling.Title == "" {
+				texts = append(texts, promise.Title, promise.Faults, promise.Status)
+			}
+		}
+		texts = append(texts, board.Level.Ruling.Title, board.Level.Ruling.Text)
+		if price := board.Level.Price; price.IsUrgent {
+			require.NotEmpty(t, price.Rows)
+			for _, row := range price.Rows {
+				texts = append(texts, price.Basis, row.Note, row.Text)
+			}
 		}
 		for _, value := range slices.Concat(board.Level.Dials...) {
 			texts = append(texts, value.Setting, value.Label)
 		}
-		for _, width := range []float32{phoneFigure, wideFigure} {
+		for _, width := range []float32{phoneFigure, wideFigure, broadGame} {
 			frame := figureFrame(s, width)
 			require.Empty(t, draw.Check(frame), "%v %s", width, s.Link())
 			drawn := unspaced(strings.Join(drawnWords(frame), ""))
@@ -124,5 +136,20 @@ func TestALevelsPictureShowsWhatItsAccidentRestsOn(t *testing.T) {
 		s := open(t, Options{Chrome: Canvas, Lang: "en"})
 		require.NoError(t, s.OpenLink("#ui=bare&by=ghost&lesson="+link))
 		assert.Contains(t, spaced(strings.Join(drawnWords(figureFrame(s, wideFigure)), " ")), words)
+	}
+}
+
+func TestEveryGameFitsALaptop(t *testing.T) {
+	const window, controls = 650, 40
+	for _, l := range allLessons(t, open(t, Options{})) {
+		if !l.IsMachine() {
+			continue
+		}
+		s := openMachine(t, l.ID)
+		perform(t, s, "lang ru; motion none; machine tour")
+		assert.LessOrEqual(t, s.FigureHeight(broadGame), float32(window-controls), l.ID)
+		for _, width := range []float32{780, broadGame} {
+			assert.Empty(t, draw.Check(figureFrame(s, width)), "%s %v", l.ID, width)
+		}
 	}
 }

@@ -15,7 +15,7 @@ import (
 const (
 	boardColumn = 360 // beside the picture
 	// The least stage on which the whole board stands beside the picture, and under it.
-	// A figure in an article is narrower, and so keeps the layout of its still.
+	// A figure in an author's post is narrower, and one in the book is not.
 	boardBesideWidth, boardBesideHeight = 780, 370
 	boardUnderHeight                    = 660
 	// Likewise for a level.
@@ -28,11 +28,13 @@ var boardStageUsual, boardStageMost = draw.P(780, boardUnderHeight), draw.P(1100
 
 func hasBoard(in *view.Input) bool { return in.Machine != nil && in.Machine.Board != nil }
 
+func isSlide(in *view.Input) bool { return in.Panel != nil && in.Panel.Slide != "" }
+
 // placeBoard reports whether a stage shows the whole board, and whether beside the picture.
 func placeBoard(in *view.Input, area draw.Box) (whole, isBeside bool) {
 	switch {
 	case in.Chrome == view.Plate:
-		return in.Bare, in.Bare && in.Panel != nil && in.Panel.Slide != ""
+		return in.Bare, in.Bare && (isSlide(in) || area.W >= boardBesideWidth)
 	case area.H >= boardUnderHeight:
 		return true, false
 	}
@@ -50,6 +52,7 @@ func withBoard(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	whole, isBeside := placeBoard(in, area)
 	panel := in.Machine.On(whole, "")
 	if in.Machine = panel; isBeside {
+		panel.Board.IsBeside = in.Bare && !isSlide(in) // only a figure can grow to stack its cards
 		var column draw.Box
 		column, area = area.CutRight(boardColumn, 0)
 		in.Machine = &machine.Panel{Saved: panel.Saved}
@@ -68,6 +71,7 @@ func withLevel(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 	whole := in.Bare || isBeside && area.H >= levelBesideHeight || area.H >= levelUnderHeight
 	in.Machine = in.Machine.On(whole, "")
 	board, room := in.Machine.Board, area
+	board.IsBeside = isBeside
 	if whole {
 		var least float32
 		room, least = board.Level.Draw(k, area, board.Title, isBeside)

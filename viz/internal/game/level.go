@@ -25,13 +25,10 @@ type level struct {
 	records    []record
 	roundIndex int
 	design     lesson.Design
-	// refusal is Kafka's reason, if it refuses the design.
-	refusal string
 
-	phase phase
-	// playing is the accident whose moves the ghost makes, and latest the last that has succeeded.
-	playing, latest *accident
-	remark          remark
+	state state
+	// latest is the last accident that has succeeded in this round, or nil.
+	latest *accident
 }
 
 // record is what the reader has done in a round.
@@ -40,40 +37,20 @@ type record struct {
 	tries []lesson.Design
 	// harms has the words of those that the reader has watched, by the command of their design.
 	harms map[string]lesson.Say
-	hints int
-	isWon bool
+	// prices has those of the designs that have been on the dials, likewise.
+	prices map[string]price
+	hints  int
+	isWon  bool
 	// isSearched is nil until that has been asked.
 	isSearched *bool
 }
-
-// phase says who makes the moves.
-type phase string
-
-const (
-	choosing  phase = ""
-	attacking phase = "ghost"  // its end shows the verdicts on the design
-	repeating phase = "replay" // the moves that beat another design
-	byHand    phase = "reader"
-)
-
-// remark takes the place of the line, until the next action.
-type remark int
-
-const (
-	noRemark remark = iota
-	hinted
-	answered
-	gaveUpRightly
-	gaveUpWrongly
-	notSearched
-)
 
 func newLevel(head *player.Playhead, lib *player.Library) (*level, error) {
 	home := head.Run.Home()
 	l := &level{scripted: newScripted(head, []*player.Run{home}), library: lib, opened: home,
 		records: make([]record, len(home.Lesson.Variants)), design: home.Played.Round().Design}
 	l.roundIndex = slices.Index(l.roundNames(), home.Variant)
-	return l, l.reach(0)
+	return l, cmp.Or(l.reach(0), l.measurePrice())
 }
 
 func (l *level) home() *player.Run { return l.worlds[0].home }
@@ -128,9 +105,9 @@ func checkDesign(round *lesson.Round, design lesson.Design) error {
 func (l *level) enter(home *player.Run) error {
 	l.head.Open(home)
 	l.scripted = newScripted(l.head, []*player.Run{home})
-	l.design, l.refusal = home.Played.Round().Design, ""
-	l.phase, l.playing, l.remark = choosing, nil, noRemark
-	return l.reach(0)
+	l.design = home.Played.Round().Design
+	l.state.choose()
+	return cmp.Or(l.reach(0), l.measurePrice())
 }
 
 // enterRound returns to the reader's last design in it, if there is one.
@@ -172,7 +149,8 @@ func (l *level) setDials(design lesson.Design) error {
 	refusal, isRefused := errors.AsType[*lesson.Refusal](err)
 	if isRefused {
 		err = l.enter(l.home())
-		l.design, l.refusal = design, refusal.Reason
+		l.design = design
+		l.state.refuse(refusal.Reason)
 		l.head.Playing = false
 	} else if err == nil {
 		err = l.enter(home)
@@ -217,6 +195,8 @@ func (l *level) operate(command line.Line) error {
 		return l.handOver()
 	case action == "impossible":
 		return l.giveUp()
+	case action == "clear":
+		return l.clearProgress()
 	case action == "hint":
 		return l.hint()
 	case action == "solve":
@@ -229,7 +209,7 @@ func (l *level) operate(command line.Line) error {
 	case action == "restore":
 		return ErrNothingToShow
 	case action != "why":
-		l.remark = noRemark
+		l.state.setRemark(noRemark)
 	}
 	return l.scripted.Do(command)
 }
@@ -245,7 +225,7 @@ func (l *level) nextInTalk() func() error {
 		return nil
 	case l.record().isWon:
 		return func() error { return l.goToRound(l.nextRound()) }
-	case l.refusal == "" && !l.isTried():
+	case !l.state.is(refused) && !l.isTried():
 		return func() error { return l.attack("") }
 	}
 	return l.answer
@@ -256,16 +236,16 @@ func (l *level) nextRound() string { return append(l.roundNames(), "")[l.roundIn
 
 func (l *level) Follow() error {
 	script, before := l.script, l.now
-	if l.playing != nil && l.head.Playing { // the line goes back to the ghost
-		l.remark = noRemark
+	if l.state.playing != nil && l.head.Playing { // the line goes back to the ghost
+		l.state.setRemark(noRemark)
 	}
 	err := l.scripted.Follow()
 	if !slices.Equal(script, l.script) { // a typed command, or Undo
 		l.takeOver()
 	}
-	if l.show == noShow && l.playing != nil && before < l.playing.end && l.now >= l.playing.end {
+	if l.show == noShow && l.state.playing != nil && before < l.state.playing.end && l.now >= l.state.playing.end {
 		l.head.Playing = false // after a rewind, it rests on its end again
-		err = cmp.Or(err, l.goTo(l.playing.end))
+		err = cmp.Or(err, l.goTo(l.state.playing.end))
 	}
 	l.noteVerdict()
 	return err
@@ -273,7 +253,7 @@ func (l *level) Follow() error {
 
 // Press takes the controls from the ghost.
 func (l *level) Press(target gameplay.Target) error {
-	if l.refusal != "" {
+	if l.state.is(refused) {
 		return ErrNothingToShow
 	}
 	err := l.scripted.Press(target)
@@ -284,13 +264,13 @@ func (l *level) Press(target gameplay.Target) error {
 }
 
 func (l *level) takeOver() {
-	l.phase, l.playing, l.remark = byHand, nil, noRemark
+	l.state.takeOver()
 	l.shelf, l.view = nil, nil
 }
 
 // handOver lets the reader attack the design from its start.
 func (l *level) handOver() error {
-	if l.refusal != "" {
+	if l.state.is(refused) {
 		return ErrNothingToShow
 	}
 	err := l.enter(l.home())
@@ -301,7 +281,7 @@ func (l *level) handOver() error {
 // Restart ends the reader's own attack, or else returns to the round's first design. The tries and
 // the wins stay.
 func (l *level) Restart() error {
-	if l.phase == byHand && l.hasMoves() {
+	if l.state.is(byHand) && l.hasMoves() {
 		return l.handOver()
 	}
 	home, err := l.opening(l.home().Variant)
@@ -309,4 +289,17 @@ func (l *level) Restart() error {
 		return err
 	}
 	return l.enter(home)
+}
+
+// clearProgress asks first, and then forgets the tries, hints and wins of all rounds.
+func (l *level) clearProgress() error {
+	if l.state.remark != askedToClear {
+		return l.tell(askedToClear)
+	}
+	clear(l.records)
+	return l.enterRound(l.opened.Variant)
+}
+
+func (l *level) hasProgress() bool {
+	return slices.ContainsFunc(l.records, func(r record) bool { return r.isWon || r.tries != nil })
 }

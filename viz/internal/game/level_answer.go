@@ -34,23 +34,46 @@ func (l *level) isSearched() bool {
 
 // tell puts a remark on the line. The ghost waits meanwhile.
 func (l *level) tell(r remark) error {
-	l.remark, l.story = r, nil
+	l.state.setRemark(r)
+	l.story = nil
 	if l.show != noShow {
 		return l.restAt(l.now)
 	}
 	return nil
 }
 
-// giveUp judges the answer that no design keeps the promises.
-func (l *level) giveUp() error {
-	switch {
-	case !l.isSearched():
+// giveUp takes the answer that no design keeps the promises. Right or wrong, it is judged only at
+// the end of an attack: the one on screen, or else a new one.
+func (l *level) giveUp() (err error) {
+	if !l.isSearched() {
 		return l.tell(notSearched)
-	case len(l.winners()) > 0:
-		return l.tell(gaveUpWrongly)
 	}
-	l.record().isWon = true
-	return l.tell(gaveUpRightly)
+	if l.state.is(refused) { // the design before it is still in the picture
+		err = l.enter(l.home())
+	}
+	isOnScreen := l.state.is(attacking, claiming) && (l.hasEnded() || l.head.Playing)
+	if err == nil && !isOnScreen {
+		err = l.attack("")
+	}
+	l.state.claim()
+	return err
+}
+
+// isClaimJudged reports whether the reader has given up, and has then seen a promise break.
+func (l *level) isClaimJudged() bool {
+	a := l.state.playing
+	return l.state.is(claiming) && a != nil && l.hasEnded() && l.breach(a.promise) != nil
+}
+
+// isProven reports whether the reader has been right to give up.
+func (l *level) isProven() bool {
+	return l.isClaimJudged() && l.isSearched() && len(l.winners()) == 0
+}
+
+// showsVerdicts reports whether the cards may tell those on the design. A round that is won without
+// a winner has no secrets left.
+func (l *level) showsVerdicts() bool {
+	return l.isTried() || l.record().isWon && len(l.winners()) == 0
 }
 
 func (l *level) hasHint() bool { return l.record().hints < len(l.rules().Hints) }
@@ -70,6 +93,6 @@ func (l *level) answer() error {
 		return l.giveUp()
 	}
 	err := l.setDials(winners[0])
-	l.remark = answered
+	l.state.setRemark(answered)
 	return err
 }

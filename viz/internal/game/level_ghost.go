@@ -45,10 +45,10 @@ func (l *level) promiseIndex(name string) (int, error) {
 func (l *level) attack(promise string) (err error) {
 	own := accident{design: l.design, promise: l.brokenIn(l.design)}
 	switch {
-	case l.refusal != "":
+	case l.state.is(refused):
 		return ErrNothingToShow
 	case own.promise < 0 && !l.rules().Holds(l.design):
-		l.remark = notSearched
+		l.state.setRemark(notSearched)
 		return nil
 	case own.promise < 0:
 		return l.play(attacking, l.vainAccident())
@@ -86,7 +86,7 @@ func (l *level) vainAccident() (nearest *accident) {
 
 // canRepeat reports whether the dials have changed since the latest accident.
 func (l *level) canRepeat() bool {
-	return l.latest != nil && l.refusal == "" && !slices.Equal(l.latest.design, l.design)
+	return l.latest != nil && !l.state.is(refused) && !slices.Equal(l.latest.design, l.design)
 }
 
 func (l *level) repeatLatest() error {
@@ -100,7 +100,7 @@ func (l *level) repeatLatest() error {
 func (l *level) play(phase phase, stored *accident) error {
 	if stored == nil {
 		err := l.enter(l.home())
-		l.phase = phase
+		l.state.letGhost(phase, nil)
 		return err
 	}
 	a := &accident{design: stored.design, promise: stored.promise}
@@ -118,7 +118,7 @@ func (l *level) play(phase phase, stored *accident) error {
 	if err != nil {
 		return errors.Join(err, l.enter(l.home()))
 	}
-	l.phase, l.playing, l.author = phase, a, byLesson
+	l.state.letGhost(phase, a)
 	return l.begin(showAttack, 0)
 }
 
@@ -195,12 +195,12 @@ func (l *level) isCovered(promise int, breach *gameplay.Note) bool {
 }
 
 // hasEnded reports whether the ghost has played to the end.
-func (l *level) hasEnded() bool { return l.playing == nil || l.now >= l.playing.end }
+func (l *level) hasEnded() bool { return l.state.playing == nil || l.now >= l.state.playing.end }
 
 // isVictory reports whether the ghost has just failed against a design that holds.
 func (l *level) isVictory() bool {
-	return l.phase == attacking && l.hasEnded() && l.rules().Holds(l.design) &&
-		(l.playing == nil || l.breach(l.playing.promise) == nil)
+	return l.state.is(attacking, claiming) && l.hasEnded() && l.rules().Holds(l.design) &&
+		(l.state.playing == nil || l.breach(l.state.playing.promise) == nil)
 }
 
 func (l *level) isDesign(other lesson.Design) bool { return slices.Equal(other, l.design) }
@@ -209,16 +209,16 @@ func (l *level) isTried() bool { return slices.ContainsFunc(l.record().tries, l.
 
 // noteVerdict records a try when its attack has ended.
 func (l *level) noteVerdict() {
-	if l.phase != attacking || !l.hasEnded() {
+	if !l.state.is(attacking, claiming) || !l.hasEnded() {
 		return
 	}
 	r := l.record()
 	r.tries = append(slices.DeleteFunc(r.tries, l.isDesign), l.design)
-	r.isWon = r.isWon || l.isVictory()
+	r.isWon = r.isWon || l.isVictory() || l.isProven()
 	if r.harms == nil {
 		r.harms = map[string]lesson.Say{}
 	}
-	if a := l.playing; a != nil && l.now == a.end && l.breach(a.promise) != nil {
+	if a := l.state.playing; a != nil && l.now == a.end && l.breach(a.promise) != nil {
 		side, row := &l.worlds[0], l.promise(a.promise).Row
 		r.harms[designLine(l.design)] = lesson.Say{RU: side.rows(i18n.RU)[row].Labelled(),
 			EN: side.rows(i18n.EN)[row].Labelled()}

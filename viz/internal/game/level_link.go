@@ -49,10 +49,10 @@ func (l *level) progressKeys(add func(name, value string)) {
 
 func (l *level) levelKeys(add func(name, value string)) {
 	l.progressKeys(add)
-	if l.phase != choosing {
-		add("by", string(l.phase))
+	if !l.state.is(choosing, refused) {
+		add("by", string(l.state.phase))
 	}
-	if a := l.playing; a != nil {
+	if a := l.state.playing; a != nil {
 		add("accident", pack(append([]string{l.promise(a.promise).Name}, a.design...)))
 		add("clock", l.now.String())
 	} else {
@@ -63,9 +63,9 @@ func (l *level) levelKeys(add func(name, value string)) {
 // sharedKeys open the design, and play the reader's own attack on it, or else the ghost's.
 func (l *level) sharedKeys(add func(name, value string)) {
 	l.designKeys(add)
-	if l.phase == byHand && l.hasMoves() {
+	if l.state.is(byHand) && l.hasMoves() {
 		l.tourKeys(add)
-	} else if l.refusal == "" {
+	} else if !l.state.is(refused) {
 		add("by", string(attacking))
 	}
 }
@@ -86,9 +86,9 @@ func (l *level) Open(keys map[string]string, invalid func(key string, err error)
 	apply("tries", l.openTries)
 	apply("won", l.openWonRounds)
 	apply("by", func(by string) error { return l.openPhase(phase(by), unpack(keys["accident"])) })
-	if l.playing != nil {
+	if l.state.playing != nil {
 		apply("clock", l.openTime)
-	} else if isSound && l.refusal == "" {
+	} else if isSound && !l.state.is(refused) {
 		l.scripted.Open(map[string]string{"moves": keys["moves"], "clock": keys["clock"],
 			"tour": keys["tour"]}, invalid)
 		if l.hasMoves() {
@@ -135,12 +135,16 @@ func (l *level) openWonRounds(text string) error {
 // openPhase takes the promise of the ghost's accident, and then its design.
 func (l *level) openPhase(by phase, named []string) error {
 	switch {
+	case by == claiming:
+		err := l.openPhase(attacking, named)
+		l.state.claim()
+		return err
 	case by == byHand:
 		return l.handOver()
 	case by == attacking && len(named) < 2:
 		return l.attack(strings.Join(named, ""))
-	case by != attacking && by != repeating || len(named) < 2 || l.refusal != "":
-		return errors.New("expected by=ghost, by=reader, or by=replay with accident=")
+	case by != attacking && by != repeating || len(named) < 2 || l.state.is(refused):
+		return errors.New("expected by=ghost, by=claim, by=reader, or by=replay with accident=")
 	}
 	promise, err := l.promiseIndex(named[0])
 	if err != nil {

@@ -2,6 +2,7 @@ package game
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"highwater/core/lesson"
@@ -16,7 +17,7 @@ import (
 // not survive.
 func (l *level) shownBreach(promise int) *gameplay.Note {
 	breach := l.breach(promise)
-	if breach == nil || l.refusal != "" || l.phase != byHand && !l.isCovered(promise, breach) {
+	if breach == nil || l.state.is(refused) || !l.state.is(byHand) && !l.isCovered(promise, breach) {
 		return nil
 	}
 	return breach
@@ -50,7 +51,10 @@ func (w levelWriter) promises() (cards []machine.Promise) {
 		card := machine.Promise{Title: w.words(p.Title), Faults: w.words(p.Faults)}
 		card.Status, card.Tone = w.status(i)
 		card.Press.Name = markup.Plain(card.Title+" ("+card.Faults+"). ") + card.Status
-		if w.isTried() && w.rules().Verdict(w.design, &p).Accident != nil {
+		if card.Excess = w.excess(i); card.Excess != "" {
+			card.Press.Name += ". " + card.Excess
+		}
+		if w.showsVerdicts() && w.rules().Verdict(w.design, &p).Accident != nil {
 			card.Press.Line = "machine attack promise=" + p.Name
 		}
 		cards = append(cards, card)
@@ -58,25 +62,63 @@ func (w levelWriter) promises() (cards []machine.Promise) {
 	return cards
 }
 
+// excess names the limit of a promise that the reader's own moves have passed. It is empty if they
+// have passed none, or broke the promise before they did.
+func (w levelWriter) excess(promise int) string {
+	if !w.state.is(byHand) {
+		return ""
+	}
+	if breach := w.breach(promise); breach != nil && w.isCovered(promise, breach) {
+		return ""
+	}
+	made := w.script.Until(w.now).Moves()
+	counted, most := w.promise(promise).Excess(made)
+	if counted == nil {
+		return ""
+	}
+	key := "level.excess"
+	if most == 0 {
+		key = "level.excess-unnamed"
+	} else if slices.Min(counted) != slices.Max(counted) {
+		key = "level.excess-mixed"
+	}
+	move := w.game.pinOf(w.script[slices.Index(made, counted[0])]).Verb
+	return w.say(key, "move", move, "n", len(counted), "most", most)
+}
+
+// ruling is zero until the answer that no design holds has been judged.
+func (w levelWriter) ruling() machine.Ruling {
+	if !w.isClaimJudged() || !w.isSearched() {
+		return machine.Ruling{}
+	}
+	designs := len(w.rules().Designs())
+	if w.isProven() {
+		return machine.Ruling{Tone: subject.Good, Title: w.say("level.proven", "n", designs),
+			Text: cmp.Or(w.words(w.rules().Conclusion), w.say("level.none", "n", designs))}
+	}
+	return machine.Ruling{Tone: subject.Warn, Title: w.say("level.disproven"),
+		Text: w.say("level.possible", "n", len(w.winners()), "of", designs)}
+}
+
 // status is that of a promise. What has happened on screen comes before the stored verdict.
 func (w levelWriter) status(promise int) (string, subject.Tone) {
 	verdict, breach := w.rules().Verdict(w.design, w.promise(promise)), w.shownBreach(promise)
-	isTarget := w.playing != nil && w.playing.promise == promise
+	isTarget := w.state.playing != nil && w.state.playing.promise == promise
 	switch {
-	case w.refusal != "":
+	case w.state.is(refused):
 		return w.say("level.status-refused"), subject.Warn
 	case breach != nil && w.isCovered(promise, breach):
 		return w.harmWords(breach.Row), subject.Bad
 	case breach != nil:
-		return w.say("level.status-beyond"), subject.Warn
-	case w.phase == byHand && !w.promise(promise).Covers(w.script.Until(w.now).Moves()):
-		return w.say("level.status-beyond"), subject.Plain
+		return w.harmWords(breach.Row), subject.Warn
+	case w.excess(promise) != "":
+		return w.say("level.status-unharmed"), subject.Plain
 	case isTarget && !w.hasEnded():
 		row := w.worlds[0].rows(w.game.lang)[w.promise(promise).Row]
 		return cmp.Or(markup.Plain(row.Labelled()), w.say("level.status-attacked")), subject.Plain
-	case !w.isTried() && isTarget:
+	case !w.showsVerdicts() && isTarget:
 		return w.say("level.status-survived"), subject.Plain
-	case !w.isTried():
+	case !w.showsVerdicts():
 		return w.say("level.status-untried"), subject.Plain
 	case verdict.Accident != nil:
 		return w.say("level.status-broken"), subject.Bad
@@ -85,9 +127,7 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 	case w.breach(promise) != nil,
 		w.breachPins() != nil && !w.promise(promise).Covers(w.script.Moves()):
 		// Green would seem to be about the accident on screen.
-		return w.say("level.status-within"), subject.Plain
-	case !w.promise(promise).Covers(w.script.Moves()):
-		return w.say("level.status-within"), subject.Good
+		return w.say("level.status-holds"), subject.Plain
 	}
 	return w.say("level.status-holds"), subject.Good
 }

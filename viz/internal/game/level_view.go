@@ -2,6 +2,7 @@ package game
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -45,9 +46,11 @@ func (l *level) View(texts *i18n.Texts, lang i18n.Lang) *View {
 		game: writer{scripted: l.scripted, texts: texts, lang: lang, scale: l.axis()}}
 	board := &machine.Board{Title: w.title(), Bar: w.game.timeBar(l.worlds[0].rows(lang)),
 		Level: &machine.Level{Rounds: w.roundTabs(), Promises: w.promises(), Dials: w.dials(),
-			Tries: w.tries(), TriesLabel: w.say("level.tries"), Ghost: l.ghostButton()}}
+			Tries: w.tries(), TriesLabel: w.say("level.tries"), Ghost: l.ghostButton(),
+			Price: w.price(), Ruling: w.ruling(), IsWon: l.isSettled()}}
 	board.Bar.Results = w.breachPins()
 	w.addButtons(board.Level)
+	w.addHelp(board.Level)
 	w.game.addLine(board, w.line())
 	if l.story != nil { // the last move led to what happened, whatever the line says of the round
 		told := cmp.Or(w.cause().Text, w.rescue().Text, w.game.ownAccount().Text)
@@ -66,8 +69,19 @@ func (l *level) View(texts *i18n.Texts, lang i18n.Lang) *View {
 	return v
 }
 
+// isSettled reports whether the moment on screen wins the round.
+func (l *level) isSettled() bool { return l.isVictory() || l.isProven() }
+
 func (w levelWriter) title() string {
-	if w.phase == repeating {
+	isOpen := func(r record) bool { return !r.isWon }
+	switch {
+	case w.isSettled() && !slices.ContainsFunc(w.records, isOpen):
+		return w.say("level.title-complete")
+	case w.isSettled():
+		return w.say("level.title-won", "n", w.roundIndex+1)
+	case w.state.is(claiming) && !w.hasEnded():
+		return w.say("level.title-claim")
+	case w.state.is(repeating):
 		return w.say("level.title-replay")
 	}
 	return w.roundName(w.roundIndex)
@@ -116,29 +130,41 @@ func (w levelWriter) dials() (dials []invite.Moves) {
 
 func (w levelWriter) addButtons(b *machine.Level) {
 	button := w.game.button
-	isWon, isSettled := w.record().isWon, w.isVictory() || w.remark == gaveUpRightly
+	isSettled := w.isSettled()
 	switch {
 	case w.show != noShow:
 		b.Main = button("machine next", "machine.skip")
 	case isSettled && w.nextRound() != "":
 		b.Main = button("machine next", "level.next-round")
 		b.Main.Urges = true
-	case w.refusal != "":
+	case w.state.is(refused):
 	case w.isTried():
 		b.Main = button("machine attack", "level.attack-again")
 	default:
 		b.Main = button("machine attack", "level.attack")
-		b.Main.Urges = !isSettled && w.phase != byHand
+		b.Main.Urges = !isSettled && !w.state.is(byHand)
 	}
 	switch {
-	case w.canRepeat() && w.phase == choosing && !w.isTried():
+	case w.canRepeat() && w.state.is(choosing) && !w.isTried():
 		b.Other = button("machine replay", "level.replay")
-	case w.phase == byHand && w.hasMoves():
+	case w.state.is(byHand) && w.hasMoves():
 		b.Other = button("machine by-hand", "level.by-hand-again")
-	case w.phase != byHand && w.refusal == "":
+	case !w.state.is(byHand) && !w.state.is(refused):
 		b.Other = button("machine by-hand", "level.by-hand")
 	}
-	b.GiveUp = button("machine impossible", "level.impossible")
+}
+
+// addHelp adds the buttons that end a round, or the whole game.
+func (w levelWriter) addHelp(b *machine.Level) {
+	button, isWon := w.game.button, w.record().isWon
+	if w.state.remark == askedToClear {
+		b.Clear = button("machine clear", "level.clear-confirm")
+	} else if w.hasProgress() {
+		b.Clear = button("machine clear", "level.clear")
+	}
+	if !isWon {
+		b.GiveUp = button("machine impossible", "level.impossible")
+	}
 	switch {
 	case isWon:
 	case w.hasHint():
@@ -151,7 +177,7 @@ func (w levelWriter) addButtons(b *machine.Level) {
 // ghostButton is the line of the button at which the ghost stands, or "".
 func (l *level) ghostButton() string {
 	coming := l.script[len(l.script.Until(l.now)):]
-	if l.playing == nil || l.hasEnded() || len(coming) == 0 || coming[0].At-l.now > ghostLead {
+	if l.state.playing == nil || l.hasEnded() || len(coming) == 0 || coming[0].At-l.now > ghostLead {
 		return ""
 	}
 	return l.lineOf(coming[0])
@@ -161,7 +187,7 @@ func (l *level) ghostButton() string {
 func (l *level) Style(button *invite.Move, move *lesson.Move) {
 	l.scripted.Style(button, move)
 	button.Urges = false
-	if l.phase != byHand {
+	if !l.state.is(byHand) {
 		button.Pressed = button.Line == l.ghostButton()
 		button.Quiet, button.Hidden = true, !button.Pressed && button.Object != ""
 	}
@@ -175,7 +201,7 @@ func (w levelWriter) cause() subject.Cause {
 		if breach == nil || side.harms()[breach.Row].Count == 0 {
 			continue
 		}
-		if w.phase == byHand && w.now > w.lastHarmBefore(breach.Row)+aftermath {
+		if w.state.is(byHand) && w.now > w.lastHarmBefore(breach.Row)+aftermath {
 			continue
 		}
 		cause := side.stop().Game.Cause(w.promise(i), side.moment.World, side.moment.Timeline,
@@ -199,46 +225,42 @@ func (l *level) lastHarmBefore(row int) (at api.Span) {
 
 // rescue is zero unless the ghost rests on one.
 func (w levelWriter) rescue() subject.Rescue {
-	if w.playing == nil || w.now != w.playing.end {
+	if w.state.playing == nil || w.now != w.state.playing.end {
 		return subject.Rescue{}
 	}
-	return w.playing.rescue[w.game.lang]
+	return w.state.playing.rescue[w.game.lang]
 }
 
 func (w levelWriter) line() Account {
-	if w.remark != noRemark {
+	if w.state.remark != noRemark {
 		return w.remarkLine()
 	}
 	switch cause, rescue := w.cause(), w.rescue(); {
-	case w.refusal != "":
-		return Account{Text: w.say("level.refused", "reason", markup.Escape(w.refusal))}
+	case w.state.is(refused):
+		return Account{Text: w.say("level.refused", "reason", markup.Escape(w.state.refusal))}
 	case cause.Text != "":
 		return Account{Text: cause.Text, because: cause.Because}
 	case w.isVictory():
 		return Account{Text: cmp.Or(w.words(w.rules().Conclusion), w.say("level.holds")),
 			because: w.limits()}
-	case w.phase == repeating && w.hasEnded() && w.breach(w.playing.promise) == nil:
+	case w.state.is(repeating) && w.hasEnded() && w.breach(w.state.playing.promise) == nil:
 		return Account{Text: cmp.Or(rescue.Text, w.say("level.survived")), because: rescue.Because}
-	case w.phase == choosing:
+	case w.state.is(choosing):
 		return Account{Text: w.words(w.rules().Brief)}
-	case w.phase == byHand && !w.hasMoves():
+	case w.state.is(byHand) && !w.hasMoves():
 		return Account{Text: w.say("level.your-turn")}
 	}
 	return w.game.ownAccount()
 }
 
 func (w levelWriter) remarkLine() Account {
-	designs := len(w.rules().Designs())
-	switch w.remark {
+	switch w.state.remark {
 	case hinted:
 		return Account{Text: w.words(w.rules().Hints[w.record().hints-1])}
 	case answered:
 		return Account{Text: w.say("level.answered")}
-	case gaveUpWrongly:
-		return Account{Text: w.say("level.possible", "n", len(w.winners()), "of", designs)}
-	case gaveUpRightly:
-		none := w.say("level.none", "n", designs)
-		return Account{Text: cmp.Or(w.words(w.rules().Conclusion), none), because: none}
+	case askedToClear:
+		return Account{Text: w.say("level.clear-asked")}
 	}
 	return Account{Text: w.say("level.not-searched")}
 }

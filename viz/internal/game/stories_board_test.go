@@ -85,7 +85,14 @@ func printLevel(level *machine.Level, row func(name string, items ...string)) {
 	row("dials", chosen...)
 	row("ghost", level.Ghost)
 	for _, promise := range level.Promises {
-		row("promise", promise.Title, promise.Status+" ["+string(promise.Tone)+"]")
+		row("promise", promise.Title, strings.TrimSpace(
+			promise.Status+" ["+string(promise.Tone)+"] "+promise.Excess))
+	}
+	row("ruling", strings.TrimSpace(level.Ruling.Title+" "+level.Ruling.Text))
+	for _, cost := range level.Price.Rows {
+		if level.Price.IsUrgent {
+			row("price", cost.Labelled())
+		}
 	}
 	for _, try := range level.Tries {
 		row("try", try.Press.Label, try.Result)

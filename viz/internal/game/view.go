@@ -141,9 +141,7 @@ func stateOf(b *machine.Board) string {
 		}
 	}
 	if b.Level != nil {
-		for _, promise := range b.Level.Promises {
-			sentences = append(sentences, promise.Press.Name+".")
-		}
+		sentences = append(sentences, b.Level.Sentences()...)
 	}
 	for _, dare := range b.Dares {
 		if dare.Done || dare.Next {

@@ -16,6 +16,7 @@ const (
 	linkWidth, tickPitch      = 72, 22
 	actionWidth               = 84
 	lineRow, narrowLineRow    = 40, 60
+	columnLineRow             = 84
 	leadingExtra              = 4
 	boardRadius, boardPadding = 10, 10
 	// On a lower stage, the timeline of a lesson's page stands in for the bar.
@@ -30,6 +31,8 @@ const LineID = "line"
 type Board struct {
 	// Alone is set unless a page with a small stage tells the dares and the line itself.
 	Alone bool
+	// IsBeside is set if its cards, or a level's choices, stand in a column beside the picture.
+	IsBeside bool
 	// Of the Dares, only the one that is Next has its text shown. A Title takes their place.
 	Dares       []Dare
 	Title, Line string
@@ -110,6 +113,8 @@ func (b *Board) drawDares(k ui.Kit, row draw.Box, words draw.Words) {
 // rows returns the heights of the line and the bar on a stage of a size.
 func (b *Board) rows(stage draw.Pt) (line, bar float32) {
 	switch {
+	case b.IsBeside && b.Level == nil:
+		return columnLineRow, barRow
 	case b.Alone && stage.X < inLineFrom:
 		return narrowLineRow, barRow
 	case b.Alone:
@@ -126,6 +131,9 @@ func (b *Board) Height(stage draw.Pt) float32 {
 	if b.Level != nil {
 		return line + bar
 	}
+	if b.IsBeside {
+		return line + bar + float32(float32(len(b.Cards))*(b.Cards[0].height(stage.X, 1)+rowGap))
+	}
 	return line + bar + b.Cards[0].height(stage.X, len(b.Cards))
 }
 
@@ -134,6 +142,10 @@ func (b *Board) Draw(k ui.Kit, room draw.Box, stage draw.Pt) {
 	lineHeight, barHeight := b.rows(stage)
 	line, room := room.Pad(margin, 0).CutTop(lineHeight, 0)
 	bar, room := room.CutTop(barHeight, 0)
+	if b.hasPriceForBar() {
+		b.Level.Price.draw(k, bar)
+		barHeight = 0
+	}
 	if b.Alone {
 		link, text := line.CutRight(linkWidth, invite.Gap)
 		if b.Level != nil { // its lines are longer
@@ -154,10 +166,23 @@ func (b *Board) Draw(k ui.Kit, room draw.Box, stage draw.Pt) {
 	if barHeight > 0 {
 		b.Bar.draw(k, bar)
 	}
+	b.drawCards(k, room)
+}
+
+func (b *Board) hasPriceForBar() bool {
+	return b.Level != nil && b.Alone && !b.IsBeside && b.Level.Price.IsUrgent &&
+		len(b.Level.Price.Rows) > 0 && b.Why.Line == ""
+}
+
+func (b *Board) drawCards(k ui.Kit, room draw.Box) {
 	width := (room.W+rowGap)/float32(len(b.Cards)) - rowGap
 	for i := range b.Cards {
 		var place draw.Box
-		place, room = room.CutLeft(width, rowGap)
+		if b.IsBeside {
+			place, room = room.CutTop(b.Cards[0].height(room.W, 1), rowGap)
+		} else {
+			place, room = room.CutLeft(width, rowGap)
+		}
 		b.Cards[i].draw(k, place.Pad(0, cardAir))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/invite"
@@ -19,7 +20,10 @@ const (
 	promisePad, statusRow  = 7, 20
 	triesRow, tryHeight    = 46, 40
 	wonRadius              = 6
-	lowestPicture          = 150
+	clearWidth             = 150
+	// A column takes this share of a wide board, up to levelColumnMost.
+	levelColumnShare, levelColumnMost = 0.375, 350
+	lowestPicture                     = 150
 )
 
 // Level is what a level has around its picture, in place of a board's dares and cards.
@@ -29,7 +33,11 @@ type Level struct {
 	// Dials have their values, each with the dial's title as its Setting.
 	Dials []invite.Moves
 	// Main is a button, and the others are links.
-	Main, Other, GiveUp, Help invite.Move
+	Main, Other, GiveUp, Help, Clear invite.Move
+	Price                            Price
+	Ruling                           Ruling
+	// IsWon is set at the moment that wins the round.
+	IsWon bool
 	// Tries are drawn only where the choices stand beside the picture.
 	Tries      []Try
 	TriesLabel string
@@ -47,6 +55,8 @@ type RoundTab struct {
 type Promise struct {
 	Title, Faults, Status string
 	Tone                  subject.Tone
+	// Excess names the limit that the reader has passed, if any.
+	Excess string
 	// Press always has a Name, and a Line if there is an accident to watch.
 	Press invite.Move
 }
@@ -67,7 +77,7 @@ func (l *Level) around(middle invite.Moves) (all invite.Moves) {
 		all = append(all, promise.Press)
 	}
 	all = slices.Concat(all, middle, slices.Concat(l.Dials...))
-	all = append(all, l.Main, l.Other, l.GiveUp, l.Help)
+	all = append(all, l.Main, l.Other, l.GiveUp, l.Help, l.Clear)
 	for _, try := range l.Tries {
 		all = append(all, try.Press)
 	}
@@ -78,12 +88,13 @@ func (l *Level) around(middle invite.Moves) (all invite.Moves) {
 // of the whole area.
 func (l *Level) Draw(k ui.Kit, area draw.Box, title string, isBeside bool) (draw.Box, float32) {
 	head, rest := area.CutTop(levelHead, 0)
-	l.drawHead(k, head.Pad(margin, 0), title)
+	l.drawHead(k, head.Pad(margin, 0), title, isBeside)
 	if isBeside {
 		tries, rest := rest.CutBottom(triesRow, 0)
 		l.drawTries(k, tries.Pad(margin, 0))
-		column, rest := rest.CutRight(levelColumn+margin, 0)
-		column.W = levelColumn
+		width := min(max(float32(int(area.W*levelColumnShare)), levelColumn), levelColumnMost)
+		column, rest := rest.CutRight(width+margin, 0)
+		column.W = width
 		return rest, levelHead + triesRow + l.drawColumn(k, column)
 	}
 	inner := rest.Pad(margin, 0)
@@ -95,7 +106,7 @@ func (l *Level) Draw(k ui.Kit, area draw.Box, title string, isBeside bool) (draw
 	return rest, levelHead + cards + controls + lowestPicture
 }
 
-func (l *Level) drawHead(k ui.Kit, row draw.Box, title string) {
+func (l *Level) drawHead(k ui.Kit, row draw.Box, title string, isBeside bool) {
 	for _, tab := range slices.Backward(l.Rounds) {
 		var place draw.Box
 		place, row = row.CutRight(invite.Height, invite.Gap)
@@ -108,17 +119,32 @@ func (l *Level) drawHead(k ui.Kit, row draw.Box, title string) {
 			})
 		}
 	}
-	note(k, "title", "", row, func() { writeFitted(k, row, title, dareWords(k.T)) })
+	if isBeside {
+		var link draw.Box
+		link, row = row.CutRight(clearWidth, invite.Gap)
+		drawLink(k, &l.Clear, link)
+	}
+	note(k, "title", "", row, func() {
+		words, text := dareWords(k.T), row
+		if l.IsWon {
+			var tick draw.Box
+			tick, text = row.CutLeft(tickPitch, invite.Gap)
+			drawTick(k, tick.Mid(), true)
+			words = words.In(verdict.Ink(k.T, subject.Good))
+		}
+		writeFitted(k, text, title, words)
+	})
 }
 
 // drawColumn returns the height that it takes.
 func (l *Level) drawColumn(k ui.Kit, column draw.Box) float32 {
 	y := column.Y + invite.Gap
+	var places []draw.Box
 	for i := range l.Promises {
-		height := l.Promises[i].height(k.T, column.W)
-		l.Promises[i].draw(k, i, draw.B(column.X, y, column.W, height))
-		y += height + rowGap
+		places = append(places, draw.B(column.X, y, column.W, l.Promises[i].height(k.T, column.W)))
+		y += places[i].H + rowGap
 	}
+	l.drawPromises(k, places)
 	controls := l.controlsHeight(k.T, column.W, true)
 	l.drawControls(k, draw.B(column.X, y, column.W, controls), true)
 	return y + controls - column.Y
@@ -130,11 +156,23 @@ func (l *Level) drawPromisesInRow(k ui.Kit, room draw.Box) (height float32) {
 	for i := range l.Promises {
 		height = max(height, l.Promises[i].height(k.T, pitch-invite.Gap))
 	}
+	var places []draw.Box
 	for i := range l.Promises {
 		x := room.X + float32(float32(i)*pitch)
-		l.Promises[i].draw(k, i, draw.B(x, room.Y, pitch-invite.Gap, height))
+		places = append(places, draw.B(x, room.Y, pitch-invite.Gap, height))
 	}
+	l.drawPromises(k, places)
 	return height
+}
+
+func (l *Level) drawPromises(k ui.Kit, places []draw.Box) {
+	if l.Ruling.Title != "" {
+		l.Ruling.draw(k, places[0].Join(places[len(places)-1]))
+		return
+	}
+	for i, place := range places {
+		l.Promises[i].draw(k, i, place)
+	}
 }
 
 func promiseWords(t *theme.Theme) (title, faults draw.Words) {
@@ -160,8 +198,14 @@ func (p *Promise) draw(k ui.Kit, index int, b draw.Box) {
 	note(k, "promise-"+strconv.Itoa(index), p.Press.Name, b, func() {
 		k.Rect(b, tintOf(k.T, p.Tone).Style(1, boardRadius))
 		writeFitted(k, title, p.Title, titleWords)
+		width := k.TextIn(status, p.Status, shrunk(statusWords, p.Status, status.W))
+		_, beside := status.CutLeft(width, invite.Gap)
+		if p.Excess != "" && faultsWords.Width(p.Excess) > beside.W {
+			writeFitted(k, faults, markup.Escape(p.Excess), faultsWords)
+			return
+		}
 		writeFitted(k, faults, p.Faults, faultsWords)
-		k.TextIn(status, p.Status, shrunk(statusWords, p.Status, status.W))
+		k.TextIn(beside, p.Excess, faultsWords.At(draw.End))
 	})
 	if p.Press.Line != "" {
 		p.Press.Target(k, b)

@@ -44,13 +44,13 @@ func (l *Level) placeDials(t *theme.Theme, room draw.Box) (places []draw.Box) {
 	return places
 }
 
-// controlsHeight is that of the dials and the buttons. In a column, each link has its own row.
+// controlsHeight is that of the dials and the buttons. A column has the price too.
 func (l *Level) controlsHeight(t *theme.Theme, width float32, isColumn bool) float32 {
-	const links = 3
+	const linkRows = 2
 	places := l.placeDials(t, draw.B(0, 0, width, 0))
 	height := places[len(places)-1].Bottom() + mainRow
 	if isColumn {
-		return height + rowGap + links*linkRow
+		return height + rowGap + l.Price.height() + linkRows*linkRow
 	}
 	return height + linkRow
 }
@@ -64,9 +64,14 @@ func (l *Level) drawControls(k ui.Kit, room draw.Box, isColumn bool) {
 	_, room = room.CutTop(places[len(places)-1].Bottom()-room.Y, 0)
 	var main, other, giveUp draw.Box
 	if isColumn {
-		main, room = room.CutTop(mainRow+rowGap, 0)
-		other, room = room.CutTop(linkRow, 0)
-		giveUp, room = room.CutTop(linkRow, 0)
+		_, room = room.CutTop(rowGap, 0)
+		l.Price.draw(k, room)
+		_, room = room.CutTop(l.Price.height(), 0)
+		main, room = room.CutTop(mainRow, 0)
+		room, giveUp = room.CutTop(linkRow, 0)
+		if other = room; l.Help.Line != "" {
+			other, room = room.CutLeft(room.W*mainShare, invite.Gap)
+		}
 	} else {
 		main, room = room.CutTop(mainRow, 0)
 		main, other = main.CutLeft(main.W*mainShare, invite.Gap)
@@ -81,6 +86,9 @@ func (l *Level) drawControls(k ui.Kit, room draw.Box, isColumn bool) {
 	}
 	drawLink(k, &l.Other, other)
 	drawLink(k, &l.GiveUp, giveUp)
+	if !isColumn && l.GiveUp.Line == "" { // the head has no room for it
+		drawLink(k, &l.Clear, giveUp)
+	}
 	drawLink(k, &l.Help, room)
 }
 
