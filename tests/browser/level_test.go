@@ -19,6 +19,27 @@ func (p *tab) showLevel(index int) {
 	p.await("the level", "f.ready")
 }
 
+// resumeLevel opens the saved game, for which the recording's dials must not stand in.
+func (p *tab) resumeLevel() {
+	hasDials := fmt.Sprintf(`!!part("f", %q)`, machineButton("dial=acks:all"))
+	assertValue(p, false, hasDials)
+	p.pressPart(".wait button")
+	p.await("the saved game's dials", hasDials)
+}
+
+func TestALevelShowsAndKeepsAnEarlyPress(t *testing.T) {
+	p := newTab(t, setup{before: figureProbes + ";" + savingData})
+	p.visit(siteURL + "en/articles/design/")
+	p.showLevel(0)
+	p.assertNoSimulator()
+	p.do(`new MutationObserver(() => { window.early ??= part("f", ".wait .chosen")?.textContent })
+		.observe(part("f", ".wait"), { childList: true, subtree: true })`)
+	p.pressPart(machineButton("dial=acks:all"))
+	p.await("the press", `localStorage["highwater.level.level-orders"]?.includes("design=all_3")`)
+	assertValue(p, "all", "window.early")
+	assertValue(p, false, `!!part("f", ".wait span")`)
+}
+
 func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	const saved = `localStorage["highwater.level.level-orders"]`
 	const configs = `document.querySelector("#ending pre").textContent`
@@ -29,8 +50,9 @@ func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	p.showLevel(0)
 	assert.Contains(t, eval[string](p, configs), "min.insync.replicas=2", "the example")
 	p.assertNoSimulator()
+	p.resumeLevel()
 	p.pressPart(machineButton("dial=acks:all"))
-	p.await("the press on the recording", saved+`.includes("design=all_3_1_false")`)
+	p.await("the press", saved+`.includes("design=all_3_1_false")`)
 
 	p.do(fmt.Sprintf(`part("f", %q).focus()`, machineButton("attack")))
 	p.press(kb.Enter)
@@ -60,6 +82,7 @@ func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	p.visit(chapter + "#shop=level-orders~stops~1~2~3~true")
 	p.showLevel(0)
 	assert.Contains(t, eval[string](p, configs), "min.insync.replicas=3", "a shared shop")
+	p.resumeLevel()
 	p.pressPart(machineButton("dial=replicas:2"))
 	p.await("the saved game", saved+`.includes("design=all_2_1_false&tries=stops~all~3~1~false")`)
 	assert.Empty(t, eval[[]string](p, failures))

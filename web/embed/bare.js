@@ -7,6 +7,7 @@ import { create, reducedMotion, setAttributes, setText, word } from "./basics.js
 import { Controls } from "./controls.js";
 import { exerciseOf, isQuestionInView, Prediction, Task } from "./exercise.js";
 import { LevelProgress } from "./level.js";
+import { LevelWait } from "./level-wait.js";
 import { colourProbes, followContent, layOut, lookOf } from "./look.js";
 import { copyItem, sourceItem } from "./menu.js";
 import { fragmentOf, keysOf, lessonFragment } from "./place.js";
@@ -36,6 +37,7 @@ export class Bare extends View {
   /** The reader has asked for what only the simulator can show. */ #asked = false;
   #standby = new Standby((listener) => this.#openSimulated(listener, null), refresh);
   #progress = new LevelProgress(this.element);
+  #levelWait = new LevelWait(() => this.#rules.simulate([]));
   #recovery = new Recovery((keepsMoves) => this.#restart(keepsMoves));
   #announcer = new Announcer((text) => this.controls.announce(text));
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
@@ -95,6 +97,7 @@ export class Bare extends View {
     this.live = create("div", { className: "live", role: "img" });
     this.caption = create("p", { className: "caption" });
     this.probes = colourProbes();
+    this.controls.overlay.prepend(this.#levelWait.element);
     this.controls.overlay.append(this.#recovery.element);
     this.box.append(this.live, this.controls.overlay);
     shadow.append(this.controls.element, this.caption, ...this.probes);
@@ -310,6 +313,8 @@ export class Bare extends View {
     const tour = this.#engine instanceof Recorded ? "" : machine?.game?.tour;
     const label = machine?.state || atStill && still.own?.alt ||
       status?.caption.replace(/[`*]/g, "") || still.shown?.alt || "Highwater";
+    const moves = this.#levelWait.show(machine?.game?.level ? this.#progress.wait : null,
+      status?.offer?.moves ?? [], language);
     this.controls.element.classList.toggle("machine", this.#isMachine);
     this.controls.show({ language, position, href: this.#stepsHref, count: this.stops?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
@@ -317,7 +322,7 @@ export class Bare extends View {
       hasMovesAhead: this.#rules.hasMovesAhead,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !!status?.endless || this.#isMachine,
-      takeBack: this.#rules.takeBackKey, items: this.#menuItems, moves: status?.offer?.moves ?? [],
+      takeBack: this.#rules.takeBackKey, items: this.#menuItems, moves,
       game: machine?.game, timeBar, tour: tour ? sharedAddress(element, tour) || this.#addressOf(tour) : "",
       parameter: status?.control, typed: element.hasAttribute("typed"),
       refusal: this.exercise instanceof Task ? "" : this.#refusal,
@@ -508,6 +513,7 @@ export class Bare extends View {
     }
     this.#asked = this.#edited = false;
     this.#pending = [];
+    this.#progress.dropEarly();
     this.#refusal = text;
     this.stop();
     this.warn(text);
@@ -550,6 +556,7 @@ export class Bare extends View {
     this.ready = true;
     this.#asked = false;
     if (first && this.#engine) this.live.replaceChildren(this.#engine.svg);
+    this.#followProgress(status, first);
     if (settled) refresh();
     this.#showControls();
     if (first) this.emit({ type: "ready", stops: this.stops });
@@ -557,7 +564,6 @@ export class Bare extends View {
       this.emit({ type: "moment", lesson, stop, step, caption, link, own });
     }
     if (!this.#pending.length) this.#announcer.hear(status, this.#line ?? caption.replace(/[`*]/g, ""));
-    this.#followProgress(status, first);
     while (this.ready && this.#pending.length) this.#pending.shift()?.();
   }
 

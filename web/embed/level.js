@@ -18,6 +18,7 @@ export class LevelProgress {
   /** The reader has played the game on screen. */ #isOwn = false;
   /** A link has opened a game in it. */ #wasShared = false;
   /** @type {string | null} an unchanged game must not overwrite that of another tab */ #last = null;
+  /** @type {string[] | null} the reader's commands, until the simulator arrives */ #early = [];
 
   /** @param {HTMLElement} element */
   constructor(element) { this.element = element; }
@@ -25,7 +26,20 @@ export class LevelProgress {
   get #saved() { return savedLevel(lessonOf(this.element)); }
 
   /** @param {string} line a command of the reader */
-  notePress(line) { this.#isOwn ||= !this.#wasShared || choosing.test(line); }
+  notePress(line) {
+    this.#isOwn ||= !this.#wasShared || choosing.test(line);
+    this.#early?.push(line);
+  }
+
+  /** The presses that waited for the simulator have been given up. */
+  dropEarly() { this.#early &&= []; }
+
+  /** @returns {import("./level-wait.js").Wait | null} null once the simulator plays the level */
+  get wait() {
+    const presses = this.#early;
+    return presses && { presses, isOtherGame: itemsOf(this.#saved, progressKeys).length > 0 ||
+      presses.some((line) => line.startsWith("machine round=")) };
+  }
 
   /**
    * The link that resumes the saved game. It is empty without one, or if a game is under way.
@@ -49,6 +63,7 @@ export class LevelProgress {
 
   /** @param {string} link that of the level's progress */
   save(link) {
+    this.#early = null;
     const keys = itemsOf(link, progressKeys).join("&");
     if (!this.#isOwn || keys === this.#last) return;
     this.#last = keys;

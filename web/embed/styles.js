@@ -133,6 +133,17 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
   display: grid; gap: 6px; width: fit-content;
   margin: 0 auto; padding: 10px 16px; border-radius: 12px; background: #2e2619; color: #fbf7ec;
   font-size: 14px; }
+/* It lies over the cluster, and leaves the dare, the promises and the dials in view. */
+:host([machine]) .loading { top: 30%; }
+.wait, .wait > div { position: absolute; inset: 0; }
+.wait span { position: absolute; display: grid; place-content: center; border-radius: 8px;
+  outline: 1.5px solid #8a7f6a; outline-offset: -.5px; background: var(--highwater-card, Canvas);
+  font: 600 13px/1 "Highwater Sans", system-ui, sans-serif; white-space: nowrap; }
+.wait .chosen { background: var(--highwater-text, CanvasText); color: var(--highwater-card, Canvas); }
+.wait button { position: absolute; top: 50%; left: 50%; translate: -50% -50%; padding: 12px 24px;
+  border: 1px solid; border-radius: 24px; background: #2e2619; color: #fbf7ec; font: inherit;
+  white-space: nowrap; cursor: pointer; pointer-events: auto; }
+.box:has(.wait button:not([hidden])) :is(slot, .live, .time) { display: block; opacity: .25; filter: blur(3px); }
 .loading progress { width: 100%; }
 .recovery { top: 35%; max-width: 260px; pointer-events: auto; text-align: center; }
 .recovery p { margin: 0 0 4px; }
