@@ -10,7 +10,7 @@ import { defineTerm, wireTerms } from "./terms.js";
 const all = (selector) => /** @type {HTMLElement[]} */ ([...document.querySelectorAll(selector)]);
 
 const contents = /** @type {HTMLDetailsElement} */ (all("#contents details")[0]);
-const [summary] = all("#contents summary");
+const [summary] = all("#contents summary span");
 const items = all("#contents li");
 const headings = all("article :is(h1, h2):not(.highwater-aside *)");
 const besideText = matchMedia("(min-width: 1200px)"); // as in chapter.css

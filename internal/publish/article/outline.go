@@ -19,6 +19,8 @@ type Section struct {
 	ID, Title string
 	Scenes    []string // of its own figures, as LESSON/SCENE
 	Asides    []Section
+	// HasGame is set if one of its figures is no scene. In the book, that is a machine or a level.
+	HasGame bool
 }
 
 // A reader's pace.
@@ -49,6 +51,8 @@ func (d *Document) Outline() (o Outline) {
 		}
 		if f := figures[n]; f != nil && f.Scene() != "" {
 			current.Scenes = append(current.Scenes, f.Scene())
+		} else if f != nil {
+			current.HasGame = true
 		}
 		return ast.WalkContinue, nil
 	})
