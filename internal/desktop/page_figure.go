@@ -64,24 +64,16 @@ func (c pageColumn) figure(index int) {
 		c.awaited(f)
 		return
 	}
-	if c.visible(draw.B(c.x, c.y, c.width, cmp.Or(f.height, awaitedHeight))) {
-		f.player.SetLook(c.figureLook(figureWidthIn(c.width)))
-	}
 	v := figureView{pageColumn: c, Player: f.player, index: index}
+	if c.visible(draw.B(c.x, c.y, c.width, cmp.Or(f.height, awaitedHeight))) {
+		f.player.SetLook(c.figureLook(v.layoutWidth()))
+	}
 	if v.AsksFirst {
 		v.exercise()
 		c.y += controlsGap
 	}
 	under := v.lineHeight() + controlsHeight
-	scale := c.width / v.Frame.W
-	if v.Frame.W == narrowFigure {
-		scale = min(scale, mostNarrowScale)
-	} else if c.view.H < largeHeight { // so that it fits with the words that lead to it
-		scale = min(scale, lowScale)
-	}
-	scale = min(scale, max((c.view.H-under-c.px)/v.Frame.H, lowScale))
-	v.picture = c.row(float32(int(v.Frame.H * scale)))
-	v.picture = v.picture.Pad(float32(int(c.width-v.Frame.W*scale)/2), 0)
+	v.picture = v.placePicture(under)
 	v.drawPicture()
 	f.box = v.picture.Join(draw.B(v.picture.X, c.y, v.picture.W, under))
 	f.share = f.box.Meet(c.view).H / min(f.box.H, c.view.H)
@@ -89,7 +81,7 @@ func (c pageColumn) figure(index int) {
 	if line := c.row(v.lineHeight()); c.visible(line) {
 		v.drawLine(line.Pad(0, lineMargin), c.kit.T.Words(lineSize))
 	}
-	v.drawControls(c.row(controlsHeight).Pad(v.picture.X-c.x, 0))
+	v.drawControls(draw.B(v.picture.X, c.row(controlsHeight).Y, v.picture.W, controlsHeight))
 	v.drawTaught()
 	if v.Refusal != "" && v.Task == nil {
 		c.rich(v.Refusal, c.kit.T.Words(lineSize).In(c.kit.T.Gone.Edge))
@@ -103,6 +95,22 @@ func (c pageColumn) figure(index int) {
 	if !v.AsksFirst {
 		v.exercise()
 	}
+}
+
+// placePicture takes the next row, and leaves some height for what stands under it.
+func (v figureView) placePicture(under float32) draw.Box {
+	if v.gameRoom() > 0 {
+		return v.placeGame(under)
+	}
+	scale := v.width / v.Frame.W
+	if v.Frame.W == narrowFigure {
+		scale = min(scale, mostNarrowScale)
+	} else if v.view.H < largeHeight { // so that it fits with the words that lead to it
+		scale = min(scale, lowScale)
+	}
+	scale = min(scale, max((v.view.H-under-v.px)/v.Frame.H, lowScale))
+	row := v.row(float32(int(v.Frame.H * scale)))
+	return row.Pad(float32(int(v.width-v.Frame.W*scale)/2), 0)
 }
 
 // awaited keeps the place of a figure that is being opened, or shows why it cannot be.

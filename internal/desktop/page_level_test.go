@@ -82,3 +82,13 @@ func TestAQuestionOfDesignLeadsToTheLastChapter(t *testing.T) {
 		assert.Contains(t, u.text(), found[0].Section.Title.In(string(u.lang())), "the box")
 	}
 }
+
+func TestAChaptersGameLeavesTheColumn(t *testing.T) {
+	u := openChapter(t, "en/articles/design/")
+	u.look()
+	box := u.book.page.figures[0].box
+	assert.Greater(t, box.W, float32(pageWidth))
+	assert.GreaterOrEqual(t, box.X, float32(contentsWidth))
+	assert.LessOrEqual(t, box.Right(), u.layout.window.W)
+	assert.LessOrEqual(t, box.H, u.book.page.scroller.Box.H)
+}

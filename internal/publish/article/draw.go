@@ -20,28 +20,11 @@ import (
 	"highwater/viz/app"
 )
 
-// The widths of the stills, in points.
-const (
-	wideWidth   = 720
-	narrowWidth = 360
-)
-
 // still is a picture of a figure.
 type still struct {
 	name          string // relative to the root of the assets
 	media         string // when a browser chooses it; empty for the last one
 	width, height float32
-}
-
-// stillForms are in the order of a <picture>, which takes the first source that matches.
-var stillForms = []struct {
-	width        float32
-	theme, media string
-}{
-	{narrowWidth, "dark", "(max-width: 520px) and (prefers-color-scheme: dark)"},
-	{narrowWidth, "light", "(max-width: 520px)"},
-	{wideWidth, "dark", "(prefers-color-scheme: dark)"},
-	{wideWidth, "light", ""},
 }
 
 // drawing is the slow part of a figure. Figures may share one, so it is never changed.
@@ -145,10 +128,10 @@ func (f *Figure) draw(o Options) error {
 	if o.Images != "" {
 		return f.drawImage(s, link, o)
 	}
-	if err := f.drawStills(s, o.LightStills); err != nil {
+	if err := f.drawStills(s, o); err != nil {
 		return err
 	}
-	return f.record(s, link+f.paceKey(), o.Progress)
+	return f.record(s, link+f.paceKey(), o)
 }
 
 var showKey = regexp.MustCompile(`&show=[^&]*`)
@@ -166,17 +149,20 @@ func (f *Figure) withoutMoves(link string) string {
 	return link + linkPart{key: "hide", value: hidden}.String()
 }
 
-func (f *Figure) drawStills(s *app.Session, light bool) error {
-	for _, form := range stillForms {
-		if f.forcedTheme() != "" && form.theme == "dark" {
-			continue
+func (f *Figure) drawStills(s *app.Session, o Options) error {
+	themes := []string{"dark", "light"}
+	if f.forcedTheme() != "" {
+		themes = themes[1:]
+	}
+	for _, layout := range f.layouts(o) {
+		for _, theme := range themes {
+			drawn, err := f.drawStill(s, layout.width, theme, o.LightStills)
+			if err != nil {
+				return err
+			}
+			drawn.media = layout.mediaIn(theme)
+			f.stills = append(f.stills, drawn)
 		}
-		drawn, err := f.drawStill(s, form.width, form.theme, light)
-		if err != nil {
-			return err
-		}
-		drawn.media = form.media
-		f.stills = append(f.stills, drawn)
 	}
 	return nil
 }

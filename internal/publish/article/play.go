@@ -39,6 +39,8 @@ type Options struct {
 	TrustsTerms bool
 	// LightStills is for a page on which the recordings at once replace the stills.
 	LightStills bool
+	// RoomyGames is for a page that lets machines and levels leave its column.
+	RoomyGames bool
 	// Progress, if set, gets a line now and then during a long recording, from any goroutine.
 	Progress func(line string)
 }

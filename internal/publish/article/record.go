@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"path"
+	"slices"
 	"strings"
 
 	"highwater/core/lesson"
@@ -31,7 +32,7 @@ func (f *Figure) recordedAttributes() map[string]string {
 
 // record stores the figure's motion beside its stills. A figure that cannot be recorded in full
 // gets no take at all, and runs the simulator.
-func (f *Figure) record(s *app.Session, link string, progress func(string)) error {
+func (f *Figure) record(s *app.Session, link string, o Options) error {
 	scripts := map[string][]byte{}
 	store := func(script []byte) string {
 		name := hashedName("figures", f.Lesson, ".js", script)
@@ -39,13 +40,14 @@ func (f *Figure) record(s *app.Session, link string, progress func(string)) erro
 		return path.Base(name)
 	}
 	var takes []string
-	for _, width := range []float32{wideWidth, narrowWidth} {
+	for _, layout := range slices.Backward(f.layouts(o)) {
+		width := layout.width
 		if err := s.OpenLink(link); err != nil {
 			return err
 		}
 		name, err := recordTakes(s, recording.Options{Width: width, Height: figureHeight(s, width),
 			Attributes: f.recordedAttributes(), Store: store, Line: f.recordedLine,
-			Progress: f.reporter(width, progress)})
+			Progress: f.reporter(width, o.Progress)})
 		if _, unplayable := errors.AsType[*lesson.Error](err); unplayable {
 			return err // the simulator would fail on that value too
 		} else if err != nil {

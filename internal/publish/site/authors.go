@@ -57,7 +57,8 @@ func (s site) addPlan(t *template.Template, base sheet, folder, name string) (sh
 	plan := shownPlan{Name: name, Title: doc.Outline().Sections[0].Title, Lang: doc.Lang(),
 		Source: string(doc.Source())}
 	for i, f := range doc.Figures {
-		markup, err := s.addSceneOrPlace(t, base, blockKey{doc.Lang(), doc.Alone(f)},
+		markup, err := s.addSceneOrPlace(t, base,
+			blockKey{lang: doc.Lang(), source: doc.Alone(f)},
 			fmt.Sprintf("%s%s-%d.html", folder, name, i+1))
 		if err != nil {
 			return shownPlan{}, err

@@ -12,7 +12,7 @@ func (s site) addCauseScenes(base sheet) (err error) {
 	for _, scene := range causescene.All {
 		name := path.Join("figures", scene.Name+"."+base.Lang+".html")
 		build := func(s site) error {
-			f, err := s.addFigure(base, blockKey{base.Lang, scene.Block()})
+			f, err := s.addFigure(base, blockKey{lang: base.Lang, source: scene.Block()})
 			if err == nil {
 				s.page(name, []byte(f.Element("../")))
 			}

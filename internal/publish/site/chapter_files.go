@@ -40,7 +40,7 @@ func (s site) addChapterList(p chapterPage) error {
 			Simulator: append(scriptsAndStyles(frame), asset(languageFile(p.Lang)))}
 		figures := site{}
 		for _, block := range p.Chapter.doc.Figures {
-			f, err := figures.addFigure(p.sheet, blockKey{p.Lang, block.Source})
+			f, err := figures.addFigure(p.sheet, chapterBlock(p.Lang, block))
 			if err != nil {
 				return err
 			}

@@ -113,7 +113,7 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 		return err
 	}
 	body, err := doc.HTML(func(f *article.Figure) (string, error) {
-		return s.addSceneOrPlace(t, p.sheet, blockKey{p.Lang, f.Source},
+		return s.addSceneOrPlace(t, p.sheet, chapterBlock(p.Lang, f),
 			fmt.Sprintf("%sfigure-%d.html", p.Chapter.Href, slices.Index(doc.Figures, f)+1))
 	})
 	if err != nil {

@@ -11,7 +11,15 @@ import (
 )
 
 // blockKey is a figure of one of the site's own pages.
-type blockKey struct{ lang, source string }
+type blockKey struct {
+	lang, source string
+	// isGame marks a chapter's machine or level, which is drawn wider than in a post.
+	isGame bool
+}
+
+func chapterBlock(lang string, f *article.Figure) blockKey {
+	return blockKey{lang: lang, source: f.Source, isGame: f.Scene() == ""}
+}
 
 // hookSource stands for the block of the front page, which is written when it is first needed.
 const hookSource = "hook"
@@ -28,9 +36,9 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 	}
 	for _, lang := range languages {
 		if !src.partial() {
-			plan("the front page", blockKey{lang, hookSource})
+			plan("the front page", blockKey{lang: lang, source: hookSource})
 			for _, scene := range causescene.All {
-				plan("the box's scene "+scene.Name, blockKey{lang, scene.Block()})
+				plan("the box's scene "+scene.Name, blockKey{lang: lang, source: scene.Block()})
 			}
 		}
 		for _, name := range src.articles() {
@@ -40,7 +48,7 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 			}
 			for i, f := range doc.Figures {
 				if src.hasStills(lang) {
-					plan(fmt.Sprintf("%s, figure %d", doc.Name, i+1), blockKey{lang, f.Source})
+					plan(fmt.Sprintf("%s, figure %d", doc.Name, i+1), chapterBlock(lang, f))
 				}
 			}
 		}
@@ -54,7 +62,8 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 			return nil, err
 		}
 		for i, f := range doc.Figures {
-			plan(fmt.Sprintf("%s, figure %d", doc.Name, i+1), blockKey{doc.Lang(), doc.Alone(f)})
+			plan(fmt.Sprintf("%s, figure %d", doc.Name, i+1),
+				blockKey{lang: doc.Lang(), source: doc.Alone(f)})
 		}
 	}
 	return planned, nil
@@ -64,7 +73,7 @@ func playBlock(src sources, sessions *article.Sessions, name string,
 	key blockKey) (doc *article.Document, err error) {
 	isHook := key.source == hookSource
 	o := article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang, NoWarnings: true,
-		LightStills: !isHook, Sessions: sessions}
+		LightStills: !isHook, RoomyGames: key.isGame, Sessions: sessions}
 	if isHook {
 		if key.source, err = article.HookBlock(o); err != nil {
 			return nil, err

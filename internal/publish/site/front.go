@@ -75,7 +75,8 @@ func (s site) addFront(t *template.Template, base sheet) error {
 			return err
 		}
 		p.Hook = p.Chapters[slices.Index(course.Builtin().Chapters(), course.Builtin().Hook())]
-		if p.Figure, err = s.addFigure(base, blockKey{base.Lang, hookSource}); err != nil {
+		p.Figure, err = s.addFigure(base, blockKey{lang: base.Lang, source: hookSource})
+		if err != nil {
 			return err
 		}
 		for _, name := range frontPages(base) {

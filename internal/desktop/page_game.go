@@ -1,0 +1,39 @@
+package desktop
+
+import "highwater/viz/draw"
+
+// A chapter's machine or level leaves the column, as in web/css/games.css.
+const (
+	gameFigure, broadGameFigure = 780, 1040
+	mostGameScale               = 1.2
+)
+
+// gameRoom is the width that a figure may take, or 0 if it keeps to the column.
+func (v figureView) gameRoom() float32 {
+	room := v.view.W - 2*scrollBarWidth
+	if v.page.chapter == nil || v.Game() == nil || room < gameFigure*leastScale {
+		return 0
+	}
+	return room
+}
+
+// layoutWidth is the one in which the figure is drawn, before it is scaled.
+func (v figureView) layoutWidth() float32 {
+	switch room := v.gameRoom(); {
+	case room >= broadGameFigure*lowScale:
+		return broadGameFigure
+	case room > 0:
+		return gameFigure
+	}
+	return figureWidthIn(v.width)
+}
+
+// placeGame takes the next row for a game, which leaves some height for what stands under it.
+func (v figureView) placeGame(under float32) draw.Box {
+	scale := min(v.gameRoom()/v.Frame.W, mostGameScale,
+		max((v.view.H-under)/v.Frame.H, leastScale))
+	b := v.row(float32(int(v.Frame.H * scale)))
+	b = b.Pad(float32(int(b.W-v.Frame.W*scale)/2), 0)
+	b.X = max(b.X, v.view.X+scrollBarWidth)
+	return b
+}

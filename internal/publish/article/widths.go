@@ -1,0 +1,36 @@
+package article
+
+// The widths of the stills, in points.
+const (
+	wideWidth   = 720
+	narrowWidth = 360
+	// With Options.RoomyGames, these replace wideWidth. Both have the board beside the picture.
+	gameWidth, broadGameWidth = 780, 1040
+)
+
+// layout is a width in which a figure is drawn and recorded, and the windows that get it.
+type layout struct {
+	width float32
+	media string
+}
+
+// layouts are in the order of a <picture>, which takes the first source that matches.
+// web/css/games.css has the same queries.
+func (f *Figure) layouts(o Options) []layout {
+	if o.RoomyGames && f.hasCards {
+		return []layout{{width: narrowWidth, media: "(max-width: 639px)"},
+			{width: broadGameWidth, media: "(min-width: 1000px)"}, {width: gameWidth}}
+	}
+	return []layout{{width: narrowWidth, media: "(max-width: 520px)"}, {width: wideWidth}}
+}
+
+func (l layout) mediaIn(theme string) string {
+	const dark = "(prefers-color-scheme: dark)"
+	switch {
+	case theme != "dark":
+		return l.media
+	case l.media == "":
+		return dark
+	}
+	return l.media + " and " + dark
+}
