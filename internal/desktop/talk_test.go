@@ -134,14 +134,15 @@ func TestAMachineFillsItsSlideAndKeepsItsGame(t *testing.T) {
 	prepared := machine.Game().Tour
 	require.NotEmpty(t, prepared)
 	u.size = draw.P(1280, 800)
-	u.press("F5", "End")
+	u.press("F5")
 	assert.Equal(t, prepared, machine.Game().Tour)
 	assert.Greater(t, machine.Frame.W/machine.Frame.H, float32(16.0/9))
 	assert.Empty(t, draw.Check(machine.Frame))
 	u.press("PageUp")
 	assert.Empty(t, machine.Game().Tour)
 	u.press("Escape")
-	assert.Less(t, machine.Frame.W/machine.Frame.H, float32(4.0/3))
+	u.look()
+	assert.Equal(t, float32(broadGameFigure), machine.Frame.W)
 }
 
 func TestAnAccidentFromAPageOpensInTheWindow(t *testing.T) {

@@ -46,8 +46,8 @@ func TestAChapterOpensOnASceneAndEndsInAMachine(t *testing.T) {
 				checkOnlyLevels(t, readChapter(t, name, lang))
 				continue
 			}
-			last := figures[len(figures)-1]
-			id := strings.Fields(last)[2]
+			shown := readChapter(t, name, lang).Figures
+			id := strings.Fields(shown[len(shown)-1].Source)[2]
 			machine, err := lesson.Parse(id, readLesson(t, id))
 			require.NoError(t, err)
 			assert.True(t, machine.IsMachine(), id)

@@ -243,9 +243,9 @@ func (l *level) Follow() error {
 	if !slices.Equal(script, l.script) { // a typed command, or Undo
 		l.takeOver()
 	}
-	if l.show == noShow && l.state.playing != nil && before < l.state.playing.end && l.now >= l.state.playing.end {
+	if a := l.state.playing; l.show == noShow && a != nil && before < a.end && l.now >= a.end {
 		l.head.Playing = false // after a rewind, it rests on its end again
-		err = cmp.Or(err, l.goTo(l.state.playing.end))
+		err = cmp.Or(err, l.goTo(a.end))
 	}
 	l.noteVerdict()
 	return err

@@ -17,7 +17,8 @@ import (
 // not survive.
 func (l *level) shownBreach(promise int) *gameplay.Note {
 	breach := l.breach(promise)
-	if breach == nil || l.state.is(refused) || !l.state.is(byHand) && !l.isCovered(promise, breach) {
+	if breach == nil || l.state.is(refused) ||
+		!l.state.is(byHand) && !l.isCovered(promise, breach) {
 		return nil
 	}
 	return breach

@@ -177,7 +177,8 @@ func (w levelWriter) addHelp(b *machine.Level) {
 // ghostButton is the line of the button at which the ghost stands, or "".
 func (l *level) ghostButton() string {
 	coming := l.script[len(l.script.Until(l.now)):]
-	if l.state.playing == nil || l.hasEnded() || len(coming) == 0 || coming[0].At-l.now > ghostLead {
+	if l.state.playing == nil || l.hasEnded() || len(coming) == 0 ||
+		coming[0].At-l.now > ghostLead {
 		return ""
 	}
 	return l.lineOf(coming[0])
