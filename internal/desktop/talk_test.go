@@ -141,6 +141,7 @@ func TestAMachineFillsItsSlideAndKeepsItsGame(t *testing.T) {
 	u.press("PageUp")
 	assert.Empty(t, machine.Game().Tour)
 	u.press("Escape")
+	u.book.page.goToAnchor("your-turn")
 	u.look()
 	assert.Equal(t, float32(broadGameFigure), machine.Frame.W)
 }
