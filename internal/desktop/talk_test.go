@@ -140,9 +140,7 @@ func TestAMachineFillsItsSlideAndKeepsItsGame(t *testing.T) {
 	assert.Empty(t, draw.Check(machine.Frame))
 	u.press("PageUp")
 	assert.Empty(t, machine.Game().Tour)
-	u.press("Escape")
-	u.book.page.goToAnchor("your-turn")
-	u.look()
+	u.press("Escape", "Escape") // the first leaves the button that has the focus
 	assert.Equal(t, float32(broadGameFigure), machine.Frame.W)
 }
 
