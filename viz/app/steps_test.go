@@ -190,7 +190,7 @@ func TestStepsRefuseWhatNamesNoTurn(t *testing.T) {
 		assert.Error(t, s.Do(command), command)
 		assert.Equal(t, link, s.Link())
 	}
-	for _, place := range []string{"x", "1.2", "1s~-1", "~", "on&ui=bare"} {
+	for _, place := range []string{"x", "1.2", "1s~-1", "~", "x&ui=bare"} {
 		assert.Error(t, s.OpenLink("#lesson="+numberedSend+"&steps="+place), place)
 	}
 }
