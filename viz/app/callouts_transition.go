@@ -18,6 +18,9 @@ func (s *snapshot) transitionCallouts(in *view.Input) (list []view.Callout) {
 	}
 	for i, window := range story.Windows(in.Step, in.Beat, nil) {
 		if e := &in.Step.Events[i]; window.From < in.Phase && in.Phase < window.To {
+			if e.Kind == event.CleanSkipped && in.Cue.Parts.Names("mtro") {
+				continue // the cleaner itself is drawn
+			}
 			names := s.changedBy(e, in.After)
 			if names != nil && len(list) < countdownsMax && !slices.ContainsFunc(list,
 				func(c view.Callout) bool { return c.Objects[0] == names[0] }) {

@@ -171,23 +171,26 @@ func (s *shot) cleaner(track draw.Box, x float32, offset int64) {
 	if w.build <= 0 || w.line >= 1 {
 		return
 	}
-	ink, say := t.State.Edge, s.in.Say("stage.map-read")
+	say := s.in.Say("stage.map-read")
 	if w.build >= 1 {
-		ink, say = t.Wood, s.in.Say("stage.sweep")
+		say = s.in.Say("stage.sweep")
 		if e := w.fates[offset]; e != nil && !s.layout.sharesLabels() &&
 			s.in.Texts.Has("sweep."+e.Why.Key()) {
 			say = s.in.Say("sweep."+e.Why.Key(), "off", e.From, "a", e.A)
 		}
 	}
-	s.cursor(track, x, ink)
+	s.cursor(track, x, t.Wait.Edge)
 	say = s.in.Say("disk.cleaner", "text", say)
-	badge := logview.Marker{ID: "sweep", Label: say, Tint: theme.Pair{Edge: ink},
-		Names: subject.NameCleaner}
-	half := badge.Width(t) / 2
+	half := min(logview.CleanerWidthFor(t, say), s.box.W) / 2
 	x = max(min(x, s.box.Right()-half), s.box.X+half)
 	y := track.Y - logview.MarkerHeight/4
 	if s.form() == asCells && !s.layout.sharesLabels() { // the offsets must stay legible
 		y = max(track.Y-offsetsHeight, s.box.Y+logview.MarkerHeight) - logview.MarkerHeight/2
 	}
-	view.InFlight(s.Kit, func() { badge.Badge(s.Kit, draw.P(x, y)) })
+	box := draw.B(x-half, y-logview.MarkerHeight/2, 2*half, logview.MarkerHeight)
+	group := draw.Group{ID: "sweep", Role: draw.RoleMarker, Say: say, Box: box,
+		Names: subject.NameCleaner}
+	view.InFlight(s.Kit, func() {
+		s.Group(group, func() { logview.CleanerSaying(s.Kit, box, say) })
+	})
 }

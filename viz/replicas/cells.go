@@ -61,6 +61,7 @@ func (b *broker) drawLog(row draw.Box) {
 		Record: func(r *view.Record, cell draw.Box) { b.record(l, b.row, r, cell) },
 		Absent: func(c strip.Column, cell draw.Box) { b.absent(l, b.row, c, cell) },
 	})
+	b.drawVisit(row)
 	for _, c := range b.ax.Cols {
 		if c.Single() && l.Has.At(c.From) != nil && !b.byEpoch && b.clash(c.From) &&
 			!b.in.Cue.Question {
@@ -151,6 +152,9 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 		c.Marks |= logview.Wrong
 	}
 	row.Record(r, c, b, tip)
+	if !c.Quiet {
+		s.drawExpiry(l, r, b)
+	}
 	if s.marked && !c.Quiet && l.agreed != nil && r.Txn && r.Kind <= view.KindTombstone &&
 		!s.isCloseUp() {
 		s.in.Explain(view.SymbolTransactional)

@@ -3,7 +3,6 @@ package replicas
 import (
 	"slices"
 
-	"highwater/core/coordinate"
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/internal/base/subject"
@@ -20,12 +19,15 @@ const cleanerHeight, cleanerWidth, cleanerLeast = 24, logview.CleanerWidth, logv
 // attempts are the times in the scene so far that a replica's cleaner has met a drawn limit.
 func (s *scene) attempts(l *lane) (list []view.Attempt) {
 	for _, a := range s.copies.Attempts {
-		if s.in.Cue.Scene.From < a.Step && a.Step <= s.in.Step.N && l.About(&a.Event) &&
-			roundOf(&a).isShown(s, l) {
+		if s.hasMade(l, &a) && a.Event.Kind != event.CleanSkipped && roundOf(&a).isShown(s, l) {
 			list = append(list, a)
 		}
 	}
 	return list
+}
+
+func (s *scene) hasMade(l *lane, a *view.Attempt) bool {
+	return s.in.Cue.Scene.From < a.Step && a.Step <= s.in.Step.N && l.About(&a.Event)
 }
 
 func roundOf(a *view.Attempt) round {
@@ -50,26 +52,6 @@ func (s *scene) stopsCleanerAtStart() bool {
 
 // poleClearance is the room between the cleaner and what stops it.
 const poleClearance = 3
-
-// hasSweep reports whether a close-up plays the passes of a cleaner that no limit stops. The first
-// replica stands for the others.
-func (s *scene) hasSweep(l *lane) bool {
-	return l == &s.lanes[0] && l.agreed == nil && l.state != down && s.isCloseUp() &&
-		slices.Contains(s.in.Cue.Scene.Play, event.MapBuilt.String())
-}
-
-// drawSweep draws a cleaner that waits at the start of the log, and in a pass runs to its end.
-func (b *broker) drawSweep(row draw.Box) {
-	box := draw.B(row.X, row.Y, cleanerWidth, row.H)
-	isPass := func(e event.Event) bool { return e.Kind == event.MapBuilt && b.lane.About(&e) }
-	if b.in.Phase < 1 && slices.ContainsFunc(b.in.Step.Events, isPass) {
-		end := max(b.ax.Left(min(b.lane.Now.EndOffset, b.ax.End()))-box.W, box.X)
-		box.X = draw.Lerp(box.X, end, b.play.Scanned(&b.lane.Log))
-	}
-	group := draw.Group{ID: rowCleaner, Role: draw.RoleMessage, Box: box,
-		Names: subject.NameCleaner}
-	b.Group(group, func() { logview.Cleaner(b.Kit, box, b.in.Say("replicas.cleaner")) })
-}
 
 // drawCleaner draws the cleaner that removes tombstones, or the lock on a marker, and what stays.
 func (b *broker) drawCleaner(row draw.Box) {
@@ -149,8 +131,14 @@ func (b *broker) refusal(list []view.Attempt) *view.Attempt {
 
 // tipAtLimit places a cleaner that waits at the start of the log, and in a pass runs to the MTRO.
 func (b *broker) tipAtLimit(list []view.Attempt) float32 {
-	rest := min(b.ax.X+cleanerWidth+poleClearance, b.ax.Left(int64(max(b.lane.settled().MTRO, 0))))
+	limit := b.ax.Left(int64(max(b.lane.settled().MTRO, 0)))
+	rest := min(b.ax.X+sizeIf(b.Name == 0, cleanerLeast), limit)
 	if len(list) == 0 {
+		for _, a := range b.copies.Attempts {
+			if b.hasMade(b.lane, &a) { // it has found nothing to remove below the limit
+				return draw.Lerp(rest, limit, b.progress(&a))
+			}
+		}
 		return rest
 	}
 	last := &list[len(list)-1]
@@ -208,8 +196,6 @@ func (s *scene) hasExpired(l *lane, offset int64, r round) bool {
 	if l.Has.At(offset) == nil || l.cleaning.Coordinated == nil {
 		return false
 	}
-	rules, end := *l.cleaning.Coordinated, coordinate.Bound(l.After.EndOffset)
-	rules.MTRO, rules.MXRO = end, end
-	ruling := rules.Evidence(l.After, offset, r.markers, s.in.Clock().MS())
-	return ruling == why.TombstoneAgreed || ruling == why.MarkerAgreed
+	at, started := l.cleaning.Expiry(l.After, offset, r.markers)
+	return started && at <= s.in.Clock().MS()
 }

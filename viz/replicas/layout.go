@@ -88,7 +88,7 @@ func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 	var weakened []string
 	for _, s := range stops {
 		n.offsets = append(n.offsets, s.offsets())
-		if s.showsCleaner() && !s.hasReports() {
+		if s.showsCleaner() && (!s.hasReports() || s.isCloseUp()) {
 			n.poles = append(n.poles, int64(s.roundShown().limit(s.lead().agreed)))
 		}
 		if rules := cluster.Weakened(s.in.After, s.at); len(rules) > len(weakened) {

@@ -24,7 +24,8 @@ func seatsOf(stops []*scene, merge bool) (seats []seat) {
 	for i, id := range slices.Concat(cast, others) {
 		inCast := i < len(cast)
 		twin := slices.IndexFunc(seats, func(s seat) bool {
-			return alike(stops, s.nodes[0], id) && (!inCast || !hidesElection(stops, s.nodes, id))
+			return alike(stops, s.nodes[0], id) &&
+				(!inCast || !hidesElection(stops, s.nodes, id) && !hidesCleaner(stops[0], id))
 		})
 		switch {
 		case twin >= 0 && (merge || !inCast):
@@ -44,6 +45,12 @@ func hidesElection(stops []*scene, seated []api.NodeID, id api.NodeID) bool {
 		return slices.ContainsFunc(stops, func(s *scene) bool { return s.leader == id })
 	}
 	return stops[0].in.Bare && everLeads(id) && slices.ContainsFunc(seated, everLeads)
+}
+
+// hidesCleaner reports whether a figure plays the passes of a broker's own cleaner.
+func hidesCleaner(s *scene, id api.NodeID) bool {
+	i := s.laneAt(id)
+	return s.in.Bare && i >= 0 && s.hasSweep(&s.lanes[i])
 }
 
 // brokersOf lists the brokers of the partition's replicas: those of the cast, and the others.

@@ -20,6 +20,8 @@ type Transition struct {
 	ClockWeight float32
 	// ClockUnseen says that nothing in the picture shows time passing.
 	ClockUnseen bool
+	// ClockLeast is the shortest wait that gets any time.
+	ClockLeast api.Span
 }
 
 // Aside is the weight of an event that is drawn, but is not what its stop is about. A step with
@@ -86,7 +88,8 @@ func (t Transition) focus(src Source, beats []Beat, weights [][]float32, awaited
 			last++
 		}
 		wait, clock := passed(src, first-1, last), float32(0)
-		if !t.ClockUnseen && (awaited[first] || wait >= LongWait || !eventful) {
+		isSeen := !t.ClockUnseen && wait >= t.ClockLeast
+		if isSeen && (awaited[first] || wait >= LongWait || !eventful) {
 			clock = float32(clockSeconds(wait) * max(t.ClockWeight, 1))
 		}
 		for n := first; n <= last; n++ {

@@ -21,7 +21,8 @@ type Copies struct {
 	Acks []Copy
 	// Misses are the records whose last copy went while a replica that needs them was away.
 	Misses []Copy
-	// Attempts are the cleaners' rulings by an MTRO or an MXRO, in order.
+	// Attempts are the cleaners' rulings by an MTRO or an MXRO, in order, and the passes that
+	// have found nothing to remove.
 	Attempts []Attempt
 	// Outline is set by a caller that knows the stops of the run.
 	Outline Outline
@@ -57,7 +58,7 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 			e := &st.Events[i]
 			switch e.Why {
 			case why.TombstoneAboveLimit, why.MarkerAboveLimit,
-				why.TombstoneAgreed, why.MarkerAgreed:
+				why.TombstoneAgreed, why.MarkerAgreed, why.NothingToClean:
 				c.Attempts = append(c.Attempts, Attempt{Step: n, Event: *e})
 			}
 			switch e.Kind {

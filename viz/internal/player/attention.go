@@ -84,8 +84,28 @@ func (a attention) isCopyOffStage(e event.Event) bool {
 	if a.screen == "mirror" && e.Kind == event.Fetched && e.Node.Cluster() == e.Peer.Cluster() {
 		return !a.parts.Names("replicas") || !a.stop.Scene.Cast.Brokers.Allows(e.Node.String())
 	}
-	return a.screen == "replicas" && (movesRecords(e.Kind) || e.Kind == event.MapBuilt) &&
+	isCleaners := e.Kind == event.MapBuilt || e.Kind == event.CleanSkipped
+	return a.screen == "replicas" && (movesRecords(e.Kind) || isCleaners) &&
 		e.Kind != event.Appended && !a.stop.Scene.Cast.Brokers.Allows(e.Node.String())
+}
+
+// transition times the steps from one to the stop. Where rings on the records are the only clock,
+// the long wait in which they run out gets the time of the short ones.
+func (a attention) transition(steps story.Source, from int) story.Transition {
+	const ringWeight, ringWait, shortShare = 1.7, 12 * api.Hour, 5
+	t := story.Transition{From: from, To: a.stop.Step, Weight: a.weight, Travels: a.travels,
+		ClockWeight: a.clockWeight(), ClockUnseen: !a.drawsClock()}
+	plays := func(kind event.Kind) bool { return slices.Contains(a.stop.Scene.Play, kind.String()) }
+	if a.screen != "replicas" || len(a.stop.Picture.Time) > 0 || from == 0 ||
+		!plays(event.Waited) || !plays(event.RecordRemoved) {
+		return t
+	}
+	whole := api.Span(steps.Step(t.To).At - steps.Step(from).At)
+	t.ClockLeast = max(whole/shortShare, story.LongWait)
+	if whole >= ringWait {
+		t.ClockWeight = ringWeight
+	}
+	return t
 }
 
 // clockWeight is how much longer than usual time passes: it is the cause where it is drawn.
@@ -121,6 +141,8 @@ func (a attention) isTurn(e event.Event) bool {
 		return e.B+e.C > 0
 	case event.LimitsRaised: // the leader's line moves
 		return e.Peer == 0
+	case event.CleanSkipped: // the cleaner runs into that line
+		return a.screen == "replicas" && a.stop.Scene.Play != nil && a.parts.Names("mtro")
 	case event.LeaderChanged: // a mirror bumps its epoch
 		return a.screen == "mirror" && e.From == e.To && e.Node.Cluster() > 0
 	case event.MirrorConnected:

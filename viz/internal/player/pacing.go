@@ -45,9 +45,7 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 			if focus, ok := actions.ParseObject(stop.Focus, w); ok && stop.Focus != "" {
 				a.focus = &focus
 			}
-			transitions = append(transitions, story.Transition{From: from, To: stop.Step,
-				Weight: a.weight, Travels: a.travels, ClockWeight: a.clockWeight(),
-				ClockUnseen: !a.drawsClock()})
+			transitions = append(transitions, a.transition(r.Timeline, from))
 			from = stop.Step
 		}
 	}

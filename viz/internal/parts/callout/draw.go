@@ -35,7 +35,7 @@ func Draw(k ui.Kit, callouts []view.Callout, stage draw.Box) (result Result) {
 		switch object, found := find(k.Frame, c.Objects); {
 		case found && c.Highlight > 0:
 			k.At(draw.Fx, func() {
-				k.Rect(object.Inset(-2-6*c.Highlight).Meet(stage),
+				k.Rect(wholeLabel(k.Frame, object).Inset(-2-6*c.Highlight).Meet(stage),
 					draw.Edge(k.T.Focus.Fade(1-c.Highlight*c.Highlight), 3).Round(10).MayCross())
 			})
 		case found:
@@ -64,6 +64,18 @@ func find(f *draw.Frame, names []string) (draw.Box, bool) {
 		}
 	}
 	return draw.Box{}, false
+}
+
+// wholeLabel widens a click target to the words that it cuts: brokers with one label divide it.
+func wholeLabel(f *draw.Frame, target draw.Box) draw.Box {
+	for i := range f.Ops {
+		op := &f.Ops[i]
+		if op.Kind == draw.KindText && f.Groups[op.Group].Role == draw.RoleBroker &&
+			!op.Box().Meet(target.Inset(padding)).Empty() {
+			target = target.Join(op.Box())
+		}
+	}
+	return target
 }
 
 // drawOne returns the place of a callout, and whether that has room for any words. A note tries all

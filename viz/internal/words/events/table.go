@@ -58,7 +58,7 @@ var table = []row{
 		long("replica-removed", because(why.AssignedToOthers), Plain))},
 	{kind: event.FileSettled, ask: 80, seconds: 0.5, variants: of(
 		short("swap-finished", because(why.FileSwapReplaced, why.FileSwapFinished)))},
-	{kind: event.LimitsRaised, outcome: 120},
+	{kind: event.LimitsRaised, outcome: 120, seconds: 0.35},
 	{kind: event.LimitHeld},
 	{kind: event.CleanBelow},
 	{kind: event.MirrorEnds},
