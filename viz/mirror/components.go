@@ -184,12 +184,13 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 				names += " " + subject.NameStopped
 				tint, job = s.T.Wait, s.job(row, "mirror.thread-off")
 			}
-			s.component(names, row, tint, "MirrorFetcherThread", job)
+			s.reveal(threadWork, names, row,
+				func() { s.component(names, row, tint, "MirrorFetcherThread", job) })
 			if _, drawn := sources[t.source]; !drawn || len(t.topics) > 0 {
 				sources[t.source] = draw.B(peers.X, row.Y, peers.W, card)
 				s.threadSource(&t, sources[t.source])
 			}
-			if t.runs {
+			if t.runs && s.revealed(threadWork) > 0 {
 				s.elbow(sources[t.source], row, (peers.Right()+free.X-framePadding)/2)
 			}
 			row.Y += card + framePadding
@@ -225,7 +226,7 @@ func (s *scene) threadSource(t *thread, b draw.Box) {
 	s.server(site, whole, b, s.in.Say("mirror.cluster", "n", cluster.Letter(site)), func() {})
 }
 
-// job says what a class does, in a whole sentence if its card has room for one.
+// job says what a class does, in fewer words if its card is narrow.
 func (s *scene) job(card draw.Box, key string) string {
 	sentence := s.in.Say(key)
 	if s.T.Words(theme.Body).Bold().Width(sentence) > card.W-2*framePadding {
@@ -273,17 +274,21 @@ func (s *scene) control(manager, peers draw.Box) {
 	coordinator := manager.Shift(0, manager.H+controlGap)
 	controller := draw.B(peers.X, manager.Y, peers.W, manager.H)
 	topic := draw.B(peers.X, coordinator.Y, peers.W, manager.H)
-	s.component(nameManager, manager, pair, "MirrorMetadataManager",
-		s.job(manager, "mirror.job-manager"))
-	s.component(nameCoordinator, coordinator, pair, "ClusterMirrorCoordinator",
-		s.job(coordinator, "mirror.job-coordinator"))
-	s.card("controller", controller, s.T.Plain, say("mirror.controller"),
-		say("mirror.of-cluster", "n", cluster.Letter(s.link.To)))
-	s.card(nameStateTopic, topic, s.T.Plain, "__mirror_state", s.link.Copy.State.String())
-	s.arrow(controller, manager, pair.Edge)
-	s.arrow(manager, manager.Shift(0, -manager.H-controlGap), pair.Edge)
-	s.arrow(manager, coordinator, pair.Edge)
-	s.arrow(coordinator, topic, pair.Edge)
+	s.reveal(managerWork, nameManager+" controller", manager, func() {
+		s.component(nameManager, manager, pair, "MirrorMetadataManager",
+			s.job(manager, "mirror.job-manager"))
+		s.card("controller", controller, s.T.Plain, say("mirror.controller"),
+			say("mirror.of-cluster", "n", cluster.Letter(s.link.To)))
+		s.arrow(controller, manager, pair.Edge)
+		s.arrow(manager, manager.Shift(0, -manager.H-controlGap), pair.Edge)
+	})
+	s.reveal(coordinatorWork, nameCoordinator+" "+nameStateTopic, coordinator, func() {
+		s.component(nameCoordinator, coordinator, pair, "ClusterMirrorCoordinator",
+			s.job(coordinator, "mirror.job-coordinator"))
+		s.card(nameStateTopic, topic, s.T.Plain, "__mirror_state", s.link.Copy.State.String())
+		s.arrow(manager, coordinator, pair.Edge)
+		s.arrow(coordinator, topic, pair.Edge)
+	})
 	s.drawCommand(controller, manager, coordinator, topic)
 }
 

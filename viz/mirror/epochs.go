@@ -28,13 +28,12 @@ func (c *scale) at(epoch float32) float32 { return c.X + (epoch-c.lo)/(c.hi-c.lo
 // race is how the epochs of a source and its copy stand to each other.
 type race struct {
 	source, own int32
-	// raise is the epoch of the source at which that of the copy is raised to target; -1 if it is
-	// not.
-	raise, target int32
+	// raise is the epoch of the source at which that of the copy is raised; -1 if it is not.
+	raise int32
 }
 
 func (s *scene) race(source, own int32) race {
-	r := race{source: source, own: own, raise: -1, target: own}
+	r := race{source: source, own: own, raise: -1}
 	if !s.link.Fenced || s.link.Ended() {
 		return r
 	}
@@ -42,13 +41,12 @@ func (s *scene) race(source, own int32) race {
 	for !mirror.Near(r.raise, own) {
 		r.raise++
 	}
-	r.target = s.in.After.Clusters[s.link.To].Config.Mirror.Bumped(max(r.raise, source), own)
 	return r
 }
 
 // reach is from where to where a ruler goes that shows a race.
 func (r *race) reach() (lo, hi float32) {
-	hi = float32((max(r.target, r.own, r.source, 14)/5 + 1) * 5)
+	hi = float32((max(r.own, r.source, 14)/5 + 1) * 5)
 	if least := min(r.source, r.own); hi > 60 {
 		lo = float32(max(least-5, 0) / 5 * 5)
 	}
@@ -94,16 +92,21 @@ func (s *scene) epochs(b draw.Box) {
 		s.Line(draw.Edge(t.Wood, 3), draw.P(min(source, own), c.line),
 			draw.P(max(source, own), c.line))
 	})
-	const arrived = 0.9 // an epoch leaps, so it has no value in between
-	named := was
-	if s.play.T >= arrived {
-		named = now
-	}
-	above := s.tag(&c, source, from.at, int(named.source), true)
-	s.tag(&c, own, to.at, int(named.own), false)
+	above := s.tag(&c, source, from.at, int(s.shownEpoch(from)), true)
+	s.tag(&c, own, to.at, int(s.shownEpoch(to)), false)
 	if told.raise >= 0 && (s.link.Copy == nil || s.link.Copy.State != mirror.Stopping) {
 		s.next(&c, &told, above)
 	}
+}
+
+// shownEpoch is the number that all labels give for a site's epoch. It leaps, so it has no value in
+// between.
+func (s *scene) shownEpoch(l *lane) int32 {
+	const arrived = 0.5 // of the step
+	if s.play.T < arrived {
+		return l.was
+	}
+	return l.epoch
 }
 
 // ticks draws the ruler itself, every fifth epoch longer.
@@ -132,6 +135,9 @@ func (s *scene) tag(c *scale, x float32, of, epoch int, above bool) draw.Box {
 	}
 	w := s.T.Words(c.px).Bold().In(s.T.Pale)
 	text := s.in.Say("mirror.epoch-of", "cluster", cluster.Letter(of), "n", epoch)
+	if lead := epoch - int(s.shownEpoch(&s.lanes[s.link.From])); lead > 0 && s.aboutEpochs() {
+		text = s.in.Say("mirror.epoch-lead", "text", text, "n", lead)
+	}
 	width := w.Width(text) + 14
 	b := draw.B(min(max(x-width/2, c.X-4), c.Right()+4-width), c.line+c.pole, width, w.Px+6)
 	side, tip := draw.Up, draw.P(x, c.line+2)
@@ -185,25 +191,23 @@ func (s *scene) epochTint(epoch int32) theme.Pair {
 // drawSiteEpoch draws a site's leader epoch at the start of a row, and then its leader. The epoch
 // flashes as it changes.
 func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
-	tag := logview.Marker{ID: partSiteEpochs, Tint: s.epochTint(l.epoch), Hollow: true,
-		Label: s.in.Say("replicas.epoch", "n", int(l.epoch)), Names: subject.PartPrefix + "epoch"}
-	switch start := s.in.Cue.Start; {
-	case s.in.Cue.Parts.Names(partStopSteps): // an earlier bump would be taken for the stop's
-	case l.isReadOnly() && l.copy.Fenced && l.epoch > s.lanes[l.copy.From].epoch:
-		tag.Label = s.in.Say("sites.bumped", "n", int(l.epoch))
-	case start != nil && l.at < cluster.Clusters(start):
-		if p := cluster.PartitionIn(start, l.at, s.topic, s.part); p != nil && p.Leader != l.Node {
-			tag.Label = s.in.Say("sites.elected", "n", int(l.epoch))
-		}
+	epoch := s.shownEpoch(l)
+	tag := logview.Marker{ID: partSiteEpochs, Tint: s.epochTint(epoch), Hollow: true,
+		Label: s.in.Say("replicas.epoch", "n", int(epoch)), Names: subject.PartPrefix + "epoch"}
+	if from, bumped := s.bumpOf(l); bumped {
+		tag.Label = s.in.Say("sites.bumped", "n", int(epoch))
+		row = s.drawBump(from, row, tag.Width(s.T))
+	} else if s.hasElected(l) {
+		tag.Label = s.in.Say("sites.elected", "n", int(epoch))
 	}
 	if tag.Width(s.T) > row.W {
-		tag.Label = s.in.Say("mirror.epoch", "n", int(l.epoch))
+		tag.Label = s.in.Say("mirror.epoch", "n", int(epoch))
 	}
 	place, rest := row.CutLeft(tag.Width(s.T), sitePadding)
 	if b := tag.Badge(s.Kit, place.Mid()); l.was != l.epoch {
 		logview.Flash(s.Kit, b.Inset(-logMargin), s.play.T)
 	}
-	if l.up && len(l.followers) > 0 {
+	if l.up && len(l.followers) > 0 && epoch == l.epoch {
 		view.Whole(s.Kit, rest, s.T.Words(theme.Body).In(s.T.Pale), s.leads(l))
 	}
 }

@@ -77,6 +77,8 @@ func (s *scene) mirrorFlow() flow {
 		f.status, f.tint = []string{say("mirror.held", "n", to.After.EndOffset)}, s.T.Wait
 	case s.isThrottled() && s.needsTiles():
 		f.status, f.tint = []string{say("mirror.throttled")}, s.T.Wait
+	case s.bumpStatus(to) != nil:
+		f.status = s.bumpStatus(to)
 	case s.needsTiles():
 		f.status = s.capacity()
 	case !s.in.Cue.Question:

@@ -76,9 +76,20 @@ func (s *scene) arrivingTile(row *logrow.Row, l *lane, r run, c strip.Column, ke
 		s.tile(l, l.After, r, old, s.tileBox(l, old))
 		c.From = kept
 	}
-	if t > 0 {
-		view.InFlight(s.Kit, func() { s.tile(l, l.After, r, c, along(s.wayTo(l, r, c), t)) })
+	way := s.wayTo(l, r, c)
+	if isStraight := len(way) == 2; !isStraight && s.room.tiles.named {
+		t = inTurn(t, c.From-kept, l.After.EndOffset-kept)
 	}
+	if t > 0 {
+		view.InFlight(s.Kit, func() { s.tile(l, l.After, r, c, along(way, t)) })
+	}
+}
+
+// inTurn is how far one of several tiles has come, if they pass the pipe one after another.
+func inTurn(t float32, place, count int64) float32 {
+	const ownTurns = 3 // a tile is on its way while so many start
+	turns := float32(count - 1 + ownTurns)
+	return theme.Phase(t, float32(place)/turns, float32(place+ownTurns)/turns)
 }
 
 // wayTo lists the places that a new tile passes: from its producer, or through the link.
@@ -99,7 +110,7 @@ func (s *scene) wayTo(l *lane, r run, c strip.Column) []draw.Box {
 	if r.sourceOffset >= 0 && l.source != nil {
 		start.X += s.x(source, r.sourceOffset+c.From-r.From) - s.x(l, c.From)
 	}
-	if source.at == l.at || s.room.hasTies() || s.room.tiles.named {
+	if source.at == l.at || s.room.hasTies() || s.followsRecord() {
 		return []draw.Box{start, end}
 	}
 	pipe := s.pipeBox()
@@ -266,9 +277,14 @@ func (s *scene) drawMarkers(l *lane, kept int64) {
 
 func (s *scene) diamond(marker *view.Record, b draw.Box) {
 	const radiusMost = 9
+	word, tint := logview.Sign(s.T, logview.Kind(marker.Kind))
 	s.At(draw.Boxes, func() {
 		if s.room.tiles.named && b.H >= logview.RecordHeightLeast {
-			word, _ := logview.Sign(s.T, logview.Kind(marker.Kind))
+			if marker.Kind == view.KindAbort || marker.Kind == view.KindCommit {
+				s.Rect(b, draw.Fill(s.T.Card).Round(logview.Radius(b))) // its site may be dark
+				logview.Diamond(s.Kit, word[:1], word, b, tint.Style(1.4, 0), tint.Edge)
+				return
+			}
 			if marker.Kind == view.KindReset {
 				word = s.in.Say("sites.stop-tile")
 			}
@@ -278,7 +294,7 @@ func (s *scene) diamond(marker *view.Record, b draw.Box) {
 			view.Whole(s.Kit, label, s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.Middle), word)
 			b = b.Pad(0, logMargin)
 		}
-		s.Diamond(b.Mid(), min(b.W/2, b.H/2, radiusMost), s.T.State.Style(1.4, 0))
+		s.Diamond(b.Mid(), min(b.W/2, b.H/2, radiusMost), tint.Style(1.4, 0))
 	})
 }
 

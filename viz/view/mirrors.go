@@ -4,6 +4,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/outage"
+	"highwater/core/why"
 )
 
 // Mirrors are what a run tells of clusters that copy from each other: which cluster has written the
@@ -14,6 +15,8 @@ type Mirrors struct {
 	Notes []Note
 	got   map[place][]stretch
 	bills []outage.Bill
+	// epochs are the events that have changed a leader epoch.
+	epochs []Note
 }
 
 // Bill is what it has cost up to a step that a topic goes on in another cluster.
@@ -49,12 +52,29 @@ func NewMirrors(src Source) *Mirrors {
 				m.add(at, stretch{n, e.From, e.To + 1, e.Node.Cluster()})
 			case event.Fetched:
 				m.copied(n, at, e)
+			case event.LeaderChanged:
+				m.epochs = append(m.epochs, Note{Step: n, Event: e})
 			case event.MirrorState, event.MirrorEnds, event.MirrorFenced, event.Truncated:
 				m.Notes = append(m.Notes, Note{n, e})
 			}
 		}
 	}
 	return m
+}
+
+// BumpedFrom is the leader epoch from which a mirror has bumped a cluster's partition to another.
+// It reports false if an election has led to that epoch.
+func (m *Mirrors) BumpedFrom(cluster int, tp api.TP, epoch int32) (from int32, bumped bool) {
+	for _, e := range m.epochs {
+		if e.Node.Cluster() != cluster || e.Topic != tp.Topic || e.Part != tp.Partition {
+			continue
+		}
+		if int32(e.A) == epoch {
+			return from, e.Why == why.MirrorRaised
+		}
+		from = int32(e.A)
+	}
+	return 0, false
 }
 
 // copied notes records that came from another broker: whoever wrote them there has written them.

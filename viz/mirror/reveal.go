@@ -1,0 +1,74 @@
+package mirror
+
+import (
+	"slices"
+
+	"highwater/core/event"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// work is what the parts of a destination broker have done in a world. A part has acted once its
+// number differs from that at the scene's first stop.
+type work [componentCount]int64
+
+const (
+	threadWork      = iota // the end of the copy
+	managerWork            // the state that the operator has asked for
+	coordinatorWork        // the number of stored states
+	componentCount
+)
+
+func (s *scene) workIn(w *cluster.World, step int) (done work) {
+	if s.link.To >= cluster.Clusters(w) {
+		return done
+	}
+	if l := cluster.Log(w, s.lanes[s.link.To].Node, s.topic, s.part); l != nil {
+		done[threadWork] = l.EndOffset
+	}
+	if m := cluster.MirrorIn(w, s.link.To, s.topic, s.part); m != nil {
+		done[managerWork] = int64(m.Desired)
+	}
+	for _, n := range s.in.Mirrors.Notes {
+		if n.Kind == event.MirrorState && n.Step <= step {
+			done[coordinatorWork]++
+		}
+	}
+	return done
+}
+
+// revealed is how far a part has appeared, from 0 to 1. Where records show the broker at work, a
+// part that acts later in the scene appears only then.
+func (s *scene) revealed(part int) float32 {
+	const fadeIn = 0.2 // of the step
+	if s.isLive() || !s.in.Cue.Parts.Names(partTiles) {
+		return 1
+	}
+	stops, step := s.in.Stops(), s.in.Step.N
+	first := s.workIn(stops[0].After, stops[0].Step.N)[part]
+	hasActed := func(in *view.Input) bool { return s.workIn(in.After, in.Step.N)[part] != first }
+	switch acts := slices.IndexFunc(stops, hasActed); {
+	case acts < 0 || stops[acts].Step.N <= s.in.Told():
+		return 1
+	case step <= stops[0].Step.N || !hasActed(s.in):
+		return 0
+	case s.workIn(s.in.Before, step-1)[part] != first:
+		return 1
+	}
+	return theme.Phase(s.play.T, 0, fadeIn)
+}
+
+// reveal paints a part or, until it appears, a question mark in its box. Prose can point at either.
+func (s *scene) reveal(part int, names string, b draw.Box, paint func()) {
+	const radius = 6
+	if shown := s.revealed(part); shown > 0 {
+		s.Faded(shown, paint)
+		return
+	}
+	s.Group(draw.Group{ID: names, Role: draw.RoleNote, Names: names, Box: b}, func() {
+		s.At(draw.Boxes, func() { s.Rect(b, draw.Edge(s.T.Mute, 1).Dashed(4, 3).Round(radius)) })
+		s.lines(b, "?")
+	})
+}
