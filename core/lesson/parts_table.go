@@ -13,6 +13,7 @@ var partsByScreen = []struct {
 		{"legend", "the symbols on the stage"},
 		{"outcome", "a stop's outcome, unless hidden"},
 		{"notes", "the notes of a stop and of a scene, unless hidden"},
+		{"notice", "the sentence that names Redpanda or KIP-1279; hiding it leaves a badge"},
 		{"moves", "in a figure, a stop's moves, unless hidden"},
 		{"timers", "countdowns of the waits that follow a fault; hiding it hides all countdowns"},
 		{"removal-timer", "‡ the countdown of `delete.retention.ms`"},

@@ -93,24 +93,6 @@ func (s *snapshot) note(stop int) []view.Callout {
 	return nil
 }
 
-// premise returns the note of a moment's scene, or else that of the system which its lesson models.
-// A machine names its systems on its cards.
-func (s *snapshot) premise(r *player.Run, beat float32) string {
-	if len(r.Stops) == 0 || r.Lesson.IsMachine() || r.Live() && !s.figure.IsBare() ||
-		slices.Contains(s.figure.Parts(r, beat).Hidden, "notes") {
-		return ""
-	}
-	stop := &r.Stops[min(r.StopAhead(beat), len(r.Stops)-1)]
-	text := stop.Premise.In(string(s.lang))
-	if !s.figure.IsBare() && (r.Forked || s.compared() != player.NoComparison) {
-		text = "" // the reader, or the other run, may have changed that setting
-	}
-	if key := "premise." + r.Lesson.Differs; text == "" && s.texts.Has(key) {
-		return s.say(key)
-	}
-	return text
-}
-
 // drawnDeadlines picks the earliest deadline of each kind that is asked for, those after a fault
 // first. A broker that will be fenced before it can lag needs only one of the two. A marker's
 // timer is shown before its producer's.

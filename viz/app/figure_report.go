@@ -59,7 +59,7 @@ func (s *Session) sceneInWords(f *draw.Frame) string {
 	stop := p.StopNow()
 	atStop := stop >= 0 && p.Beat <= r.StopBeat(stop)+player.Reached
 	if len(f.Groups) == 0 || p.Moving() && !atStop {
-		return s.premise(r, p.Beat)
+		return s.premise(r, p.Beat).inFull()
 	}
 	return describeGroups(f, s.figure.IsBare())
 }

@@ -91,7 +91,8 @@ func (s *snapshot) input(r *player.Run, beat float32, how shot) *view.Input {
 	if in.Bare = s.figure.IsBare(); in.Bare {
 		in.Chrome, in.Theme = Plate, in.Theme.OnPage(s.figure.Page)
 	}
-	in.Premise = s.premise(r, beat)
+	rests := s.premise(r, beat)
+	in.Premise, in.Badge, in.BadgeNote = rests.inFull(), rests.badge, rests.note
 	after := how.turn
 	if after == nil {
 		after = r.State(n)

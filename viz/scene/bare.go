@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
-	"highwater/viz/font"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -28,32 +27,4 @@ func bare(k ui.Kit, in *view.Input) {
 		isOwn := func(m invite.Move) bool { return m.Line == h.Line }
 		return !slices.ContainsFunc(in.Moves, isOwn)
 	})
-}
-
-// premise writes what the scene rests on, in room for every value of its control, and returns the
-// rest of the stage. Only a bare figure can grow, so another stage that is too low goes without it.
-func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
-	const margin, gap = 8, 3
-	const stageLeast, fullStageLeast = 300, 460 // the full picture has more parts
-	if !in.Bare && (stage.H < stageLeast || !in.Cue.Parts.ByName && stage.H < fullStageLeast) {
-		return stage
-	}
-	words := k.T.Words(theme.Body).In(k.T.Mute)
-	if !in.Bare && stage.W < figureWidth { // a phone's picture needs the room
-		words.Px = theme.Small
-	}
-	var height float32
-	for _, stop := range append([]*view.Input{in}, in.Stops()...) {
-		if stop.Premise != "" {
-			height = max(height, textHeight(stop.Premise, words, stage.W-2*margin)+gap)
-		}
-	}
-	row, stage := stage.CutTop(height, 0)
-	if in.Premise != "" {
-		row = row.Pad(margin, 0)
-		k.Group(draw.Group{ID: "premise", Role: draw.RoleNote, Box: row,
-			Say: font.Plain(in.Premise)},
-			func() { paragraph(k, row, in.Premise, words) })
-	}
-	return stage
 }

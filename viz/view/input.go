@@ -44,7 +44,9 @@ type Input struct {
 	Bare bool
 	// Premise stands over the picture, and says what it rests on.
 	Premise string
-	Room    Room
+	// Badge, if set, is drawn in place of Premise: it names the system, and BadgeNote follows it.
+	Badge, BadgeNote string
+	Room             Room
 
 	Cache    *Cache
 	Overview *Overview

@@ -48,6 +48,8 @@ type Figure struct {
 	weakened   []string // the keys of the texts that name Kafka's rules that its run leaves out
 	// sharedNames are the pairs of its rename that have come from the document's names.
 	sharedNames []string
+	// repeatsNotice is set if an earlier figure has said whose system this one shows.
+	repeatsNotice bool
 
 	lang    string
 	played  *lesson.Lesson // nil if the lesson could not be played

@@ -56,8 +56,8 @@ func (f *Figure) published(key string) string {
 	if key == "link" {
 		return strings.Replace(f.releaseKey(), "&", "#", 1)
 	}
-	if key == "hide" && f.lineReplacesOutcome() {
-		return strings.TrimPrefix(f.value(key)+", outcome", ", ")
+	if implied := f.impliedHidden(); key == "hide" && implied != nil {
+		return strings.TrimPrefix(f.value(key)+", "+strings.Join(implied, ", "), ", ")
 	}
 	return f.value(key)
 }

@@ -85,6 +85,7 @@ func (d *Document) chooseReleases(o Options) error {
 			return err
 		}
 	}
+	d.shortenNotices(stories)
 	return nil
 }
 

@@ -131,8 +131,8 @@ func (d *Document) warnOfParts(f *Figure, s *app.Session) error {
 	warnings := f.played.MissingParts(named)
 	if hidden := f.value("hide"); hidden != "" && len(warnings) == 0 {
 		implied := ""
-		if f.lineReplacesOutcome() {
-			implied = "&hide=outcome"
+		if parts := f.impliedHidden(); parts != nil {
+			implied = "&hide=" + strings.Join(parts, ",")
 		}
 		with, err := f.picturesOfStops(s, f.link)
 		without, errWithout := f.picturesOfStops(s, hideKey.ReplaceAllString(f.link, implied))

@@ -1,0 +1,35 @@
+//go:build full
+
+package article
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestAPageSaysEachNoticeOnceWhereEveryReaderSeesIt(t *testing.T) {
+	const mirror = "lesson: failover\nscene: blackout"
+	const redpanda = "lesson: mcco-mtro\nscene: lowest-mcco"
+	blocks := []struct{ heading, keys, hidden string }{
+		{heading: "### An aside {#aside .folded}", keys: mirror},
+		{heading: "## A note of its own", keys: "lesson: offsets-mm2\nscene: rounding"},
+		{keys: mirror + "\nhide: notes", hidden: "notes"},
+		{keys: mirror},
+		{keys: redpanda},
+		{keys: mirror, hidden: "notice"},
+		{keys: redpanda + "\nhide: moves", hidden: "moves, notice"},
+		{keys: mirror + "\nshow: notice"},
+		{keys: "lesson: machine-two-sites"},
+	}
+	var text string
+	for _, b := range blocks {
+		text += b.heading + "\n\n" + fenced(b.keys)
+	}
+	d, _ := unplayed(t, text)
+	require.NoError(t, d.prepare(new(allLessons(t))))
+	for i, b := range blocks {
+		assert.Equal(t, b.hidden, d.Figures[i].published("hide"), "block %d", i+1)
+	}
+}

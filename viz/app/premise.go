@@ -1,0 +1,44 @@
+package app
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/viz/internal/player"
+)
+
+// premise is what a moment's picture rests on. Any of its texts may be empty, but a badge always
+// has its notice.
+type premise struct {
+	// notice is the sentence about a system that is not Apache Kafka, and note is the scene's own.
+	notice, note string
+	// badge stands for the notice in the picture.
+	badge string
+}
+
+func (p premise) inFull() string { return strings.TrimSpace(p.notice + " " + p.note) }
+
+// premise is empty for a machine, which names its systems on its cards.
+func (s *snapshot) premise(r *player.Run, beat float32) (p premise) {
+	if len(r.Stops) == 0 || r.Lesson.IsMachine() || r.Live() && !s.figure.IsBare() {
+		return p
+	}
+	hidden := s.figure.Parts(r, beat).Hidden
+	if slices.Contains(hidden, "notes") {
+		return p
+	}
+	stop := min(r.StopAhead(beat), len(r.Stops)-1)
+	// The reader, or the other run, may have changed the setting that the note names.
+	if s.figure.IsBare() || !r.Forked && s.compared() == player.NoComparison {
+		p.note = r.Stops[stop].Premise.In(string(s.lang))
+	}
+	key := "premise." + r.Lesson.Differs
+	if !s.texts.Has(key) || p.note != "" && len(r.State(r.Steps[stop]).World.Makers) > 0 {
+		return p // MirrorMaker 2 is Kafka's own
+	}
+	p.notice = s.say(key)
+	if p.note != "" || s.figure.IsBare() && slices.Contains(hidden, "notice") {
+		p.badge = s.say(key + "-badge")
+	}
+	return p
+}
