@@ -29,9 +29,10 @@ func (s *scene) timeLeft(l *lane, r *view.Record) (left int64, shown bool) {
 // drawExpiry puts a ring that runs out on the corner of a tombstone or a marker. The time stands
 // beside it if there is room over the log.
 func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
-	const height, radius, overlap, margin = 17, 5, 5, 6
+	const height, radius, overlap, margin, corner = 18, 5.5, 6, 6, 5
 	left, shown := s.timeLeft(l, r)
-	if !shown {
+	rows := s.seatOf(l.Node).Rows
+	if !shown || rows[recordsRow].H < logRow { // in a squeezed log, it would cover words
 		return
 	}
 	tint, text := s.T.Wait, s.in.Say("countdown.time", "ms", inWholeUnits(left))
@@ -40,25 +41,25 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 	}
 	words := s.T.Words(theme.Body).Bold().In(tint.Edge)
 	width := height + words.Width(text) + margin
-	if width > cell.W || s.Name == 0 && s.seatOf(l.Node).Rows[cleanerRow].H == 0 {
+	if width > cell.W || s.Name == 0 && rows[cleanerRow].H == 0 {
 		width = height
 	}
 	tag := draw.B(cell.Right()-width, cell.Y+overlap-height, width, height)
-	if width == height {
-		tag.Y = cell.Y - height/2
-	}
 	ring, label := tag.CutLeft(height, 0)
+	if width == height {
+		ring.Y = cell.Y - height/2
+	}
 	share := float32(left) / float32(max(l.Now.Config.DeleteRetentionMs, 1))
 	s.Group(draw.Group{ID: fmt.Sprint("expiry ", r.Offset), Role: draw.RoleNote, Box: tag}, func() {
 		s.At(draw.Fx, func() {
-			s.Rect(tag, tint.Style(1, height/2).MayCross())
+			if width > height {
+				s.Rect(tag, tint.Style(1, corner))
+				s.TextIn(label, text, words)
+			}
 			if left > 0 {
 				s.Countdown(ring.Mid(), radius, share, tint.Edge)
 			} else {
 				s.Circle(ring.Mid(), radius, draw.Fill(tint.Edge))
-			}
-			if width > height {
-				s.TextIn(label, text, words)
 			}
 		})
 	})
