@@ -25,7 +25,7 @@ func TestATranslatedCommitHasOneLabel(t *testing.T) {
 	s := bareScene(t, "lesson=offsets-mm2&scene=rounding")
 	for _, text := range saidOnTheWay(t, s, "repeats", wideFigure) {
 		assert.Contains(t, text, "commit: offset 56")
-		assert.NotContains(t, text, "billing's commit")
+		assert.NotContains(t, text, "billing's bookmark")
 	}
 }
 

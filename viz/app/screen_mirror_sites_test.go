@@ -130,7 +130,7 @@ func TestTwoClustersOpenAsSitesWithTheGridOneClickAway(t *testing.T) {
 func TestASceneOfTwoSitesShowsItsCause(t *testing.T) {
 	for _, c := range []struct{ lesson, setting, stop, want string }{
 		{"epoch-ratchet", "bump=off", "elections", "epoch 1|epoch 2"},
-		{"epoch-ratchet", "bump=on lead=11", "counters", "bumped to epoch 11"},
+		{"epoch-ratchet", "bump=on lead=11", "counters", "bumped to 11"},
 		{"failover", "first=stop", "chosen", "mirror stopped here"},
 		{"offsets-mm2", "sync=false", "pairs", "50 → 0|53 → 3"},
 		{"failback", "way=b-to-a", "compared", "B has noted that these match"},
@@ -166,7 +166,7 @@ func TestASceneOfTwoSitesMarksItsPointAndNothingElse(t *testing.T) {
 		{"unclean-source&scene=divergence", "verdict", "deleted for good", "only in A"},
 		{"first-mirror&scene=settings", "refreshed", "1 (default)", "604800000"},
 		{"first-mirror&scene=in-the-broker", "opened", "New order", "standby"},
-		{"first-mirror&scene=in-the-broker", "unfetched", "is off|MirrorFetcher", "thread copies"},
+		{"first-mirror&scene=in-the-broker", "unfetched", "switched off|MirrorFetcher", "copies"},
 	} {
 		s := bareScene(t, "lesson="+c.figure)
 		do(t, s, "seek stop="+c.stop)

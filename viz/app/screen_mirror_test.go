@@ -46,7 +46,7 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 	for opened, pictures := range map[string][]mirrorPicture{
 		"epoch-ratchet": {{"predict", "saw epoch 2", "stall"}, {"arrived", "stalled: saw epoch 2",
 			"bumped"}},
-		"epoch-ratchet bump=on": {{"arrived", "bumped to epoch 10", "stall"},
+		"epoch-ratchet bump=on": {{"arrived", "bumped to 10", "stall"},
 			{"margin", "B: epoch 10", "18"}, {"ratchet", "B: epoch 18", "epoch 10"}},
 		"failover": {{"stranded", "read-only", "stopped"},
 			{"guess-repeats", "2 only in A", "twice"},

@@ -27,11 +27,11 @@ func (d *Document) shortenNotices(stories []*story) {
 }
 
 // hasNote reports whether a scene's own note may stand in the notice's place. Without a name, any
-// scene counts.
+// scene counts. The lesson has only been skimmed, so its texts are still lines.
 func hasNote(l *lesson.Lesson, scene string) bool {
-	isNoted := func(texts lesson.CaseSay) bool { return texts.Note != lesson.Say{} }
+	isNoted := func(line string) bool { return strings.HasPrefix(line, "note ") }
 	return slices.ContainsFunc(l.Blocks, func(b lesson.Block) bool {
-		return b.Verb == "scene" && slices.ContainsFunc(b.Says, isNoted) &&
+		return b.Verb == "scene" && slices.ContainsFunc(b.Input, isNoted) &&
 			(scene == "" || slices.Contains(strings.Fields(b.Text)[1:], scene))
 	})
 }
