@@ -66,6 +66,6 @@ func TestOnlyAStopWithSeveralMovesForks(t *testing.T) {
 func TestAStillOfAPausedMirrorKeepsItsThread(t *testing.T) {
 	s := bareScene(t, "lesson=first-mirror&at=unfetched")
 	text := writtenIn(figureFrame(s, wideFigure))
-	assert.Contains(t, text, "The thread that copies batches is off")
+	assert.Contains(t, text, "Thread: switched off")
 	assert.Contains(t, text, "Cluster A")
 }

@@ -24,12 +24,13 @@ func (s *snapshot) premise(r *player.Run, beat float32) (p premise) {
 		return p
 	}
 	hidden := s.figure.Parts(r, beat).Hidden
-	if slices.Contains(hidden, "notes") {
+	hasNotes, isBrief := !slices.Contains(hidden, "notes"), slices.Contains(hidden, "notice")
+	if !hasNotes && !isBrief {
 		return p
 	}
 	stop := min(r.StopAhead(beat), len(r.Stops)-1)
 	// The reader, or the other run, may have changed the setting that the note names.
-	if s.figure.IsBare() || !r.Forked && s.compared() == player.NoComparison {
+	if hasNotes && (s.figure.IsBare() || !r.Forked && s.compared() == player.NoComparison) {
 		p.note = r.Stops[stop].Premise.In(string(s.lang))
 	}
 	key := "premise." + r.Lesson.Differs
@@ -37,7 +38,7 @@ func (s *snapshot) premise(r *player.Run, beat float32) (p premise) {
 		return p // MirrorMaker 2 is Kafka's own
 	}
 	p.notice = s.say(key)
-	if p.note != "" || s.figure.IsBare() && slices.Contains(hidden, "notice") {
+	if p.note != "" || s.figure.IsBare() && isBrief {
 		p.badge = s.say(key + "-badge")
 	}
 	return p

@@ -27,10 +27,11 @@ func TestABadgeStandsForANoticeThatIsStillTold(t *testing.T) {
 	const badge, notice = "KIP-1279 proposal", "This mirror is the unreleased proposal KIP-1279."
 	s := open(t, Options{Lang: "en"})
 	for keys, want := range map[string]premise{
-		"failover&scene=blackout&ui=bare":             {notice: notice},
-		"failover&scene=blackout&ui=bare&hide=notice": {notice: notice, badge: badge},
-		"pause-resume&scene=maintenance&ui=bare":      {notice: notice, badge: badge},
-		"offsets-mm2&scene=rounding&ui=bare":          {},
+		"failover&scene=blackout&ui=bare":                   {notice: notice},
+		"failover&scene=blackout&ui=bare&hide=notice":       {notice: notice, badge: badge},
+		"failover&scene=blackout&ui=bare&hide=notes,notice": {notice: notice, badge: badge},
+		"pause-resume&scene=maintenance&ui=bare":            {notice: notice, badge: badge},
+		"offsets-mm2&scene=rounding&ui=bare":                {},
 	} {
 		assert.NoError(t, s.OpenLink("#lesson="+keys))
 		assert.Equal(t, want.notice, s.premise(s.run(), s.playhead.Beat).notice, keys)

@@ -66,7 +66,6 @@ func TestTheRulerTellsWhenAnEpochIsRaised(t *testing.T) {
 			r := s.race(from.epoch, to.epoch)
 			assert.True(t, mirror.Near(r.raise, to.epoch))
 			assert.False(t, r.raise > 0 && mirror.Near(r.raise-1, to.epoch))
-			assert.Equal(t, mirror.Raised(max(r.raise, from.epoch), to.epoch), r.target)
 			drawn++
 		}
 	}

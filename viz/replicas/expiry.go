@@ -26,10 +26,26 @@ func (s *scene) timeLeft(l *lane, r *view.Record) (left int64, shown bool) {
 	return min(max(at-s.in.Clock().MS(), 0), l.Now.Config.DeleteRetentionMs), started
 }
 
-// drawExpiry puts a ring that runs out on the corner of a tombstone or a marker. The time stands
-// beside it if there is room over the log.
+// The sizes of a record's timer, in points. It overlaps the edge of its record.
+const expiryHeight, expiryOverlap = 18, 5
+
+// expiryBox is the place of a timer of some width: over its record, or under it where the broker's
+// name is in the way. If neither has room, it is a square on the record's corner.
+func (s *scene) expiryBox(l *lane, cell draw.Box, width float32) draw.Box {
+	rows, isDrawn := s.seatOf(l.Node).Rows, func(row draw.Box) bool { return row.H > 0 }
+	switch x := cell.Right() - width; {
+	case width > cell.W || s.showsWatermarks(l):
+	case s.Name > 0 || slices.ContainsFunc(rows[:recordsRow], isDrawn):
+		return draw.B(x, cell.Y+expiryOverlap-expiryHeight, width, expiryHeight)
+	case !slices.ContainsFunc(rows[recordsRow+1:], isDrawn):
+		return draw.B(x, cell.Bottom()-expiryOverlap, width, expiryHeight)
+	}
+	return draw.B(cell.Right()-expiryHeight, cell.Y-expiryHeight/2, expiryHeight, expiryHeight)
+}
+
+// drawExpiry puts a ring that runs out on a tombstone or a marker, with the time if that has room.
 func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
-	const height, radius, overlap, margin, corner = 18, 5.5, 6, 6, 5
+	const radius, margin, corner = 5.5, 6, 5
 	left, shown := s.timeLeft(l, r)
 	rows := s.seatOf(l.Node).Rows
 	if !shown || rows[recordsRow].H < logRow { // in a squeezed log, it would cover words
@@ -40,19 +56,12 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 		tint, text = s.T.Gone, s.in.Say("cell.expired")
 	}
 	words := s.T.Words(theme.Body).Bold().In(tint.Edge)
-	width := height + words.Width(text) + margin
-	if width > cell.W || s.Name == 0 && rows[cleanerRow].H == 0 {
-		width = height
-	}
-	tag := draw.B(cell.Right()-width, cell.Y+overlap-height, width, height)
-	ring, label := tag.CutLeft(height, 0)
-	if width == height {
-		ring.Y = cell.Y - height/2
-	}
+	tag := s.expiryBox(l, cell, expiryHeight+words.Width(text)+margin)
+	ring, label := tag.CutLeft(expiryHeight, 0)
 	share := float32(left) / float32(max(l.Now.Config.DeleteRetentionMs, 1))
 	s.Group(draw.Group{ID: fmt.Sprint("expiry ", r.Offset), Role: draw.RoleNote, Box: tag}, func() {
 		s.At(draw.Fx, func() {
-			if width > height {
+			if !label.Empty() {
 				s.Rect(tag, tint.Style(1, corner))
 				s.TextIn(label, text, words)
 			}

@@ -101,8 +101,8 @@ func (n *needs) has(seat *seat, part brokerPart) bool {
 	})
 }
 
-// The indexes of a broker's cleaner and records among its parts.
-const cleanerRow, recordsRow = 0, 2
+// recordsRow is the index of a broker's records among its parts.
+const recordsRow = 2
 
 // brokerParts are the rows of a broker, from top to bottom.
 func (n *needs) brokerParts(c planner.Columns, cramped bool) []brokerPart {
@@ -120,7 +120,7 @@ func (n *needs) brokerParts(c planner.Columns, cramped bool) []brokerPart {
 	}
 	hasCleaner := func(s *scene, l *lane) bool { return s.hasCleaner(l) || s.hasSweep(l) }
 	return append([]brokerPart{
-		cleanerRow: {Row: cleaner, needed: hasCleaner, draw: (*broker).drawCleaner},
+		{Row: cleaner, needed: hasCleaner, draw: (*broker).drawCleaner},
 		{Row: watermarks, needed: hasFlags, draw: (*broker).drawWatermarks},
 		recordsRow: {Row: records, draw: (*broker).drawLog},
 		{needed: (*scene).hasBatchEpochs, draw: (*broker).drawBatchEpochs,
