@@ -3,6 +3,7 @@
 package article
 
 import (
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -31,5 +32,22 @@ func TestAPageSaysEachNoticeOnceWhereEveryReaderSeesIt(t *testing.T) {
 	require.NoError(t, d.prepare(new(allLessons(t))))
 	for i, b := range blocks {
 		assert.Equal(t, b.hidden, d.Figures[i].published("hide"), "block %d", i+1)
+	}
+}
+
+// The site records each block of a chapter by itself, so a block must ask for its badge.
+func TestAChaptersBlocksHideARepeatedNoticeThemselves(t *testing.T) {
+	names, err := filepath.Glob("../../../web/articles/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		d, err := Read(name)
+		require.NoError(t, err)
+		o := allLessons(t)
+		require.NoError(t, d.prepare(&o))
+		for _, f := range d.Figures {
+			assert.False(t, f.repeatsNotice && !hasNote(d.skimLesson(f, o), f.value("scene")),
+				"%s:%d needs hide: notice", name, f.line)
+		}
 	}
 }
