@@ -79,6 +79,8 @@ func (t *Turn) restsOn(earlier *Turn) bool {
 			earlier.Name == "epoch-raised")
 	case "lookup":
 		return earlier.Name == "lookup-index"
+	case "announce-removable-offsets", "clean-held":
+		return earlier.Name == "limits" || earlier.Name == "limit-held"
 	case "limits":
 		return earlier.Name == "collect-clean-offsets-response"
 	case "epoch-raised":

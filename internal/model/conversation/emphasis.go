@@ -123,6 +123,9 @@ func (t *Turn) stressEpoch() {
 			t.Case = "epoch"
 		}
 		return
+	case "fetch-mirror":
+		t.rank = companion
+		return
 	case "append", "copy-mirror":
 	case "member-fetched":
 		node, offset = t.Event.Peer, offset-1

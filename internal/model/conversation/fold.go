@@ -29,6 +29,7 @@ func fold(all []Turn, told []bool, start *world.World, end Turn) []Turn {
 	for i := range all {
 		if told[i] {
 			t := all[i]
+			t.After = all[lastUnseen(all, told, i)].After
 			t.Folded, from = f.pause(f.foldVisible(all[from:i]), &t), i+1
 			f.press(t)
 		}
@@ -43,6 +44,18 @@ func fold(all []Turn, told []bool, start *world.World, end Turn) []Turn {
 		f.presses[len(f.presses)-1].After = end.After
 	}
 	return f.presses
+}
+
+// lastUnseen is the end of a turn's happening if nothing more of it gets a press, or else the turn.
+// Otherwise the effects of that happening would appear beside the words about the next.
+func lastUnseen(all []Turn, told []bool, i int) int {
+	last := i
+	for ; last+1 < len(all) && all[last+1].Address.Cut > 1; last++ {
+		if told[last+1] || all[last+1].Shows() {
+			return i
+		}
+	}
+	return last
 }
 
 func (f *folder) press(t Turn) {

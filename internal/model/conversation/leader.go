@@ -116,6 +116,18 @@ func heldLimit(w *world.World, cleaning *Turn) []Turn {
 	held.addTest(w)
 	if cleaning.Event.Why == why.NothingToClean {
 		cleaning.Name = "clean-held"
+		cleaning.compareTombstones(r)
 	}
 	return []Turn{report, held}
+}
+
+// compareTombstones lights the tombstones that the MTRO keeps, and tests the first.
+func (t *Turn) compareTombstones(r *broker.Replica) {
+	mtro := int64(r.Coordinator.MTRO)
+	for _, kept := range slices.Backward(recordsIn(r, mtro, r.Log.EndOffset)) {
+		if kept.Tombstone {
+			t.compare("held-by-mtro", kept.Offset, mtro)
+			t.light(RecordAt, t.From, kept.Offset)
+		}
+	}
 }

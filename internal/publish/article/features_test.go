@@ -231,9 +231,12 @@ func TestAFailedRecordingLeavesNoTake(t *testing.T) {
 		return recording.Record(s, o)
 	}
 	d := played(t, block, Options{})
-	assert.Len(t, d.Files(), len(stillForms))
+	assert.Len(t, d.Files(), stillsOfAFigure)
 	assert.NotContains(t, string(d.Markdown("")), "recording=")
 	d.Site = "https://example.org/"
 	assert.Equal(t, []string{"post.md:1: the figure is not recorded, because it is too narrow; " +
 		"readers will download the simulator of https://example.org/ to play it"}, d.Warnings())
 }
+
+// stillsOfAFigure are two widths in two themes.
+const stillsOfAFigure = 4
