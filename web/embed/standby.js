@@ -37,6 +37,7 @@ export class Standby {
       fail, simulatorDied: fail,
       refuseChoice: ignore, progress: ignore, emit: ignore,
     });
+    this.#engine.pause(); // a machine opens running, and would take its time from the figures in view
   }
 
   /** Hands over its engine, if it has one. */
