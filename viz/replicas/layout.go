@@ -124,7 +124,7 @@ func (n *needs) plan() {
 	n.Layout = planner.Plan(stage, cast, n.brokers(apart, width, false), tight, cramped)
 	n.seats = merged
 	const phoneWidth = 480
-	isNarrow := n.Name == 0 || n.area.W < phoneWidth // squeezed, it has names beside the rows
+	isNarrow := n.Name == 0 || n.area.W < phoneWidth       // squeezed, it has side names
 	if isNarrow && n.in.Bare && len(merged) < len(apart) { // it would outgrow a phone
 		n.Layout = planner.Plan(stage, cast, tight, cramped)
 	} else if n.Choice == 0 {
