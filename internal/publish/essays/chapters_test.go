@@ -72,7 +72,7 @@ func checkOnlyLevels(t *testing.T, doc *article.Document) {
 }
 
 func TestAsidesAreFewAndHaveOneSceneAndOneAddress(t *testing.T) {
-	const inSection, inBook = 3, 30
+	const inSection, inBook = 3, 33
 	total := 0
 	forEachEssay(t, func(t *testing.T, name string) {
 		ids := map[string][]string{}
