@@ -155,6 +155,9 @@ func writeGIF(w io.Writer, s *app.Session, o Options, fitted bool) error {
 	if err := s.Do("motion full"); err != nil {
 		return err
 	}
+	if s.Status().Turn != nil {
+		return writeStepsGIF(w, s, o)
+	}
 	if s.History().Lesson.IsMachine() && !o.Narrated {
 		return writeMachineGIF(w, s, o, fitted)
 	}
