@@ -71,7 +71,9 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 		t.rule = rule{}
 	case t.Name == "isr-joined" && slices.ContainsFunc(h.Events, elects):
 		t.rule = rule{traits: early}
-	case e.Kind == event.MapBuilt && e.A == 0, e.Kind == event.OffsetCommitted && e.To == 0,
+	case (e.Kind == event.CleanStarted || e.Kind == event.MapBuilt) &&
+		h.Cause.Kind == event.CauseTimer && !slices.ContainsFunc(h.Events, isVerdict),
+		e.Kind == event.MapBuilt && e.A == 0, e.Kind == event.OffsetCommitted && e.To == 0,
 		e.Kind == event.LimitHeld && slices.ContainsFunc(h.Events, raisesLimits):
 		t.rule = rule{traits: early}
 	case e.Kind == event.ClientEpoch && e.B == 0 && !r.hasTold(event.Appended, e.Node),
@@ -96,6 +98,10 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 func (r *reader) hasTold(kind event.Kind, peer api.NodeID) bool {
 	return slices.ContainsFunc(r.turns,
 		func(t Turn) bool { return t.Event.Kind == kind && t.Event.Peer == peer })
+}
+
+func isVerdict(e event.Event) bool {
+	return e.Kind == event.RecordRemoved || e.Kind == event.RecordKept
 }
 
 func raisesLimits(e event.Event) bool { return e.Kind == event.LimitsRaised }

@@ -210,8 +210,7 @@ func (r *reader) findGap(t *Turn) {
 	for e.B = e.A; !lacks(e.B); {
 		e.B++
 	}
-	for i := range r.turns {
-		d := &r.turns[i]
+	for _, d := range slices.Concat(r.earlierRemovals(), r.turns) {
 		if d.Name != "drop" || d.From != t.From || d.partition() != t.partition() ||
 			!lacks(d.Event.From) {
 			continue
@@ -224,4 +223,16 @@ func (r *reader) findGap(t *Turn) {
 	t.call("fetched-gap")
 	t.light(RecordAt, t.From, e.B)
 	t.light(LogEnd, t.To, e.A)
+}
+
+// earlierRemovals are those of tombstones and markers before the conversation, with no address.
+func (r *reader) earlierRemovals() (turns []Turn) {
+	for step := 1; step < r.first; step++ {
+		for _, e := range r.timeline.Step(step).Events {
+			if e.Why == why.TombstoneExpired || e.Why == why.MarkerExpired {
+				turns = append(turns, Turn{Name: nameOf(&e), From: e.Node, Event: e})
+			}
+		}
+	}
+	return turns
 }

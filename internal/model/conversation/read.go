@@ -26,7 +26,7 @@ func Read(tl *trace.Timeline, first, last int, focus Focus) *Conversation {
 		return c
 	}
 	start := tl.World(c.First - 1)
-	r := reader{timeline: tl, start: start, kept: start, since: focus.Since,
+	r := reader{timeline: tl, first: c.First, start: start, kept: start, since: focus.Since,
 		senders:  map[int64]Address{},
 		requests: map[*api.Request]int{}, batches: map[batchID]batch{},
 		leaders: map[route]api.NodeID{}, missedMarker: map[api.NodeID]bool{}}
@@ -49,6 +49,7 @@ func Read(tl *trace.Timeline, first, last int, focus Focus) *Conversation {
 // reader cuts happenings into turns, whatever the focus.
 type reader struct {
 	timeline       *trace.Timeline
+	first          int // the step
 	turns          []Turn
 	at             Address
 	work, stepWork int

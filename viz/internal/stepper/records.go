@@ -140,11 +140,18 @@ func (w writer) addMarks(v *stepview.View, p *press) {
 // fillersMax is how many more records a scene's picture can name.
 const fillersMax = 3
 
-// appended lists the offsets that the turns write.
+// appended lists the records that the turns write or copy.
 func (s *Stepper) appended() (list []conversation.Record) {
 	add := func(t *conversation.Turn) {
-		if t.Event.Kind == event.Appended && t.Shows() {
-			list = append(list, t.Records...)
+		e := &t.Event
+		if e.Kind != event.Appended && e.Kind != event.Fetched || !t.Shows() {
+			return
+		}
+		for _, r := range t.Records {
+			r.Partition = subject.Partition{Topic: e.Topic, Index: e.Part}
+			if !slices.Contains(list, r) {
+				list = append(list, r)
+			}
 		}
 	}
 	for _, p := range s.presses {

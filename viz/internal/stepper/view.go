@@ -75,9 +75,11 @@ func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
 	p.words = turns.Words{Headline: s.texts.Say(lang, key),
 		Explanation: s.texts.Say(lang, says), Label: s.texts.Say(lang, "steps.start-label")}
 	r := s.Head.Run
-	if stops := r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name); key == "steps.start" &&
-		!r.Forked && !r.Live() && len(stops) > 0 && r.Steps[stops[0]] == p.Address.Step {
-		p.words.Headline = cmp.Or(r.Stops[stops[0]].Line.In(string(lang)), p.words.Headline)
+	for _, stop := range r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name) {
+		if key == "steps.start" && !r.Forked && !r.Live() && r.Steps[stop] == p.Address.Step {
+			p.words.Headline = cmp.Or(r.Stops[stop].Line.In(string(lang)), p.words.Headline)
+			break
+		}
 	}
 	return &p.words
 }
