@@ -39,7 +39,8 @@ var additions = []string{"broker", "topic", "partition", "producer", "consumer",
 
 // title names the lesson and, in the sandbox, the preset or challenge.
 func (s *snapshot) title() string {
-	if s.excerptPath() != nil {
+	if s.excerptPath() != nil || s.steps != nil && s.steps.Parent != nil &&
+		s.figure.Excerpt.Title != "" {
 		return s.figure.Excerpt.Title
 	}
 	r := s.run()

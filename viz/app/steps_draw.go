@@ -1,6 +1,8 @@
 package app
 
 import (
+	"slices"
+
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/machine"
@@ -43,6 +45,10 @@ func (s *snapshot) fitForSteps(in *view.Input) {
 	in.Cue.Actions = s.steps.CurrentActions(in.Cue.Actions)
 	if s.steps.AwaitsResult() {
 		in.Outcome, in.Outcomes = subject.Outcome{}, nil
+	}
+	if kept := s.steps.Outcomes(in.Cue.Owner, s.lang); in.Outcomes == nil && len(kept) > 0 &&
+		!slices.Contains(in.Cue.Parts.Hidden, "outcome") {
+		in.Outcome, in.Outcomes = kept[0], kept
 	}
 	in.Strip, in.Callouts, in.Moves, in.Panel = nil, nil, nil, &view.Panel{}
 	if in.Cue.Question = false; in.Machine != nil {

@@ -11,6 +11,7 @@ import (
 
 	"highwater/internal/testutil/suite"
 	"highwater/viz/draw"
+	"highwater/viz/internal/player"
 )
 
 const (
@@ -69,12 +70,25 @@ func TestEverySceneCanBeSteppedThrough(t *testing.T) {
 				require.NoError(t, s.OpenLink(
 					"#lesson="+l.ID+"&scene="+scene+"&steps=start&"+look[count%len(look)]))
 				checkEveryPress(t, s, steppedSizes[count%len(steppedSizes)])
-				last := s.run().Steps[slices.Max(s.run().StopsOf(scene))]
-				assert.Equal(t, last, s.Status().Step)
+				assert.Equal(t, endOfScene(s.run(), scene), s.Status().Step)
 				assert.Equal(t, "panel review", s.Status().Turn.Next.Line)
 			})
 		}
 	}
+}
+
+// endOfScene leaves out the preparation of advice or of a task, if the scene has a story before it.
+func endOfScene(r *player.Run, scene string) int {
+	var story []int
+	for _, stop := range r.StopsOf(scene) {
+		if player.InStory(&r.Stops[stop]) {
+			story = append(story, r.Steps[stop])
+		}
+	}
+	if len(slices.Compact(story)) > 1 {
+		return slices.Max(story)
+	}
+	return r.Steps[slices.Max(r.StopsOf(scene))]
 }
 
 func TestAnAccidentCanBeSteppedThrough(t *testing.T) {

@@ -85,7 +85,9 @@ func (t *Turn) restsOn(earlier *Turn) bool {
 		return earlier.Name == "collect-clean-offsets-response"
 	case "epoch-raised":
 		return earlier.Name == "bump-leader-epochs"
-	case "metadata-refused":
+	case "maker-rewound", "takes-over":
+		return e.Kind == event.LeaderChanged
+	case "metadata-refused", "metadata-accepted":
 		return e.Kind == event.GroupOffset
 	case "group-offset", "translated":
 		return e.Kind == event.OffsetCommitted

@@ -28,6 +28,10 @@ func choose(all []Turn, f *Focus, start *world.World, end Turn) (presses []Turn)
 			break
 		}
 	}
+	if n := len(presses); f.Since != 0 && n > 1 && presses[n-1].Kind == Time {
+		presses = presses[:n-1] // the clock has merely run on
+		presses[n-2].After = end.After
+	}
 	explained := map[pattern]bool{}
 	for i := range presses {
 		p := pattern{name: presses[i].Name + presses[i].Case}

@@ -9,6 +9,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/trace"
+	"highwater/core/world"
 	"highwater/internal/base/subject"
 )
 
@@ -139,13 +140,18 @@ func TestWithoutFilesAPassRemovesItsRecordsInOnePress(t *testing.T) {
 func TestTheResultNamesOnlyHarmOfItsOwnRange(t *testing.T) {
 	tl := played(t, "cluster", "topic orders", "producer shop enable.idempotence=false",
 		"drop-response shop", "produce shop orders records=(a=1)", "stop b1").Timeline()
-	last := func(first int, isExpected bool) Turn {
-		c := Read(tl, first, tl.Len(), Focus{})
-		c.Conclude(tl.World(first-1), isExpected)
-		return c.Turns[len(c.Turns)-1]
-	}
-	assert.Len(t, last(1, false).Harm, 1)
-	assert.NotEqual(t, Result, last(tl.Len(), false).Kind)
-	assert.Equal(t, Result, last(tl.Len(), true).Kind)
-	assert.Empty(t, last(tl.Len(), true).Harm)
+	end := tl.World(tl.Len())
+	assert.Empty(t, HarmBetween(tl.World(tl.Len()-1), end))
+	harm := HarmBetween(tl.World(0), end)
+	require.Len(t, harm, 1)
+	c := Read(tl, 1, tl.Len(), Focus{})
+	c.Conclude([][]world.Damage{harm})
+	assert.Equal(t, c.Turns[named(t, c, "append-again")].Address, c.Turns[len(c.Turns)-1].Cause)
+}
+
+func TestAnOKForASingleCopyIsNeverFolded(t *testing.T) {
+	tl := played(t, "cluster brokers=2", "topic orders replicas=2", "producer shop",
+		"produce shop orders count=1", "stop b2", "produce shop orders count=1").Timeline()
+	c := Read(tl, 1, tl.Len(), Focus{})
+	assert.EqualValues(t, 1, c.Turns[named(t, c, "ok-alone")].Event.From)
 }

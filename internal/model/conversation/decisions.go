@@ -67,6 +67,12 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 		id := batchID{e.Node, e.From}
 		t.Records = r.batches[id].records
 		r.batches[id] = batch{records: t.Records, retry: *e}
+		if isPutAhead(e, h.Events) {
+			t.Case, t.rule = "ahead", rule{essential, whole}
+		}
+	case e.Kind == event.ClientFailed && e.Code == errcode.RequestTimedOut &&
+		e.Why == why.FailRetries:
+		t.Case = "no-retries"
 	case e.Kind == event.BrokerUp && h.Index > 0: // one of many that a command starts
 		t.rule = rule{}
 	case t.Name == "isr-joined" && slices.ContainsFunc(h.Events, elects):

@@ -29,10 +29,14 @@ func (f *Focus) emphasise(all []Turn) {
 			recallCommit(all[:i], t)
 		}
 		switch kind := t.Event.Kind; {
+		case f.HarmedAt != 0 && t.At > f.HarmedAt && !t.has(always) &&
+			slices.Contains(recovery, t.Name):
+			t.rank = housekeeping
 		case t.Name == "append" && t.Case == "plain" &&
 			t.After.Of(t.From).Partition(t.Event.Topic, 1) != nil:
 			t.Case = "partitioned"
-		case f.ShowsRequests && (t.Name == "produce" || t.Name == "produce-numbered"):
+		case f.ShowsRequests && (t.Name == "produce" || t.Name == "produce-numbered" ||
+			t.Name == "lost" && t.From.IsClient()):
 			t.traits |= perOffset
 		case t.rank > housekeeping && kind != event.Fetched && kind != event.Appended &&
 			slices.Contains(f.Stressed, t.Name):
@@ -45,6 +49,11 @@ func (f *Focus) emphasise(all []Turn) {
 		}
 	}
 }
+
+// recovery is the routine that follows an accident, and explains nothing of it.
+var recovery = []string{"produce", "produce-numbered", "append", "ok", "ok-leader", "ok-alone",
+	"fetch-behind", "fetched-behind", "fetched", "fetch", "fetch-next", "hw", "hw-waits",
+	"caught-up", "alter-partition", "isr-joined", "commit", "p-bump-wanted", "p-rewrite", "p-epoch"}
 
 // turnsOnSequence reports whether a sequence number has changed the course of a write.
 func (t *Turn) turnsOnSequence() bool {
@@ -73,7 +82,14 @@ func (t *Turn) dropSequence() {
 var withinSite = []string{"produce", "produce-numbered", "produce-again", "ok", "ok-leader",
 	"ok-again", "rejected", "p-retry", "p-rewrite", "p-bump-wanted", "member-joined",
 	"rebalance-started", "partition-assigned", "group-blocked", "command-routine", "lso", "hw",
-	"commit"}
+	"commit", "ok-alone"}
+
+// mirrorSetup and epochSetup are told only by a scene that plays a mirror's states or its epochs.
+var (
+	mirrorSetup = []string{"mirror", "describe-cluster-mirrors",
+		"describe-cluster-mirrors-response"}
+	epochSetup = []string{"bump-leader-epochs", "epoch-raised"}
+)
 
 func (f *Focus) emphasiseSites(t *Turn) {
 	if t.From.IsMaker() || t.Event.Peer.IsMaker() {
@@ -82,6 +98,14 @@ func (f *Focus) emphasiseSites(t *Turn) {
 	if slices.Contains(withinSite, t.Name) || t.Event.Why == why.SequenceGap ||
 		t.Event.Code == errcode.NotLeaderOrFollower {
 		t.rule = rule{}
+	}
+	if f.Stressed != nil && !slices.Contains(f.Stressed, "mirror") && t.Case != "retry" &&
+		(slices.Contains(mirrorSetup, t.Name) ||
+			!f.ShowsEpochs && slices.Contains(epochSetup, t.Name)) {
+		t.rank = companion
+	}
+	if f.ShowsEpochs && t.Name == "command" {
+		t.traits &^= upsets
 	}
 	if t.Name == "append-again" {
 		t.call("append")
@@ -123,6 +147,9 @@ func (t *Turn) stressEpoch() {
 			t.Case = "epoch"
 		}
 		return
+	case "partition-assigned":
+		t.compareSeenEpoch()
+		return
 	case "fetch-mirror":
 		t.rank = companion
 		return
@@ -134,7 +161,10 @@ func (t *Turn) stressEpoch() {
 	}
 	if r := replicaOf(t.After, node, t.partition()); r != nil {
 		epoch, _ := r.Log.Epochs.EpochAt(offset)
-		t.Case = "epoch"
+		if t.Case = "epoch"; t.Name == "copy-mirror" && r.LeaderEpoch > epoch {
+			t.Case = "ahead"
+		}
+		t.traits &^= perOffset
 		t.note("epoch", int64(epoch))
 		t.note("own", int64(r.LeaderEpoch))
 	}

@@ -29,6 +29,8 @@ type Focus struct {
 	ShowsSites, ShowsEpochs bool
 	// Since leaves out the earlier part of a long first step.
 	Since api.Time
+	// HarmedAt, unless it is 0, is when an accident's last harm was done.
+	HarmedAt api.Time
 	// Stressed names the kinds of events that are among the last to be folded.
 	Stressed []string
 }

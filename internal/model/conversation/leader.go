@@ -131,3 +131,26 @@ func (t *Turn) compareTombstones(r *broker.Replica) {
 		}
 	}
 }
+
+// takeovers are those of leaders that lack acknowledged records. The loss is final only when such a
+// broker learns of its election.
+func takeovers(h *trace.Happening, before, after *world.World) (turns []Turn) {
+	if h.Message == nil || !h.Message.Answer || h.Message.Request.Kind != api.FetchMetadataLog {
+		return nil
+	}
+	for _, d := range HarmBetween(before, after) {
+		r := replicaOf(after, h.Message.To, d.TP)
+		if d.Kind != "lost" || r == nil || r.Leader != h.Message.To || d.To <= r.Log.EndOffset {
+			continue
+		}
+		if n := len(turns); n == 0 || turns[n-1].partition() != d.TP {
+			turns = append(turns, leaderTurn("takes-over", r, 0))
+		}
+		if t := &turns[len(turns)-1]; t.Test == nil || t.Test.Operands[1] < d.To {
+			t.Event.To, t.Lit = r.Log.EndOffset, nil
+			t.compare("lacks", r.Log.EndOffset, d.To)
+			t.light(LogEnd, r.Leader, r.Log.EndOffset)
+		}
+	}
+	return turns
+}

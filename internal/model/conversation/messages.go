@@ -185,6 +185,8 @@ func (r *reader) nameCopy(response *Turn, decisions []Turn) {
 			replicaOf(r.kept, d.From, d.partition()).Log.Producers.Open() != nil:
 			d.Name, r.missedMarker[d.From] = "copy-open", true
 			r.markerEnds(d)
+		case response.Name == "fetched-gap" && response.Event.A == 0:
+			d.Name = "copy-fresh"
 		case response.Name == "fetched-gap":
 			d.Name = "copy-gap"
 		default:

@@ -7,6 +7,7 @@ import (
 	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/mirror"
+	"highwater/core/mirrormaker"
 	"highwater/core/why"
 	"highwater/core/world"
 )
@@ -128,4 +129,52 @@ func (r *reader) mergeTranslation(t *Turn) {
 			return
 		}
 	}
+}
+
+// compareSeenEpoch is the test that a consumer passes when it accepts the leader of a copy.
+func (t *Turn) compareSeenEpoch() {
+	m := t.After.MemberByID(t.From)
+	leader := t.After.Clusters[m.Cluster].LeaderReplica(t.Event.Topic, t.Event.Part)
+	if leader == nil || leader.Mirror == nil {
+		return
+	}
+	for _, p := range t.After.Pointers(m.Cluster, t.partition()) {
+		seen := mirror.EpochBelow(leader.Log, p.Offset)
+		if p.Committed() && p.Group == m.Group && 0 <= seen && seen <= leader.LeaderEpoch {
+			t.Kind = Decision
+			t.call("metadata-accepted")
+			t.compare("fresh-epoch", int64(leader.LeaderEpoch), int64(seen))
+		}
+	}
+}
+
+// makerPlace is a partition that one MirrorMaker 2 reads.
+type makerPlace struct {
+	maker api.NodeID
+	mirrormaker.Partition
+}
+
+// rewinds finds a MirrorMaker 2 that has gone back in a truncated log, which emits no event.
+func (r *reader) rewinds(w *world.World) (turns []Turn) {
+	for _, m := range w.Makers {
+		for _, errand := range m.Errands {
+			fetch, ok := errand.Body.(*mirrormaker.Fetch)
+			for i := 0; ok && errand.Side == mirrormaker.Source && i < len(fetch.From); i++ {
+				p := fetch.From[i]
+				place := makerPlace{maker: m.ID, Partition: p.Partition}
+				was, topic := r.makerOffsets[place], w.TopicIndex(p.Topic)
+				r.makerOffsets[place] = p.Offset
+				source := w.Clusters[m.Ends[mirrormaker.Source]].LeaderReplica(topic, p.Number)
+				if p.Offset < was && source != nil && source.Log.EndOffset < was {
+					t := Turn{Kind: Decision, From: m.ID, Event: event.Event{Node: m.ID,
+						Topic: topic, Part: p.Number, From: was, To: p.Offset}}
+					t.call("maker-rewound")
+					t.compare("beyond-end", was, source.Log.EndOffset)
+					t.light(LogEnd, source.Leader, source.Log.EndOffset)
+					turns = append(turns, t)
+				}
+			}
+		}
+	}
+	return turns
 }

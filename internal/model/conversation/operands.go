@@ -91,6 +91,11 @@ func (t *Turn) addTest(w *world.World) {
 			t.light(CleanOffset, p.Node, int64(p.MCCO))
 		}
 		t.compareLowest("mtro", offsets, int64(r.Coordinator.MTRO))
+		if mtro := int64(r.Coordinator.MTRO); e.Why == why.TombstonesHeld && e.A < mtro {
+			t.Case = "below"
+			t.note("kept", mtro)
+			t.compare("mtro-kept", mtro, e.A)
+		}
 	}
 }
 

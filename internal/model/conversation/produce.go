@@ -74,6 +74,9 @@ func (r *reader) produce(t *Turn, decisions []Turn) {
 func (r *reader) produceResponse(t *Turn) {
 	if t.call("ok"); t.Wire.Request.Acks == 1 {
 		t.call("ok-leader")
+	} else if leader := replicaOf(r.kept, t.From, t.partition()); leader != nil &&
+		len(leader.ISR) == 1 && len(leader.Books) > 0 {
+		t.call("ok-alone")
 	}
 	if i, seen := r.requests[t.Wire.Request]; seen && i+1 < len(r.turns) {
 		if t.To.IsMaker() {
@@ -171,4 +174,14 @@ func (r *reader) awaitsRetry(request *Turn) bool {
 		}
 	}
 	return false
+}
+
+// isPutAhead reports whether a batch goes back into its queue before an older one that has failed
+// with it.
+func isPutAhead(retry *event.Event, events []event.Event) bool {
+	older := events[:slices.Index(events, *retry)]
+	return retry.A == 0 && slices.ContainsFunc(older, func(e event.Event) bool {
+		return e.Kind == retry.Kind && e.Node == retry.Node && e.Topic == retry.Topic &&
+			e.Part == retry.Part && e.From < retry.From
+	})
 }

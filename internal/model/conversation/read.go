@@ -29,7 +29,8 @@ func Read(tl *trace.Timeline, first, last int, focus Focus) *Conversation {
 	r := reader{timeline: tl, first: c.First, start: start, kept: start, since: focus.Since,
 		senders:  map[int64]Address{},
 		requests: map[*api.Request]int{}, batches: map[batchID]batch{},
-		leaders: map[route]api.NodeID{}, missedMarker: map[api.NodeID]bool{}}
+		leaders: map[route]api.NodeID{}, missedMarker: map[api.NodeID]bool{},
+		makerOffsets: map[makerPlace]int64{}}
 	tl.Observe(c.First, c.Last, r.before, r.after)
 	c.Last = r.at.Step
 	end := Turn{Address: Address{Step: c.Last, Happening: r.at.Happening + 1},
@@ -65,6 +66,7 @@ type reader struct {
 	leaders  map[route]api.NodeID // to which the latest batch went
 	// missedMarker has the followers that have fetched past the place of a removed marker.
 	missedMarker map[api.NodeID]bool
+	makerOffsets map[makerPlace]int64
 }
 
 func (r *reader) before(h trace.Happening, w *world.World) bool {
@@ -96,7 +98,8 @@ func (r *reader) after(h trace.Happening, w *world.World) bool {
 	if h.At < r.since {
 		return true
 	}
-	turns := append(r.decisions(&h, w), leaderDecisions(&h, r.kept, w)...)
+	turns := slices.Concat(r.decisions(&h, w), leaderDecisions(&h, r.kept, w),
+		takeovers(&h, r.kept, w), r.rewinds(w))
 	switch {
 	case h.Message != nil && (!r.message.Idle || len(turns) > 0 || isLate(&h)):
 		turns = slices.Insert(turns, 0, r.delivery(&h, turns))

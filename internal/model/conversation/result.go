@@ -7,25 +7,47 @@ import (
 	"highwater/core/world"
 )
 
-// Conclude adds a last turn that names the harm done since a world. Unless it is expected, there
-// is none without harm.
-func (c *Conversation) Conclude(since *world.World, isExpected bool) {
+// resultsMax is how many causes of harm get a turn.
+const resultsMax = 3
+
+// Conclude adds a last turn for each group of harm, or one that has none.
+func (c *Conversation) Conclude(harms [][]world.Damage) {
 	if len(c.Turns) == 0 {
 		return
 	}
-	last := &c.Turns[len(c.Turns)-1]
-	t := Turn{Address: last.Address, Kind: Result, Name: "result", At: last.At,
-		Event: event.Event{Topic: -1}, Before: last.After, After: last.After}
-	t.Address.Cut++
-	for _, d := range last.After.Damage() {
-		isOld := func(old world.Damage) bool {
-			return old.Kind == d.Kind && old.TP == d.TP && old.At == d.At && old.Count == d.Count
-		}
-		if !slices.ContainsFunc(since.Damage(), isOld) {
-			t.Harm = append(t.Harm, d)
-		}
+	if len(harms) == 0 {
+		harms = [][]world.Damage{nil}
 	}
-	if t.Harm != nil || isExpected {
+	for _, harm := range harms[:min(len(harms), resultsMax)] {
+		last := &c.Turns[len(c.Turns)-1]
+		t := Turn{Address: last.Address, Kind: Result, Name: "result", At: last.At, Harm: harm,
+			Event: event.Event{Topic: -1}, Before: last.After, After: last.After}
+		if t.Address.Cut++; harm != nil {
+			t.Cause = c.finder(harm[0])
+		}
 		c.Turns = append(c.Turns, t)
 	}
+}
+
+// finder is the first turn after which the world has some damage.
+func (c *Conversation) finder(d world.Damage) Address {
+	for i := range c.Turns {
+		if slices.ContainsFunc(c.Turns[i].After.Damage(),
+			func(o world.Damage) bool { return isSameDamage(&o, &d) }) {
+			return c.Turns[i].Address
+		}
+	}
+	return Address{}
+}
+
+func isSameDamage(a, b *world.Damage) bool {
+	return a.Kind == b.Kind && a.TP == b.TP && a.At == b.At
+}
+
+// HarmBetween is the damage that has appeared or grown from one world to a later one.
+func HarmBetween(before, after *world.World) []world.Damage {
+	return slices.DeleteFunc(slices.Clone(after.Damage()), func(d world.Damage) bool {
+		return slices.ContainsFunc(before.Damage(),
+			func(old world.Damage) bool { return isSameDamage(&old, &d) && old.Count == d.Count })
+	})
 }

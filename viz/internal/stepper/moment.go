@@ -4,7 +4,9 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
+	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
@@ -22,6 +24,30 @@ func (s *Stepper) State() *player.State {
 // AwaitsResult reports whether all has happened, and only the next press says what it comes to.
 func (s *Stepper) AwaitsResult() bool {
 	return !s.isAtEnd() && s.presses[s.at+1].Kind == conversation.Result
+}
+
+// Outcomes are those of the latest stop that has been told, for as long as they hold, and if they
+// have that owner. Those of the last stop wait for the result.
+func (s *Stepper) Outcomes(owner string, lang i18n.Lang) []subject.Outcome {
+	r, p := s.Head.Run, s.current()
+	if r.Live() || r.Forked || s.isAtEnd() {
+		return nil
+	}
+	for _, i := range slices.Backward(r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name)) {
+		stop, step := &r.Stops[i], r.Steps[i]
+		if step >= s.presses[s.at+1].Address.Step || !player.InStory(stop) {
+			continue
+		}
+		if stop.Outcome == "" || stop.Picture.Owner != owner {
+			return nil
+		}
+		now := stop.OutcomesAt(p.After, r.Timeline, s.toldStep(), string(lang))
+		if slices.Equal(now, stop.OutcomesAt(r.World(step), r.Timeline, step, string(lang))) {
+			return now
+		}
+		break
+	}
+	return nil
 }
 
 func (s *Stepper) toldStep() int {

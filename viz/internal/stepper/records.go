@@ -34,8 +34,8 @@ func (w writer) card(p *press, title string) *stepview.Card {
 		c.RecordCount += int(batches[i].Count)
 	}
 	c.Records = w.cells(p)
-	if b := p.numberedBatch(); b != nil { // its header has them
-		decides := p.Name != "produce"
+	if len(batches) > 0 && !p.Message.Response { // its header has them, or -1
+		b, decides := &batches[0], p.Name != "produce" && p.numberedBatch() != nil
 		c.Add("producerId", fmt.Sprint(b.ProducerID), decides)
 		c.Add("producerEpoch", fmt.Sprint(b.ProducerEpoch), false)
 		c.Add("baseSequence", fmt.Sprint(b.BaseSequence), decides)
@@ -97,6 +97,19 @@ func (s *Stepper) mapped() *event.Event {
 	return nil
 }
 
+// doomed lists the records that the pass under way has dropped. The world has them until its end.
+func (s *Stepper) doomed() (list []conversation.Object) {
+	for i := s.at; i > 0 && s.presses[i].After == s.current().After; i-- {
+		if p := s.presses[i]; p.Event.Kind == event.RecordRemoved && p.Events == nil {
+			for _, r := range p.Records {
+				list = append(list, conversation.Object{Part: conversation.RecordAt, Node: p.From,
+					TP: api.TP{Topic: p.Event.Topic, Partition: p.Event.Part}, Offset: r.Offset})
+			}
+		}
+	}
+	return list
+}
+
 // lit is what a turn compares. For a fold, it is the few records that its turns change.
 func (p *press) lit() (list []conversation.Object) {
 	const ringsMax = 6
@@ -118,8 +131,10 @@ func (p *press) lit() (list []conversation.Object) {
 
 // addMarks lights what the turn compares. A batch that is being tested stays beside its test.
 func (w writer) addMarks(v *stepview.View, p *press) {
-	for _, o := range p.lit() {
-		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o)}
+	doomed := w.doomed()
+	for _, o := range slices.Concat(p.lit(), doomed) {
+		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o),
+			IsStruck: slices.Contains(doomed, o)}
 		if o.Part == conversation.LogEnd {
 			mark.End = w.in.Say("steps.log-end", "n", o.Offset)
 		}
@@ -184,7 +199,7 @@ func (s *Stepper) Widen(cue *view.Cue) {
 
 func partitionsOf(w *world.World) (names []string) {
 	for topic := range int32(cluster.Topics(w)) {
-		for part := range int32(cluster.Partitions(w, topic)) {
+		for part := range int32(max(cluster.Partitions(w, topic), 1)) {
 			names = append(names, w.PartName(topic, part))
 		}
 	}

@@ -114,6 +114,8 @@ func (w writer) node(p *press, id api.NodeID) stepview.Node {
 		return n
 	}
 	switch n.Name = p.After.Name(id); {
+	case id.IsMaker():
+		n.Name, n.Title = "mirrormaker", "MirrorMaker"
 	case id.IsClient():
 		n.Title = n.Name
 	case id.IsBroker() && p.told != nil && p.told.NamesClusters():

@@ -97,6 +97,9 @@ func (v *View) drawCard(k ui.Kit, b draw.Box) {
 	}
 	words := k.T.Words(theme.Lead).Bold().In(ink)
 	k.TextIn(title, v.Card.Title, fitted(v.Card.Title, words, title.W))
+	if len(v.Card.Deciding)+v.Card.RecordCount == 0 {
+		k.TextIn(body, v.Say("steps.no-fields"), k.T.Words(theme.Body).In(k.T.Mute))
+	}
 	drawDeciding(k, v.Card.drawRecords(k, body), v.Card.Deciding)
 }
 

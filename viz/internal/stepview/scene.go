@@ -89,7 +89,8 @@ func (s scene) quieten() {
 	}
 	for i := range s.ops {
 		op := &s.ops[i]
-		if op.Layer == draw.Links && op.N > 0 && !slices.ContainsFunc(s.Points(op), isInActor) {
+		if op.Layer == draw.Links && op.N > 0 && s.Groups[op.Group].Role != draw.RoleMarker &&
+			!slices.ContainsFunc(s.Points(op), isInActor) {
 			op.Fill, op.Edge = op.Fill.Fade(opacity), op.Edge.Fade(opacity)
 		}
 	}
@@ -108,24 +109,41 @@ func (s scene) isInOtherLog(group int, partition string) bool {
 // light rings what the turn is about. If the picture has none of that, it rings who decides.
 func (v *View) light(k ui.Kit, s scene) {
 	const apart, stroke, opacity = 1.5, 3.5, 0.9
-	var boxes, ends []draw.Box
+	var boxes, ends, struck []draw.Box
 	for _, m := range v.Marks {
-		if found := s.boxesOf(m); m.End == "" {
+		if found := s.boxesOf(m); m.IsStruck {
+			struck = append(struck, found...)
+		} else if m.End == "" {
 			boxes = append(boxes, found...)
 		} else if len(found) > 0 && !slices.Contains(ends, found[0]) { // replicas may share a row
 			ends = append(ends, found[0])
 			s.drawEnd(k, m, found[0])
 		}
 	}
-	if boxes == nil && ends == nil && v.row().Shape == Note {
+	if boxes == nil && ends == nil && struck == nil && v.row().Shape == Note {
 		boxes = s.boxesOf(Mark{Node: v.row().From})
 	}
 	ring := draw.Edge(k.T.Flight.Edge.Fade(opacity), stroke).Round(radius).MayCross()
 	for i, b := range boxes {
 		if slices.Index(boxes, b) == i {
-			named(k, "lit "+b.String(), b, func() { k.Rect(b.Inset(-apart), ring) })
+			named(k, "lit "+b.String(), b, func() {
+				k.At(draw.Labels, func() { k.Rect(b.Inset(-apart), ring) }) // under its timer
+			})
 		}
 	}
+	for i, b := range struck {
+		if slices.Index(struck, b) == i {
+			strike(k, b)
+		}
+	}
+}
+
+func strike(k ui.Kit, record draw.Box) {
+	ink, b := draw.Edge(k.T.Gone.Edge, lineWidth).MayCross(), record.Inset(clearance)
+	named(k, "struck "+record.String(), record, func() {
+		k.Rect(record, ink.Round(radius))
+		k.Line(ink, draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Y))
+	})
 }
 
 // obstacles are what a route should keep off: actors, and the words and lines between them.

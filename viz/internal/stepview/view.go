@@ -69,6 +69,8 @@ type Mark struct {
 	Name, Partition string
 	// End, unless it is empty, labels the place after that record, which is then what is meant.
 	End string
+	// IsStruck marks a record that is about to go.
+	IsStruck bool
 }
 
 // Sheet is what the reader has opened. Its value is the action of the command that does so.

@@ -115,6 +115,9 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 	} else if f.live != nil {
 		label.Note = f.replicaNote(h.broker, tp)
 	}
+	if f.live != nil && f.in.Steps != nil && node.Condition(f.World, h.broker) == node.Slow {
+		label.Note = node.Slow.Text(f.in, text.Words) // otherwise its button says so
+	}
 	if f.live != nil && state == node.Leader &&
 		!cluster.ActsAsLeader(f.World, h.broker, tp.Topic, tp.Partition) {
 		label.State, label.Tint = []string{f.in.Say("flow.leader-elect")}, f.T.Wait

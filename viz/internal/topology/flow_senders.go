@@ -124,6 +124,11 @@ func (f *flow) drawOutbox(b draw.Box, id api.NodeID) {
 		w = f.in.Before
 	}
 	batch := unwritten(w, id)
+	if p := cluster.Producer(w, id); batch == nil && f.in.Steps != nil &&
+		p != nil && p.Pending() > 0 {
+		f.drawWaiting(b, w.Name(id)) // the steps say that it keeps a record until its OK
+		return
+	}
 	if batch == nil {
 		f.drawVacancy(b)
 		return

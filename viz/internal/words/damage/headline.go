@@ -35,3 +35,11 @@ func Worst(texts *i18n.Texts, lang i18n.Lang, w *world.World,
 	}
 	return "", ""
 }
+
+// Groups sorts damage by kind, worst first, and parts it by cause.
+func Groups(all []world.Damage) (groups [][]world.Damage) {
+	for _, kind := range Kinds {
+		groups = append(groups, byCause(all, kind)...)
+	}
+	return groups
+}

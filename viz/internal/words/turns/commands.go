@@ -26,6 +26,9 @@ func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
 	if t.After.MemberByID(t.From) != nil && c.texts.Has("turn.verb-"+verb+"-member") {
 		return headline, c.say("turn.verb-" + verb + "-member")
 	}
+	if verb == "slow" && explanation != "" { // the end of a delay has no hint
+		return headline, c.say("turn.slowed")
+	}
 	// The first argument is a name of the author's choice.
 	for i, argument := range strings.Fields(arguments) {
 		name, _, _ := strings.Cut(argument, "=")

@@ -50,5 +50,5 @@ func (c *Told) test(t *conversation.Test) (formula, legend string) {
 	for i, n := range legible(t) {
 		args = append(args, "xyz"[i:i+1], n)
 	}
-	return c.say("turn.test-"+t.Name, args...), c.say("turn.test-" + t.Name + "-legend")
+	return c.say("turn.test-"+t.Name, args...), c.say("turn.test-"+t.Name+"-legend", args...)
 }

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/lesson"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
@@ -36,7 +37,7 @@ func RangeAt(r *player.Run, f *player.Figure, beat float32) Range {
 		if len(span.Stops) > 0 {
 			if scene := r.SceneAt(span.Stops[0]); scene.Name != "" &&
 				r.StopsOf(scene.Name)[0] == span.Stops[0] {
-				steps.First = min(steps.First, scene.From+1)
+				steps.First = min(steps.First, SceneRange(r, scene.Name).First)
 			}
 		}
 		if steps.First <= steps.Last {
@@ -46,13 +47,49 @@ func RangeAt(r *player.Run, f *player.Figure, beat float32) Range {
 	return SceneRange(r, r.SceneAt(r.StopAhead(beat)).Name)
 }
 
-// SceneRange covers a scene from its mark to its last stop. A run without stops is one scene.
+// SceneRange covers a scene's story, with the writes that lead to its first stop.
+// A run without stops is one scene.
 func SceneRange(r *player.Run, scene string) Range {
 	stops := r.StopsOf(scene)
 	if len(stops) == 0 {
 		return Range{First: 1, Last: r.Timeline.Len()}
 	}
-	return Range{First: r.SceneAt(stops[0]).From + 1, Last: r.Steps[stops[len(stops)-1]]}
+	whole := Range{First: r.SceneAt(stops[0]).From + 1, Last: r.Steps[stops[len(stops)-1]]}
+	story := slices.DeleteFunc(stops, func(i int) bool { return !player.InStory(&r.Stops[i]) })
+	if len(story) == 0 || r.Steps[story[0]] == r.Steps[story[len(story)-1]] {
+		return whole
+	}
+	whole.Last = r.Steps[story[len(story)-1]]
+	if !concernsRecords(r, whole.First, r.Steps[story[0]]) {
+		whole.First = r.Steps[story[0]] + 1
+	}
+	return whole
+}
+
+// concernsRecords reports whether some steps send, write or judge an application's record.
+func concernsRecords(r *player.Run, first, last int) bool {
+	kinds := []event.Kind{event.ClientAppended, event.Appended, event.RecordKept}
+	for step := first; step <= last; step++ {
+		for _, e := range r.Timeline.Step(step).Events {
+			if slices.Contains(kinds, e.Kind) &&
+				!strings.HasPrefix(cluster.TopicName(r.World(last), e.Topic), "__") {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// closingStop is the stop of the lesson's own story at which a range ends, or nil.
+func closingStop(r *player.Run, steps Range) (closing *lesson.Stop) {
+	for i := range r.Stops {
+		stop := &r.Stops[i]
+		if !r.Forked && !r.Live() && r.Steps[i] == steps.Last && stop.Scene.From < steps.Last &&
+			player.InStory(stop) && stop.Line != (lesson.Say{}) {
+			closing = stop
+		}
+	}
+	return closing
 }
 
 // On a running clock, a move counts as a cause for moveReach. Without one, only the last
@@ -135,6 +172,12 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 		return focus
 	}
 	focus.Subject = harmed(harms(w))
+	for _, d := range harms(w) {
+		focus.HarmedAt = max(focus.HarmedAt, d.Records[len(d.Records)-1].At)
+		if d.Kind == "reordered" && r.IsMachine() { // the overtaking record matters too
+			focus.ShowsRequests, focus.Subject = true, nil
+		}
+	}
 	if first, at := opening(r, steps.Last); first == steps.First && steps.Read < first {
 		focus.Since = at
 	}

@@ -58,7 +58,8 @@ func TestGoldenConversations(t *testing.T) {
 		"full-file": "segments", "number": "idempotence", "slow-follower": "high-watermark",
 		"lowest-mcco": "mcco-mtro", "homecoming": "failback", "atomic": "transactions",
 		"short-scan": "index", "clean-transfer": "tombstones-and-markers",
-		"revived-transfer": "wrong-marker", "blackout": "failover", "stall": "epoch-ratchet"} {
+		"revived-transfer": "wrong-marker", "blackout": "failover", "stall": "epoch-ratchet",
+		"newcomer": "new-replica", "early-ok": "leader-change"} {
 		golden.File(t, "testdata/"+scene+".txt", printed(t, play(t, id, ""), scene))
 	}
 }
@@ -92,9 +93,11 @@ func TestEveryFigureOfTheBook(t *testing.T) {
 				}
 				assert.NotEmpty(t, live.Session.ConversationLines())
 				r, stops := player.RunOf(live.Session.History()), live.Session.FigureReport().Stops
-				own := turns.Range{First: r.Steps[r.FindStop(stops[0].ID)] + 1,
-					Last: r.Steps[r.FindStop(stops[len(stops)-1].ID)]}
-				checkRange(t, r, own)
+				stepAt := func(stop int) int {
+					require.NoError(t, live.Session.Do("seek stop="+stops[stop].ID))
+					return live.Session.FigureReport().Step
+				}
+				checkRange(t, r, turns.Range{First: stepAt(0) + 1, Last: stepAt(len(stops) - 1)})
 				_, scene, _ := strings.Cut(f.Scene(), "/")
 				checkRange(t, r, turns.SceneRange(r, scene))
 			})
@@ -164,7 +167,7 @@ func checkWords(t *testing.T, told *turns.Told) {
 	check := func(turn *conversation.Turn) string {
 		w := told.Words(turn)
 		assert.NotEmpty(t, w.Label, turn.Name)
-		assert.True(t, strings.HasSuffix(w.Headline, "."), "%s: %q", turn.Name, w.Headline)
+		assert.Regexp(t, `[.?]$`, w.Headline, turn.Name)
 		assert.NotRegexp(t, raw, strings.Join(append(w.WhatIf, w.Headline, w.Explanation, w.Label,
 			w.Formula, w.Legend, w.Origin), " "), turn.Name)
 		return w.Headline
@@ -185,4 +188,10 @@ func BenchmarkTell(b *testing.B) {
 	for b.Loop() {
 		turns.Tell(all, i18n.EN, r, turns.SceneRange(r, "key-returns"))
 	}
+}
+
+func TestMirrorMakerGoesBackInATruncatedLogAndIsNotStoppedByTheAdvice(t *testing.T) {
+	told := printed(t, play(t, "unclean-source", "mirrormaker"), "unnoticed")
+	assert.Contains(t, told, "goes back from offset 2 to 1")
+	assert.NotContains(t, told, "shut down")
 }

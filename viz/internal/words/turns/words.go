@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/event"
+	"highwater/core/lesson"
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/model/conversation"
@@ -25,6 +26,8 @@ type Told struct {
 
 	run   *player.Run
 	texts *i18n.Texts
+	// closing, unless it is nil, gives the result the scene's own last words.
+	closing *lesson.Stop
 }
 
 // Words are what is said of a turn, in the markup of lessons. Headline and Label are never empty.
@@ -48,7 +51,12 @@ func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) *Told {
 	c := &Told{Conversation: conversation.Read(r.Timeline, first, steps.Last, focus),
 		Focus: focus, Lang: lang, run: r, texts: texts.WithBrokers(r.ShownBrokers())}
 	if c.Last == steps.Last && first <= c.Last {
-		c.Conclude(r.World(max(steps.First-1, 0)), r.Forked && !r.Live())
+		harm := conversation.HarmBetween(r.World(max(steps.First-1, 0)), r.World(c.Last))
+		if c.closing = closingStop(r, steps); c.closing != nil {
+			c.Conclude(nil)
+		} else if len(harm) > 0 || r.Forked && !r.Live() {
+			c.Conclude(damage.Groups(harm))
+		}
 	}
 	return c
 }
@@ -62,6 +70,10 @@ func (c *Told) Words(t *conversation.Turn) (w Words) {
 	switch {
 	case t.Kind == conversation.Fold && len(t.Folded) > 0:
 		w = c.fold(t)
+	case t.Kind == conversation.Result && c.closing != nil:
+		w.Headline = c.closing.Line.In(string(c.Lang))
+		w.Explanation = c.closing.Say.In(string(c.Lang))
+		return w
 	case t.Harm != nil:
 		w.Headline, w.Explanation = damage.Worst(c.texts, c.Lang, t.After, t.Harm)
 		return w // it may begin with a topic's name, which keeps its case
@@ -155,6 +167,11 @@ func caseOf(t *conversation.Turn) string {
 		return "down"
 	case t.Name == "lost" && slices.Contains(closings, t.Wire.Lost):
 		return "closed"
+	case t.Name == "lost" && !t.Message.Response && t.From.IsClient() && t.Records != nil &&
+		t.Wire.Lost != why.BehindLost:
+		return "write"
+	case t.Name == "lost" && t.Wire.Lost == why.BehindLost:
+		return "behind"
 	case t.Name == "lost" && t.Message.Response:
 		return "response"
 	case e.Kind == event.MirrorState && e.Why == why.None:
