@@ -1,5 +1,16 @@
 // The development server records a figure on request. The one nearest to the reader is next.
 
+/**
+ * Makes a change without moving the heading that the address names, if that is in view.
+ * @param {() => void} change
+ */
+function keepTarget(change) {
+  const top = () => document.querySelector(":target")?.getBoundingClientRect().top ?? Infinity;
+  const before = top();
+  change();
+  if (Math.abs(before) < innerHeight) scrollBy({ top: top() - before, behavior: "instant" });
+}
+
 /** @param {(scene: HTMLElement) => void} wireScene */
 async function fetchShown(wireScene) {
   const distance = (/** @type {Element} */ node) => Math.abs(node.getBoundingClientRect().top);
@@ -15,8 +26,10 @@ async function fetchShown(wireScene) {
       continue;
     }
     const scene = new DOMParser().parseFromString(text, "text/html").body.children[0];
-    place.replaceWith(scene);
-    wireScene(/** @type {HTMLElement} */ (scene));
+    keepTarget(() => {
+      place.replaceWith(scene);
+      wireScene(/** @type {HTMLElement} */ (scene));
+    });
   }
 }
 
