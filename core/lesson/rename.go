@@ -9,6 +9,7 @@ import (
 	"highwater/core/amount"
 	"highwater/core/line"
 	"highwater/internal/base/brokerids"
+	"highwater/internal/base/stems"
 	"highwater/internal/model/drill"
 )
 
@@ -44,6 +45,11 @@ func parseRenames(value string) ([]renaming, error) {
 		if renameKind(from) == brokerids.Prefix && !isBrokerNumber(to) {
 			return nil, fmt.Errorf("rename %.40q: expected a number from 0 to 9999, as in "+
 				"broker:1=0", pair)
+		}
+		if stem, isWord := strings.CutPrefix(from, stems.Prefix); isWord &&
+			!(stems.IsStem(stem) && stems.IsStem(to)) {
+			return nil, fmt.Errorf("rename %.40q: expected only letters, as in word:site=region",
+				pair)
 		}
 		if from == "" || to == "" || len(to) > newNameLength ||
 			strings.ContainsFunc(to, func(r rune) bool { return !inName(r) && r != '.' }) {
@@ -177,7 +183,8 @@ func (r *Run) Rename(text string) string { return r.Lesson.renameText(text, r.Se
 
 func (l *Lesson) renameText(text string, set []Setting) string {
 	text = l.withMentions(text, set)
-	return l.shownBrokers(set).Prose(l.renameWith(text, set, renameInText))
+	text = l.shownBrokers(set).Prose(l.renameWith(text, set, renameInText))
+	return l.respelled(set).Respell(text)
 }
 
 func (l *Lesson) renameWith(text string, set []Setting,

@@ -10,14 +10,15 @@ import (
 
 	"highwater/core/line"
 	"highwater/internal/base/brokerids"
+	"highwater/internal/base/stems"
 )
 
 // valuePrefix marks the pair of a record's value in a rename, as in value:paid=settled.
 const valuePrefix = "value:"
 
-// renameKind is the prefix of an old name: that of a value or a broker, or none.
+// renameKind is the prefix of an old name: that of a value, a broker or a word, or none.
 func renameKind(from string) string {
-	for _, prefix := range []string{valuePrefix, brokerids.Prefix} {
+	for _, prefix := range []string{valuePrefix, brokerids.Prefix, stems.Prefix} {
 		if strings.HasPrefix(from, prefix) {
 			return prefix
 		}
@@ -39,6 +40,15 @@ func (l *Lesson) shownBrokers(set []Setting) (shown brokerids.Shown) {
 		}
 	}
 	return shown
+}
+
+func (l *Lesson) respelled(set []Setting) (words stems.Pairs) {
+	for _, s := range set {
+		if l.renames(s) {
+			words = words.With(s.Value)
+		}
+	}
+	return words
 }
 
 // renamable is what the commands of a lesson name. Values and brokers have their prefixes.
@@ -88,6 +98,9 @@ func (r *renamable) check(lesson string, list []renaming) error {
 	all := slices.Concat(r.names, r.values, r.brokers)
 	after := slices.Clone(all)
 	for _, pair := range list {
+		if renameKind(pair.from) == stems.Prefix { // the picture's own texts may have it
+			continue
+		}
 		if known, kind := r.find(pair.from); !slices.Contains(known, pair.from) {
 			return fmt.Errorf("rename: lesson %s has no %s %.40q; it has %s%s", lesson, kind,
 				pair.from, listOrNone(known), r.suggest(pair.from))

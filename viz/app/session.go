@@ -127,7 +127,7 @@ func (s *Session) changed() {
 func (s *Session) moved() {
 	s.output.built, s.output.fresh = false, false
 	s.version++
-	s.texts = s.texts.WithBrokers(s.run().ShownBrokers())
+	s.texts = s.run().Reworded(s.texts)
 	s.playhead.Reduced = s.display.reduced()
 	s.journey.arrive(s.run(), s.playhead.Beat, s.reader.answers)
 }

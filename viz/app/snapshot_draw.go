@@ -87,7 +87,7 @@ func (s *snapshot) input(r *player.Run, beat float32, how shot) *view.Input {
 		Chrome: s.chrome, Figure: s.figure.Layout == "figure", Cache: r.Records(),
 		Phase: phase, Reduced: s.display.reduced(), Screen: drawnBy, View: s.view,
 		Select: s.selection()}
-	in.Texts = s.texts.WithBrokers(r.ShownBrokers())
+	in.Texts = r.Reworded(s.texts)
 	if in.Bare = s.figure.IsBare(); in.Bare {
 		in.Chrome, in.Theme = Plate, in.Theme.OnPage(s.figure.Page)
 	}

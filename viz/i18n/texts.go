@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/internal/base/brokerids"
+	"highwater/internal/base/stems"
 )
 
 // Texts is what a file of texts says.
@@ -14,6 +15,7 @@ type Texts struct {
 	byKey  map[string]int
 
 	brokers brokerids.Shown
+	words   stems.Pairs
 }
 
 // WithBrokers returns texts that show brokers under other numbers.
@@ -21,7 +23,15 @@ func (t *Texts) WithBrokers(shown brokerids.Shown) *Texts {
 	if t.brokers == shown {
 		return t
 	}
-	return &Texts{blocks: t.blocks, byKey: t.byKey, brokers: shown}
+	return &Texts{blocks: t.blocks, byKey: t.byKey, brokers: shown, words: t.words}
+}
+
+// WithWords returns texts that spell some terms in another way.
+func (t *Texts) WithWords(words stems.Pairs) *Texts {
+	if t.words == words {
+		return t
+	}
+	return &Texts{blocks: t.blocks, byKey: t.byKey, brokers: t.brokers, words: words}
 }
 
 // block is one key with its languages.
@@ -240,7 +250,7 @@ func (t *Texts) Say(l Lang, key string, args ...any) string {
 	}
 	parts := forms[n].parts
 	if len(parts) == 1 && parts[0].name == "" {
-		return parts[0].text
+		return t.words.Respell(parts[0].text)
 	}
 	const usualArgument = 16 // bytes
 	var out strings.Builder
@@ -256,7 +266,7 @@ func (t *Texts) Say(l Lang, key string, args ...any) string {
 		}
 		out.WriteString(text)
 	}
-	return out.String()
+	return t.words.Respell(out.String())
 }
 
 func find(args []any, name string) any {

@@ -8,6 +8,8 @@ import (
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/internal/base/brokerids"
+	"highwater/internal/base/stems"
+	"highwater/viz/i18n"
 )
 
 // RenameKey is the link key and the setting that renames topics, keys, clients, values and
@@ -60,6 +62,29 @@ func (r *Run) ShownBrokers() brokerids.Shown {
 		}
 	}
 	return shown
+}
+
+// Reworded returns texts with the run's numbers of brokers and its spelling of terms.
+func (r *Run) Reworded(texts *i18n.Texts) *i18n.Texts {
+	var words stems.Pairs
+	variant, _ := r.Lesson.Variant(r.Variant)
+	for _, set := range slices.Concat(variant.Set, r.Settings) {
+		if IsRename(r.Lesson, set) {
+			words = words.With(set.Value)
+		}
+	}
+	return texts.WithBrokers(r.ShownBrokers()).WithWords(words)
+}
+
+// renamedKeys are those of some keys that a figure or a link has named. They choose their colours
+// first, so that a key of another scene cannot take them.
+func (r *Run) renamedKeys(keys map[string]int) (renamed []string) {
+	for _, pair := range renamesIn(r.Lesson, r.Settings) {
+		if _, isKey := keys[pair.to]; isKey {
+			renamed = append(renamed, pair.to)
+		}
+	}
+	return renamed
 }
 
 // carryRenames adapts a run's renames to a variant and parameters. Variants may call the

@@ -46,7 +46,7 @@ func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) *Told {
 	focus := focusOf(r, steps)
 	first := max(steps.First, steps.Read+1)
 	c := &Told{Conversation: conversation.Read(r.Timeline, first, steps.Last, focus),
-		Focus: focus, Lang: lang, run: r, texts: texts.WithBrokers(r.ShownBrokers())}
+		Focus: focus, Lang: lang, run: r, texts: r.Reworded(texts)}
 	if c.Last == steps.Last && first <= c.Last {
 		c.Conclude(r.World(max(steps.First-1, 0)), r.Forked && !r.Live())
 	}
