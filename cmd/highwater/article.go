@@ -25,7 +25,8 @@ DIR/highwater. DIR can be a Hugo page bundle or a folder in the docs of MkDocs. 
 
   -o DIR           output directory
   -plan PLAN       first insert the blocks of a plan into their sections: storage, producer,
-                   compaction-bug, mirroring, or a Markdown file. FILE.md itself is not changed
+                   compaction-bug, mirroring, or a Markdown file. The plan also marks up a plain
+                   text, and offers sentences for the wrong ones. FILE.md itself is not changed
   -source FILE     with -plan: write the text with those blocks to FILE, which must be new or be
                    FILE.md itself. -o is then optional
   -name FILE       name of the Markdown file in DIR (default index.md); FILE.mdx writes MDX
@@ -40,6 +41,8 @@ DIR/highwater. DIR can be a Hugo page bundle or a folder in the docs of MkDocs. 
   -images FORMAT   write plain Markdown images that are legible on a phone, and no script: png, or
                    gif to animate ranges
   -wide            with -images: lay them out for a large screen instead
+  -habr            write for Habr's editor: images with a width that fits a phone and a laptop,
+                   its spoilers and anchors, and no front matter. -images is then gif by default
 
 Exit status: 0 success, 2 invalid flags, blocks, links or files.`
 
@@ -61,7 +64,11 @@ func runArticle(args []string, out io.Writer) (int, error) {
 	f.BoolVar(&play.Wide, "wide", false, "wide images")
 	f.StringVar(&play.Lang, "lang", "", "language of the figures")
 	f.StringVar(&play.Images, "images", "", "png or gif")
+	f.BoolVar(&input.isForHabr, "habr", false, "write for Habr's editor")
 	files, err := parseMixed(f, args)
+	if input.isForHabr {
+		play.Images = cmp.Or(play.Images, "gif")
+	}
 	switch {
 	case errors.Is(err, flag.ErrHelp):
 		fmt.Fprintln(out, "usage: highwater article FILE.md [flags] -o DIR"+articleHelp)
@@ -97,6 +104,7 @@ type articleInput struct {
 	file, plan string
 	sourceCopy string // the file that gets the text with the plan's blocks
 	hosted     string // the address of a site with the lessons
+	isForHabr  bool
 }
 
 // siteURL refuses a relative address, which is more likely a host without its scheme.
@@ -124,6 +132,7 @@ func writeArticle(input articleInput, play article.Options, output site.ArticleO
 		return err
 	}
 	doc.Site, doc.MDX = input.hosted, doc.MDX || article.IsMDX(output.Markdown)
+	doc.Habr = input.isForHabr
 	if play.Lessons, err = lessonSources(); err != nil {
 		return err
 	}

@@ -18,8 +18,9 @@ func (d *Document) anchorEdits() (edits []edit) {
 		links = append(links, d.fragmentLinks(n)...)
 		if braces, found := bracesOf(n); found {
 			edits = append(edits, edit{start: braces.Start, stop: braces.Stop})
-			lost[attribute(n, "id")] = true
-			lost[attribute(n, "was")] = true
+			hasAnchor := d.Habr && n.Parent() == d.root
+			lost[attribute(n, "id")] = !hasAnchor
+			lost[attribute(n, "was")] = !hasAnchor
 		}
 	})
 	for _, l := range links {

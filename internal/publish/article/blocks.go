@@ -18,7 +18,8 @@ import (
 // keys are those of a block. Play checks them in this order.
 var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
 	"hide", "control", "ui", "theme", "lang", "id", "caption", "alt", "lines", "ask", "task",
-	"release", "prompt", "section", "after", "claims"}
+	"release", "prompt", "section", "after", "claims", "corrects", "fold", "error",
+	"refinement", "instead", "reason"}
 
 // choices are the values of the keys that do not depend on the lesson.
 var choices = map[string][]string{
@@ -32,6 +33,8 @@ type Figure struct {
 	Aside  string // the id of the aside that it stands in, if any
 	Lesson string // the lesson's id
 	Still  string // the stop that the stills show
+
+	contradicts bool // the post still makes a claim that the caption corrects
 
 	stillLine string // not part of the drawing, which outlives an edit of the author's line
 	Alt       string
@@ -146,6 +149,7 @@ func (d *Document) readBlock(block *ast.FencedCodeBlock) *Figure {
 		}
 	}
 	f.checkClaims()
+	f.checkCorrection()
 	switch named := f.options["lesson"]; {
 	case f.isDeclaration():
 	case f.isQuestion():

@@ -7,10 +7,12 @@ import (
 )
 
 func (f *Figure) checkClaims() {
-	for _, name := range listItems(f.value("claims")) {
-		if _, found := claims.Named(name); !found {
-			f.problems.add(f.options["claims"].line, "claims: there is no claim %.40q; expected a "+
-				"name from docs/differences.md#articles", name)
+	for _, key := range []string{"claims", "corrects"} {
+		for _, name := range listItems(f.value(key)) {
+			if _, found := claims.Named(name); !found {
+				f.problems.add(f.options[key].line, "%s: there is no claim %.40q; expected a "+
+					"name from docs/differences.md#articles", key, name)
+			}
 		}
 	}
 }
@@ -25,9 +27,26 @@ func (f *Figure) Claims(lang string) (list []claims.Claim) {
 	return list
 }
 
+// ClaimsOf returns those that the blocks of a section declare, each once.
+func (d *Document) ClaimsOf(section, lang string) (list []claims.Claim) {
+	told := map[string]bool{}
+	for _, f := range d.entries() {
+		for _, c := range f.Claims(lang) {
+			if f.Section() == section && !told[c.Name] {
+				list, told[c.Name] = append(list, c), true
+			}
+		}
+	}
+	return list
+}
+
+// notesOnDeclaredClaims tells of those whose sentence no correction names.
 func (d *Document) notesOnDeclaredClaims() (notes []string) {
 	for _, f := range d.entries() {
 		for _, c := range f.Claims(d.notesLang) {
+			if d.hasCorrection(c.Name) {
+				continue
+			}
 			notes = append(notes, d.note(f, "author.claim", "said", c.Said, "truth", c.Truth,
 				"evidence", c.Evidence))
 		}

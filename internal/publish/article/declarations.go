@@ -6,15 +6,17 @@ import (
 	"strings"
 
 	"highwater/internal/base/brokerids"
+	"highwater/internal/base/stems"
 	"highwater/internal/publish/inventory"
 	"highwater/viz/app"
 )
 
 // A declaration is a block that is not published. It has the language and the names for all
-// figures, or the claims of a section that has no figure.
+// figures, the claims of a section that has no figure, or a correction.
 
 func (f *Figure) isDeclaration() bool {
-	return f.isDefaults() || f.value("claims") != "" && f.hasOnly("section", "after", "claims")
+	return f.isDefaults() || f.wrongWords() != "" ||
+		f.value("claims") != "" && f.hasOnly("section", "after", "claims")
 }
 
 func (f *Figure) isDefaults() bool { return f.hasOnly("lang", "rename") }
@@ -84,7 +86,8 @@ func (d *Document) shareNames(f *Figure, s *app.Session, link string) error {
 	among := func(names []string) []string {
 		return slices.DeleteFunc(listItems(d.names.value), func(pair string) bool {
 			from, _, _ := strings.Cut(pair, "=")
-			return !slices.Contains(names, from) || isSettled(from)
+			isShown := slices.Contains(names, from) || strings.HasPrefix(from, stems.Prefix)
+			return !isShown || isSettled(from)
 		})
 	}
 	if len(among(s.History().Names())) == 0 {

@@ -26,11 +26,10 @@ func (f *Figure) findWeakened(runs []*lesson.Run) {
 
 // Differences tells the author of a document that has been played which claims are wrong, where the
 // model is known to differ from the real system, and which figures get no link. It is in the
-// document's language. If the sections' claims are declared, their lessons suggest no others.
+// document's language. A block that names its section or its claims gets none from its lesson.
 func (d *Document) Differences() (list []string) {
 	told, bySection := map[toldClaim]bool{}, map[string][]string{}
-	list = d.notesOnDeclaredClaims()
-	isReviewed := len(list) > 0
+	list = append(d.notesOnSentences(), d.notesOnDeclaredClaims()...)
 	for _, f := range d.Figures {
 		if f.played == nil {
 			continue
@@ -49,7 +48,7 @@ func (d *Document) Differences() (list []string) {
 			}
 			list = append(list, d.note(f, key, "lesson", f.Lesson, "release", f.version))
 		}
-		if isReviewed && (f.Section() != "" || f.value("claims") != "") {
+		if f.Section() != "" || f.value("claims") != "" {
 			continue
 		}
 		section := f.played.Differs

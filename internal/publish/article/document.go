@@ -39,6 +39,8 @@ type Document struct {
 	Site string
 	// MDX makes Markdown write the figures as JSX. Parse sets it for a file named so.
 	MDX bool
+	// Habr makes Markdown write plain images, folds and anchors for that site's editor.
+	Habr bool
 
 	questions, declarations []*Figure // the blocks that have no lesson
 	names                   option    // the rename for all figures
@@ -193,6 +195,7 @@ func parse(d *Document) (*Document, error) {
 	}
 	for i, f := range d.Figures {
 		d.findHolder(f, d.Figures[:i])
+		f.contradicts = slices.ContainsFunc(listItems(f.value("corrects")), d.makesClaim)
 	}
 	d.warnOfSkippedBlocks()
 	return d, nil

@@ -53,8 +53,9 @@ type drawing struct {
 	recording  string            // the element's attribute
 	unrecorded error             // why the figure needs the simulator
 
-	image  []byte // instead of all these, for Options.Images
-	format string
+	image      []byte // instead of all these, for Options.Images
+	format     string
+	imageWidth float32 // in points
 	// compares is set if the image shows several values of the control, and drawsLines if it has
 	// the lines in it.
 	compares, drawsLines bool
@@ -209,6 +210,7 @@ func (f *Figure) drawImage(s *app.Session, link string, o Options) error {
 	if o.Wide {
 		image.Width = wideWidth
 	}
+	f.imageWidth = image.Width
 	image.Comparison = picture.Compare(s, image.Width)
 	if f.compares = image.Comparison != nil; f.compares {
 		f.caption += " (" + strings.Join(image.Comparison.Results(), "; ") + ")"

@@ -66,8 +66,8 @@ func (d *Document) foldSections() {
 	}
 }
 
-// foldingEdits is foldSections for a site generator.
-func (d *Document) foldingEdits() (edits []edit) {
+// foldingEdits is foldSections for a site generator, with the tags that it takes.
+func (d *Document) foldingEdits(startTag func(*ast.Heading) string, endTag string) (edits []edit) {
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
 		if !isFolded(n) {
 			continue
@@ -75,12 +75,12 @@ func (d *Document) foldingEdits() (edits []edit) {
 		first, last := d.linesOfFolded(n)
 		opening := edit{start: d.lineStarts[first-1],
 			stop: d.lineStarts[last-1] + len(bytes.TrimRight(d.line(last), "\r\n")),
-			text: "\n" + d.foldStart(n.(*ast.Heading)) + "\n"}
+			text: "\n" + startTag(n.(*ast.Heading)) + "\n"}
 		end := len(d.source)
 		if next, isHeading := lastUnder(n).NextSibling().(*ast.Heading); isHeading {
 			end = d.lineStarts[d.lineAt(next.Pos())-1]
 		}
-		edits = append(edits, opening, edit{start: end, stop: end, text: "\n\n</details>\n\n"})
+		edits = append(edits, opening, edit{start: end, stop: end, text: "\n\n" + endTag + "\n\n"})
 	}
 	return edits
 }
@@ -119,11 +119,37 @@ func (d *Document) foldStart(heading *ast.Heading) string {
 		class, inside, heading.Level, own, question.String())
 }
 
+// isFolded reports whether a reader must open something to see the figure.
+func (f *Figure) isFolded() bool { return f.Aside != "" || f.value("fold") != "" }
+
+// underQuestion makes an aside of a figure with the key fold. Unlike a folded heading, it hides
+// none of the text after it, and adds nothing to a table of contents.
+func (f *Figure) underQuestion(figure, classKey string) string {
+	if f.value("fold") == "" {
+		return figure
+	}
+	return fmt.Sprintf(`<details %s="%s"><summary>%s</summary>%s</details>`, classKey, asideClass,
+		escape(f.value("fold")), figure)
+}
+
+// imageUnderQuestion is underQuestion for the paragraphs of a plain image.
+func (d *Document) imageUnderQuestion(f *Figure, paragraphs []string) []string {
+	question := f.value("fold")
+	if question == "" {
+		return paragraphs
+	}
+	start, end := "<details><summary>"+escape(question)+"</summary>", "</details>"
+	if d.Habr {
+		start, end = spoilerStart(question), spoilerEnd
+	}
+	return slices.Concat([]string{start}, paragraphs, []string{end})
+}
+
 // figuresAround returns those of an aside, or else those outside all asides, or else all.
 func (d *Document) figuresAround(aside string) (figures []*Figure) {
 	for _, wanted := range []string{aside, ""} {
 		for _, f := range d.Figures {
-			if f.Aside == wanted {
+			if f.Aside == wanted && f.value("fold") == "" {
 				figures = append(figures, f)
 			}
 		}

@@ -35,6 +35,15 @@ func (d *Document) readFrontMatter() {
 	}
 }
 
+// frontMatterEnd is the offset after the front matter, or 0 if there is none.
+func (d *Document) frontMatterEnd() int {
+	rest := bytes.TrimPrefix(d.source, []byte(byteOrderMark))
+	if matter := frontMatter.Find(rest); matter != nil {
+		return len(d.source) - len(rest) + len(matter)
+	}
+	return 0
+}
+
 // Lang returns the language that the front matter names, if it is "en" or "ru".
 func (d *Document) Lang() string { return d.lang }
 

@@ -21,9 +21,12 @@ var elementKeys = []string{"id", "variant", "set", "rename", "scene", "from", "t
 // Markdown returns the source with the figures in place of their blocks. Root is the address of
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
 func (d *Document) Markdown(root string) []byte {
-	edits := d.foldingEdits()
+	edits := d.foldingEdits(d.foldStart, "</details>")
 	if d.images != "" {
 		edits = d.anchorEdits()
+	}
+	if d.Habr {
+		edits = append(d.habrEdits(), edits...)
 	}
 	styledFirst := d.styledBeforeFigures()
 	// styled puts the style sheet into that node's element, after its start tag. At the start of a
@@ -37,7 +40,7 @@ func (d *Document) Markdown(root string) []byte {
 	for i, f := range d.Figures {
 		paragraphs := []string{f.figure(page{root: root, site: d.Site, jsx: d.MDX, first: i == 0})}
 		if d.images != "" {
-			paragraphs = append(f.plainImage(root, d.Site, d.wayBack()), f.plainExercise()...)
+			paragraphs = d.imageUnderQuestion(f, append(d.plainImage(f, root), f.plainExercise()...))
 		}
 		edits = append(edits, d.replaceBlock(f, paragraphs))
 	}
@@ -115,10 +118,15 @@ func (d *Document) replaceBlock(f *Figure, paragraphs []string) edit {
 }
 
 // plainImage returns the image, its line unless that is drawn in it, and the caption.
-func (f *Figure) plainImage(root, site string, back linkPart) []string {
+func (d *Document) plainImage(f *Figure, root string) []string {
 	image := fmt.Sprintf("![%s](%s)", escapeAlt(f.Alt), root+f.imageName())
-	if site != "" && !f.isOwn() {
-		image = fmt.Sprintf("[%s](%s)", image, f.lessonAddress(site, back))
+	address := ""
+	if d.Site != "" && !f.isOwn() {
+		address = f.lessonAddress(d.Site, d.wayBack())
+		image = fmt.Sprintf("[%s](%s)", image, address)
+	}
+	if d.Habr {
+		image = f.sizedImage(root, address)
 	}
 	paragraphs, line := []string{image}, ""
 	if f.hasLines() && !f.drawsLines {
@@ -128,6 +136,9 @@ func (f *Figure) plainImage(root, site string, back linkPart) []string {
 		if text != "" {
 			paragraphs = append(paragraphs, "*"+escape(text)+"*")
 		}
+	}
+	if label, last := f.captionLabel(), len(paragraphs)-1; label != "" {
+		paragraphs[last] = "**" + label + "** " + paragraphs[last]
 	}
 	return paragraphs
 }
@@ -155,7 +166,7 @@ func (f *Figure) lessonAddress(site string, back linkPart) string {
 func (d *Document) Resembles(file []byte, root string) bool {
 	now := d.Markdown(root)
 	figure := regexp.MustCompile(` src="` + regexp.QuoteMeta(escapeAttribute(root)) + `figures/|` +
-		`\]\(` + regexp.QuoteMeta(root) + `(?:[\w-]+/)?\d+-[\w-]+\.(?:png|gif)\)`)
+		`(?:\]\(| src=")` + regexp.QuoteMeta(root) + `(?:[\w-]+/)?\d+-[\w-]+\.(?:png|gif)[)"]`)
 	known := map[string]bool{}
 	for line := range bytes.Lines(slices.Concat(now, []byte("\n"), d.source)) {
 		known[string(bytes.TrimSpace(line))] = true
@@ -273,9 +284,13 @@ func (f *Figure) figure(p page) string {
 	}
 	b.WriteString("</highwater-figure>" + after)
 	if caption := f.value("caption"); caption != "" {
-		b.WriteString("<figcaption>" + escape(caption) + "</figcaption>")
+		b.WriteString("<figcaption>")
+		if label := f.captionLabel(); label != "" {
+			b.WriteString("<strong>" + label + "</strong> ")
+		}
+		b.WriteString(escape(caption) + "</figcaption>")
 	}
-	return b.String() + "</figure>"
+	return f.underQuestion(b.String()+"</figure>", class)
 }
 
 // rowAttributes tell which rows stand under the picture.

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+
+	"highwater/internal/base/stems"
 )
 
 // warnOfRenames warns of each pair that renames something of the lesson which the figure lacks.
@@ -22,7 +24,7 @@ func (d *Document) warnOfRenames(f *Figure) {
 	}
 	for _, name := range from {
 		isTaken := slices.Contains(f.list.Names, name) // the pair frees it for another
-		if !isTaken && !slices.Contains(shown, name) {
+		if !isTaken && !slices.Contains(shown, name) && !strings.HasPrefix(name, stems.Prefix) {
 			f.warnAt(d.Name, "rename", "rename: this figure does not show %s; it shows %s", name,
 				listed(shown))
 		}
@@ -41,7 +43,7 @@ func splitRenames(pairs string) (from, to []string) {
 	return from, to
 }
 
-var renameKind = regexp.MustCompile(`^(?:value|broker):`)
+var renameKind = regexp.MustCompile(`^(?:value|broker|word):`)
 
 // warnOfFormerNumbers warns of a term that calls a broker by a number that is not shown.
 func (d *Document) warnOfFormerNumbers(f *Figure) {

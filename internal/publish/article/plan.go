@@ -26,6 +26,7 @@ func ReadPlan(name string) (plan *Document, err error) {
 	if err != nil {
 		return nil, err
 	}
+	plan.readOutline() // for its mistakes
 	entries := plan.entries()
 	if len(entries) == 0 && plan.err() == nil {
 		return nil, fmt.Errorf("%s is not a plan: it has no highwater block with a section", name)

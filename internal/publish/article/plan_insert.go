@@ -14,11 +14,18 @@ import (
 type origin struct {
 	file string
 	line int
+	// written is a line of prose as that file has it, if an outline has marked the text.
+	written string
 }
 
-// With returns the document with those blocks of a plan that it lacks. Its own lines stay as they
-// are, and messages go on naming them by their own numbers.
+// With returns the document with those blocks of a plan that it lacks. Its own words stay as they
+// are, and messages go on naming its lines by their own numbers.
 func (d *Document) With(plan *Document) (*Document, error) {
+	var marking placing
+	d, err := d.marked(plan.readOutline(), &marking)
+	if err != nil {
+		return nil, err
+	}
 	p := d.place(plan)
 	if len(p.placements)+p.present == 0 {
 		return nil, fmt.Errorf("%s has no place for any block of %s: %s", d.Name, plan.Name,
@@ -43,7 +50,12 @@ func (d *Document) With(plan *Document) (*Document, error) {
 		return nil, fmt.Errorf("%s: a code block or a comment is not closed, and would swallow a "+
 			"figure of %s", d.Name, plan.Name)
 	}
-	joined.misses = p.misses
+	for _, m := range p.misses {
+		for i, line := range m.lines {
+			m.lines[i] = d.originOf(line).line
+		}
+	}
+	joined.misses = append(p.misses, marking.misses...)
 	joined.warnings = append(joined.warnings, plan.warnings...)
 	return joined, nil
 }
@@ -84,7 +96,7 @@ func (w *planWriter) copyPost(last int) {
 	for w.copied < last {
 		w.copied++
 		w.text = append(w.text, w.post.line(w.copied)...)
-		w.origins = append(w.origins, origin{file: w.post.Name, line: w.copied})
+		w.origins = append(w.origins, w.post.originOf(w.copied))
 	}
 }
 

@@ -32,6 +32,8 @@ const (
 	noSection    = "author.no-section"
 	manySections = "author.many-sections"
 	noParagraph  = "author.no-paragraph"
+	noPart       = "author.no-part"
+	bareListing  = "author.bare-listing"
 )
 
 // placing is the result of looking for a plan's sections in a post.
@@ -62,7 +64,8 @@ func (d *Document) place(plan *Document) (p placing) {
 		switch {
 		case isFound:
 			section := text.Section(heading, slices.Collect(maps.Values(headings)))
-			last, hasParagraph := section.After(f.value("after"))
+			sentence, _ := sections.Ends(f.wrongWords())
+			last, hasParagraph := section.After(cmp.Or(f.value("after"), sentence))
 			if !hasParagraph {
 				last = section.End(max(heading, reached[heading]))
 				p.noteMiss(noParagraph, f.value("after"), heading)
@@ -132,17 +135,18 @@ func (d *Document) tellMisses(texts ...string) (messages []string) {
 
 // subjectKey is what a block shows. It stays the same when an author moves the block, rewords it or
 // changes its settings.
-type subjectKey struct{ lesson, variant, part string }
+type subjectKey struct{ lesson, variant, part, steps, sentence string }
 
 func (f *Figure) subject() subjectKey {
 	if f.isDeclaration() {
-		return subjectKey{part: f.Section()}
+		return subjectKey{part: f.Section(), sentence: f.wrongWords()}
 	}
 	heldLesson, _, _ := strings.Cut(f.inline, "\n")
 	stops := strings.Join([]string{f.value("from"), f.value("to"), f.value("at")}, " ")
 	return subjectKey{
 		lesson:  cmp.Or(heldLesson, filepath.Base(strings.ReplaceAll(f.value("lesson"), `\`, "/"))),
 		variant: f.value("variant"),
+		steps:   f.value("steps"),
 		part:    cmp.Or(f.value("scene"), f.value("task"), f.value("question"), stops),
 	}
 }
@@ -154,7 +158,7 @@ func (d *Document) readSections() *sections.Text {
 	for i, start := range d.lineStarts {
 		n := i + 1
 		text := bytes.Trim(d.body[start:start+len(d.line(n))], "\r\n")
-		lines[i].Text = string(text)
+		lines[i].Text = cmp.Or(d.originOf(n).written, string(text))
 		isFence := (inFence[n-1] != nil || inFence[n+1] != nil) && fenceLine.Match(text)
 		if inFence[n] != nil || isFence {
 			lines[i].Kind = sections.Verbatim
@@ -169,10 +173,15 @@ func (d *Document) readSections() *sections.Text {
 			continue
 		}
 		last := d.lineAt(n.Lines().At(n.Lines().Len()-1).Start) - 1
-		lines[last].Kind = sections.Heading
+		lines[last].Kind, lines[last].Level = sections.Heading, n.(*ast.Heading).Level
 		isUnderlined := !strings.HasPrefix(strings.TrimSpace(lines[last].Text), "#")
 		if isUnderlined && last+1 < len(lines) {
 			lines[last+1].Kind = sections.Verbatim
+		}
+	}
+	for _, f := range d.blocks() { // their words are not the author's
+		for i := f.line - 1; i < min(f.last, len(lines)); i++ {
+			lines[i].Text = ""
 		}
 	}
 	return sections.New(lines)

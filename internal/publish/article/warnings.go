@@ -104,7 +104,8 @@ func (d *Document) Warnings() []string {
 				"of %s, which `set` chooses", control.value))
 		}
 	}
-	return append(d.tellMisses(noSection, manySections), d.atOrigins(list)...)
+	return append(d.tellMisses(noSection, manySections, noPart, bareListing),
+		d.atOrigins(list)...)
 }
 
 // gifAdvice says how to get a GIF in which a machine is played.

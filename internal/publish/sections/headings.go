@@ -21,8 +21,9 @@ const (
 
 // Line is a line of an article, without its ending.
 type Line struct {
-	Text string
-	Kind Kind
+	Text  string
+	Kind  Kind
+	Level int // of a Heading
 }
 
 // Text is an article. Its methods count lines from 0.
@@ -62,6 +63,9 @@ func New(lines []Line) *Text {
 	t := &Text{lines: make([]line, len(lines))}
 	for i, l := range lines {
 		t.lines[i] = line{Line: l, words: wordsOf(l.Text)}
+		if l.Kind == Verbatim {
+			t.lines[i].words = plainWords(l.Text)
+		}
 	}
 	for i, l := range lines {
 		if l.Kind == Heading || t.couldBeHeading(i) {
@@ -172,8 +176,17 @@ func (t *Text) Find(name string) []int {
 			}
 		}
 		if found != nil {
-			return found
+			return t.outermost(found)
 		}
 	}
 	return nil
+}
+
+// outermost leaves only the first of some headings, if the others are its subheadings.
+func (t *Text) outermost(headings []int) []int {
+	first, last := headings[0], headings[len(headings)-1]
+	if t.lines[first].Level > TitleLevel && last <= t.Section(first, nil).lastNested {
+		return headings[:1]
+	}
+	return headings
 }

@@ -5,10 +5,11 @@ import (
 	"slices"
 )
 
-// Section is the text under one heading, without its subsections.
+// Section is the text under one heading.
 type Section struct {
 	text          *Text
-	heading, last int
+	heading, last int // without its subsections
+	lastNested    int // with them
 }
 
 var (
@@ -20,26 +21,45 @@ var (
 // Section returns the one under a heading. Known has the other headings that were found. Only they
 // end a section whose heading is a bare line: in such a text, # may begin a comment of a listing.
 func (t *Text) Section(heading int, known []int) Section {
-	s := Section{text: t, heading: heading, last: heading}
+	s := Section{text: t, heading: heading, last: heading, lastNested: heading}
+	isNested := false
 	for i := heading + 1; i < len(t.lines); i++ {
 		l := t.lines[i]
 		if slices.Contains(known, i) || l.Kind == Heading && t.kind(heading) == Heading {
-			break
+			if t.kind(heading) != Heading || l.Level <= t.lines[heading].Level {
+				break
+			}
+			isNested = true
 		}
 		if l.Kind != Blank && (l.Kind != Prose || !rule.MatchString(l.Text)) {
-			s.last = i
+			s.lastNested = i
+		}
+		if !isNested {
+			s.last = s.lastNested
 		}
 	}
 	return s
 }
 
 // After returns the last line of the first paragraph or listing that has some words. A list or a
-// listing right under the paragraph counts as its part.
+// listing right under the paragraph counts as its part. Subsections are searched too.
 func (s Section) After(words string) (last int, found bool) {
+	last, found = s.text.lineWith(words, s.heading+1, s.lastNested)
+	if found && s.text.kind(last) == Heading { // a paragraph's first words have become its heading
+		last = min(last+1, s.lastNested)
+	}
+	for found && last < s.lastNested && !s.text.endsParagraph(last) {
+		last++
+	}
+	return last, found
+}
+
+// lineWith returns the first line of a range in which some words begin.
+func (t *Text) lineWith(words string, first, last int) (line int, found bool) {
 	var all []string
 	var lineOf []int
-	for i := s.heading + 1; i <= s.last; i++ {
-		l := s.text.lines[i]
+	for i := first; i <= min(last, len(t.lines)-1); i++ {
+		l := t.lines[i]
 		all = append(all, l.words...)
 		lineOf = append(lineOf, slices.Repeat([]int{i}, len(l.words))...)
 	}
@@ -47,11 +67,7 @@ func (s Section) After(words string) (last int, found bool) {
 	if at < 0 {
 		return 0, false
 	}
-	last = lineOf[at]
-	for last < s.last && !s.text.endsParagraph(last) {
-		last++
-	}
-	return last, true
+	return lineOf[at], true
 }
 
 // End returns the last line that surely belongs to the section, given one that does. Under a bare

@@ -28,8 +28,11 @@ func visible(line string) string {
 }
 
 // wordsOf leaves out letter case, punctuation and markup.
-func wordsOf(line string) []string {
-	line = strings.ToLower(norm.NFC.String(visible(line)))
+func wordsOf(line string) []string { return plainWords(visible(line)) }
+
+// plainWords is wordsOf for a listing, in which nothing is markup.
+func plainWords(line string) []string {
+	line = strings.ToLower(norm.NFC.String(line))
 	return strings.FieldsFunc(strings.ReplaceAll(line, "ё", "е"), func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r)
 	})

@@ -71,13 +71,17 @@ func (p *previewed) tell(log io.Writer, doc *article.Document) {
 	p.told = remarks
 }
 
-// Remarks are the lines to print about a document that has been played.
+// Remarks are the messages to print about a document that has been played.
 func Remarks(doc *article.Document) (lines []string) {
 	for _, warning := range doc.Warnings() {
 		lines = append(lines, "warning: "+inspect.Visible(warning))
 	}
 	for _, difference := range doc.Differences() {
-		lines = append(lines, "note: "+inspect.Visible(difference))
+		var rows []string
+		for row := range strings.SplitSeq(difference, "\n") {
+			rows = append(rows, inspect.Visible(row))
+		}
+		lines = append(lines, "note: "+strings.Join(rows, "\n      "))
 	}
 	return lines
 }

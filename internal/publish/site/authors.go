@@ -64,10 +64,10 @@ func (s site) addPlan(t *template.Template, base sheet, folder, name string) (sh
 		}
 		if i == 0 || doc.Figures[i-1].Section() != f.Section() {
 			plan.Sections = append(plan.Sections,
-				shownSection{Words: strings.Trim(f.Section(), `"`)})
+				shownSection{Words: strings.Trim(f.Section(), `"`),
+					Claims: doc.ClaimsOf(f.Section(), base.Lang)})
 		}
 		section := &plan.Sections[len(plan.Sections)-1]
-		section.Claims = append(section.Claims, f.Claims(base.Lang)...)
 		section.Figures = append(section.Figures, template.HTML(markup))
 	}
 	return plan, nil

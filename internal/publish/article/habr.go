@@ -1,0 +1,56 @@
+package article
+
+import (
+	"fmt"
+
+	"github.com/yuin/goldmark/ast"
+)
+
+// Habr's editor shows front matter as text, and has tags of its own for folds and anchors.
+
+const spoilerEnd = "</spoiler>"
+
+func spoilerStart(title string) string { return `<spoiler title="` + escapeAttribute(title) + `">` }
+
+// habrEdits turn the front matter into the title, folds into spoilers and ids into anchors.
+func (d *Document) habrEdits() (edits []edit) {
+	if end := d.frontMatterEnd(); end > 0 {
+		title := edit{stop: end}
+		if first, _ := d.root.FirstChild().(*ast.Heading); d.title != "" &&
+			(first == nil || first.Level > 1) {
+			title.text = "# " + d.title + "\n"
+		}
+		edits = append(edits, title)
+	}
+	edits = append(edits, d.foldingEdits(func(heading *ast.Heading) string {
+		spans := blockReader{Document: d}.spans(heading, Span{})
+		return habrAnchors(heading) + spoilerStart(PlainText(spans))
+	}, spoilerEnd)...)
+	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
+		if _, hasBraces := bracesOf(n); hasBraces && !isFolded(n) {
+			start := d.lineStarts[d.lineAt(n.Pos())-1]
+			edits = append(edits, edit{start: start, stop: start, text: "\n" + habrAnchors(n)})
+		}
+	}
+	return edits
+}
+
+func habrAnchors(heading ast.Node) (text string) {
+	for _, name := range []string{"id", "was"} {
+		if id := attribute(heading, name); id != "" {
+			text += "<anchor>" + escapeAttribute(id) + "</anchor>\n\n"
+		}
+	}
+	return text
+}
+
+// sizedImage states the width for which an image is laid out. It has twice as many pixels, and at
+// that size would be taller than a laptop's window.
+func (f *Figure) sizedImage(root, address string) string {
+	image := fmt.Sprintf(`<img src="%s" alt="%s" width="%.0f">`,
+		escapeAttribute(root+f.imageName()), escapeAttribute(f.Alt), f.imageWidth)
+	if address == "" {
+		return image
+	}
+	return `<a href="` + escapeAttribute(address) + `">` + image + "</a>"
+}
