@@ -192,7 +192,7 @@ func figureHeight(s *app.Session, width float32) float32 {
 // drawImage draws a plain image, which can follow neither the page's theme nor its width.
 func (f *Figure) drawImage(s *app.Session, link string, o Options) error {
 	image := picture.Options{Format: o.Images, Width: narrowWidth, Scale: 2, Opaque: true,
-		Coarse: true}
+		Coarse: true, OnlyWatched: true}
 	if o.Wide {
 		image.Width = wideWidth
 	}

@@ -147,6 +147,10 @@ func TestABadPlanIsRefused(t *testing.T) {
 		blockOf("lesson: basics"):                       "plan.md:1: a block of a plan needs",
 		blockOf("section: a"):                           "needs `lesson",
 		blockOf("section: a", "claims: flat-earth"):     `plan.md:3: claims: there is no claim`,
+		"```outline\nlisting: a …\n```":                 "plan.md:2: ",
+		blockOf("section: a", "error: b"):               "a correction needs `error",
+		blockOf("error: b\ninstead: c\nlesson: d"):      "a block of its own",
+		blockOf("corrects: idle-roll"):                  "marks the caption",
 		blockOf("rename: shop"):                         "expected OLD=NEW",
 		blockOf("rename: a=b") + blockOf("rename: c=d"): "already given on line 2",
 	} {

@@ -24,9 +24,9 @@ func standIn(t *testing.T, name string) (post, plan *Document) {
 	for _, f := range plan.entries() {
 		if f.Section() != section {
 			section = f.Section()
-			text += strings.Trim(section, `"`) + "\n\n"
+			text += "## " + strings.Trim(section, `"`) + "\n\n"
 		}
-		text += fmt.Sprintf("Абзац со словами %s.\n\n", f.value("after"))
+		text += fmt.Sprintf("Абзац со словами %s.\n\n", f.value("after")+f.wrongWords())
 	}
 	post, err = Parse("post.md", []byte(text))
 	require.NoError(t, err)
@@ -44,12 +44,14 @@ func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
 			require.Len(t, d.Figures, len(plan.Figures))
 			for i, f := range d.Figures {
 				assert.Equal(t, plan.Figures[i].Source, f.Source)
+				assert.Equal(t, f.value("corrects") != "", f.contradicts, f.Source)
 				assert.Regexp(t, "[а-я]", f.value("prompt"), f.Source)
 				assert.Equal(t, i == len(d.Figures)-1, f.machine, f.Source)
 			}
 			require.NotEmpty(t, d.Differences())
 			for _, note := range d.Differences() {
-				assert.Regexp(t, `^post.md:\d+: (.* сказано: |.*правило изменено)`, note)
+				assert.Regexp(t, `^post.md:\d+: (ошибка|уточнение|.*правило изменено)`, note)
+				assert.NotRegexp(t, `уточнение.*помечена`, note, "only an error marks a caption")
 			}
 		})
 	}

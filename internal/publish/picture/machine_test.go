@@ -92,3 +92,20 @@ func TestAnUntouchedMachineWithCardsPlaysItsSolutionInBothWorlds(t *testing.T) {
 	assert.Equal(t, []string{"move slow on=b2", "move slow on=b3", "move off on=b1",
 		"machine world=2", "move slow on=b2", "move slow on=b3", "move off on=b1"}, buttons)
 }
+
+func TestAMachineThatIsOnlyWatchedAsksForNothing(t *testing.T) {
+	s := machine(t, "machine-retries")
+	require.NoError(t, s.Do("lang en"))
+	words := func(isWatched bool) (text string) {
+		o := Options{Width: 720, Height: s.FigureHeight(720), OnlyWatched: isWatched}
+		for _, op := range o.frame(s).Ops {
+			text += op.Text + "\n"
+		}
+		return text
+	}
+	for _, invitation := range []string{"an order twice", "Send an order", "Show me"} {
+		assert.Contains(t, words(false), invitation)
+		assert.NotContains(t, words(true), invitation)
+	}
+	assert.Contains(t, words(true), "Duplicates")
+}

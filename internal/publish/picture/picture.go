@@ -37,6 +37,8 @@ type Options struct {
 	Line func(*lesson.Run, *lesson.Stop) string
 	// Comparison, if set, makes a PNG or a GIF of a bare figure show several values of its control.
 	Comparison *Comparison
+	// OnlyWatched leaves out what a machine asks of a player.
+	OnlyWatched bool
 	// Opaque paints the ground of a bare figure. A GIF always has it.
 	Opaque bool
 	// SystemFonts leaves the outlines of letters out of an SVG, which are most of its size.
@@ -104,6 +106,9 @@ func (o Options) frame(s *app.Session) *draw.Frame {
 	if o.Format != "svg" && s.FigureHeight(o.Width) > 0 { // only an SVG is a live figure's still
 		f.Ops = slices.DeleteFunc(slices.Clone(f.Ops),
 			func(op draw.Op) bool { return f.Groups[op.Group].Role == draw.RoleHandle })
+	}
+	if o.OnlyWatched {
+		return withoutInvitations(&f, s)
 	}
 	return &f
 }

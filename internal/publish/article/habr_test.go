@@ -1,0 +1,20 @@
+package article
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestHabrGetsItsOwnTagsAndNoFrontMatter(t *testing.T) {
+	d, err := Parse("post.md", []byte("---\ntitle: Logs\n---\n[a](#why)\n### Why? {#why .folded}\n"+
+		"Because.\n## Next {#next}\n"+blockOf("lesson: basics", "alt: A log", `fold: A "log"?`)))
+	require.NoError(t, err)
+	o := allLessons(t)
+	o.Images, d.Habr = "png", true
+	require.NoError(t, d.Play(o))
+	assert.Regexp(t, `^# Logs\n\[a\]\(#why\)\s+<anchor>why</anchor>\s+<spoiler title="Why\?">\s+`+
+		`Because.\s+</spoiler>\s+<anchor>next</anchor>\s+## Next\s+<spoiler title="A &#34;log&#34;\?">`+
+		`\s+<img src="01-basics.png" alt="A log" width="360">\s+</spoiler>\s*$`, string(d.Markdown("")))
+}

@@ -1,0 +1,52 @@
+package article
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+const (
+	testOutline = "```outline\ntitle: guide\nheading: retries\nlisting sh: run … done\n" +
+		"subheading: five\n```\n"
+	plainPost = "A \"short\" guide\n\nRetries\nIt is sent again.\nUse --all on <name>.log.\n\n" +
+		"run --all {\n\n# done\n}\n\nWhy five\n\n• One.\n• Two.\n"
+	markedPost = "---\ntitle: \"A \\\"short\\\" guide\"\n---\n\n## Retries\n\nIt is sent again.\n\n" +
+		"Use `--all` on `<name>.log`.\n\n```sh\nrun --all {\n\n# done\n}\n```\n\n### Why five\n\n" +
+		"- One.\n- Two.\n"
+)
+
+func TestAnOutlineMarksAPlainTextOnce(t *testing.T) {
+	for _, newline := range []string{"\n", "\r\n", "\r"} {
+		saved := func(text string) string {
+			return byteOrderMark + strings.ReplaceAll(text, "\n", newline)
+		}
+		want := saved(markedPost + "\n" + memoryBlock)
+		for _, post := range []string{saved(plainPost), want} {
+			d := planned(t, post, saved(testOutline+memoryBlock))
+			assert.Equal(t, want, string(d.Source()))
+			assert.Empty(t, d.misses)
+		}
+	}
+}
+
+func TestAnOutlineLeavesMarkdownAloneAndNamesWhatItCouldNotMark(t *testing.T) {
+	const post = "A guide\n\n## Retries\nUse --all.\n\nrun until done\n\n## Five\n"
+	d := planned(t, post, testOutline+memoryBlock)
+	assert.Equal(t, post+"\n"+memoryBlock, string(d.Source()))
+	assert.Equal(t, []miss{{text: bareListing, words: "run … done", lines: []int{6}}}, d.misses)
+
+	d = planned(t, strings.Replace(plainPost, "# done", "", 1)+"\nAll done.\n", testOutline+memoryBlock)
+	assert.NotContains(t, string(d.Source()), "```sh", "a listing never crosses a heading")
+	assert.Equal(t, []miss{{text: noPart, words: "run … done"}}, d.misses)
+}
+
+func TestAFigureFollowsItsParagraphIntoASubsection(t *testing.T) {
+	const before, after = "## On retries\n\n### Late retries\n\nIt is sent again.\n", "\n### More\n"
+	assert.Equal(t, before+"\n"+retryBlock+after, string(planned(t, before+after, retryBlock).Source()))
+
+	d := planned(t, "## Retries\n\n## Next\n\nIt is sent again.\n", retryBlock)
+	require.Len(t, d.misses, 1, "the paragraph is in another section")
+}

@@ -1,0 +1,28 @@
+package picture
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/viz/app"
+	"highwater/viz/draw"
+)
+
+// withoutInvitations returns a machine's frame without what addresses a player: its dares, its own
+// links, and the line with which it opens. The buttons that the pointer presses stay.
+func withoutInvitations(f *draw.Frame, s *app.Session) *draw.Frame {
+	report := s.FigureReport()
+	if report.Offer.Machine == nil {
+		return f
+	}
+	isOpening := report.Offer.Machine.Line == s.History().Stops[0].Say.In(report.Lang)
+	invites := make([]bool, len(f.Groups))
+	for i, g := range f.Groups {
+		isLink := strings.HasPrefix(g.ID, "machine ") && !strings.HasPrefix(g.ID, "machine world")
+		invites[i] = invites[g.Parent] || isLink || strings.HasPrefix(g.ID, "dare-") ||
+			isOpening && g.ID == "line"
+	}
+	out := *f
+	out.Ops = slices.DeleteFunc(slices.Clone(f.Ops), func(op draw.Op) bool { return invites[op.Group] })
+	return &out
+}
