@@ -25,7 +25,7 @@ func TestATranslatedCommitHasOneLabel(t *testing.T) {
 	s := bareScene(t, "lesson=offsets-mm2&scene=rounding")
 	for _, text := range saidOnTheWay(t, s, "repeats", wideFigure) {
 		assert.Contains(t, text, "commit: offset 56")
-		assert.NotContains(t, text, "billing's commit")
+		assert.NotContains(t, text, "billing's bookmark")
 	}
 }
 
@@ -66,6 +66,6 @@ func TestOnlyAStopWithSeveralMovesForks(t *testing.T) {
 func TestAStillOfAPausedMirrorKeepsItsThread(t *testing.T) {
 	s := bareScene(t, "lesson=first-mirror&at=unfetched")
 	text := writtenIn(figureFrame(s, wideFigure))
-	assert.Contains(t, text, "The thread that copies batches is off")
+	assert.Contains(t, text, "Thread: switched off")
 	assert.Contains(t, text, "Cluster A")
 }

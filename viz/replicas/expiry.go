@@ -1,0 +1,86 @@
+package replicas
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/viz/draw"
+	"highwater/viz/theme"
+	"highwater/viz/view"
+)
+
+// timeLeft is what remains of a record's delete.retention.ms, in ms, if the picture shows that.
+func (s *scene) timeLeft(l *lane, r *view.Record) (left int64, shown bool) {
+	isMarker := r.Kind == view.KindAbort || r.Kind == view.KindCommit
+	if !isMarker && r.Kind != view.KindTombstone || !s.playsUpClose(l, event.RecordRemoved) ||
+		s.in.Cue.Question || slices.Contains(s.in.Cue.Parts.Hidden, "timers") {
+		return 0, false
+	}
+	counts := func(c view.Callout) bool { return c.Countdown }
+	if s.in.Cue.Parts.Names(partRemovalTimer) && slices.ContainsFunc(s.in.Callouts, counts) {
+		return 0, false // that has a ring of its own
+	}
+	at, started := l.cleaning.Expiry(l.Now, r.Offset, isMarker)
+	return min(max(at-s.in.Clock().MS(), 0), l.Now.Config.DeleteRetentionMs), started
+}
+
+// The sizes of a record's timer, in points. It overlaps the edge of its record.
+const expiryHeight, expiryOverlap = 18, 5
+
+// expiryBox is the place of a timer of some width: over its record, or under it where the broker's
+// name is in the way. If neither has room, it is a square on the record's corner.
+func (s *scene) expiryBox(l *lane, cell draw.Box, width float32) draw.Box {
+	rows, isDrawn := s.seatOf(l.Node).Rows, func(row draw.Box) bool { return row.H > 0 }
+	switch x := cell.Right() - width; {
+	case width > cell.W || s.showsWatermarks(l):
+	case s.Name > 0 || slices.ContainsFunc(rows[:recordsRow], isDrawn):
+		return draw.B(x, cell.Y+expiryOverlap-expiryHeight, width, expiryHeight)
+	case !slices.ContainsFunc(rows[recordsRow+1:], isDrawn):
+		return draw.B(x, cell.Bottom()-expiryOverlap, width, expiryHeight)
+	}
+	return draw.B(cell.Right()-expiryHeight, cell.Y-expiryHeight/2, expiryHeight, expiryHeight)
+}
+
+// drawExpiry puts a ring that runs out on a tombstone or a marker, with the time if that has room.
+func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
+	const radius, margin, corner = 5.5, 6, 5
+	left, shown := s.timeLeft(l, r)
+	rows := s.seatOf(l.Node).Rows
+	if !shown || rows[recordsRow].H < logRow { // in a squeezed log, it would cover words
+		return
+	}
+	tint, text := s.T.Wait, s.in.Say("countdown.time", "ms", inWholeUnits(left))
+	if left == 0 {
+		tint, text = s.T.Gone, s.in.Say("cell.expired")
+	}
+	words := s.T.Words(theme.Body).Bold().In(tint.Edge)
+	tag := s.expiryBox(l, cell, expiryHeight+words.Width(text)+margin)
+	ring, label := tag.CutLeft(expiryHeight, 0)
+	share := float32(left) / float32(max(l.Now.Config.DeleteRetentionMs, 1))
+	s.Group(draw.Group{ID: fmt.Sprint("expiry ", r.Offset), Role: draw.RoleNote, Box: tag}, func() {
+		s.At(draw.Fx, func() {
+			if !label.Empty() {
+				s.Rect(tag, tint.Style(1, corner))
+				s.TextIn(label, text, words)
+			}
+			if left > 0 {
+				s.Countdown(ring.Mid(), radius, share, tint.Edge)
+			} else {
+				s.Circle(ring.Mid(), radius, draw.Fill(tint.Edge))
+			}
+		})
+	})
+}
+
+// inWholeUnits rounds a time in ms up to hours, minutes or seconds, so that it can be read as it
+// runs.
+func inWholeUnits(ms int64) int64 {
+	for _, span := range []api.Span{api.Hour, api.Minute, api.Second} {
+		if unit := span.MS(); ms >= unit {
+			return (ms + unit - 1) / unit * unit
+		}
+	}
+	return ms
+}
