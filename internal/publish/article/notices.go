@@ -22,7 +22,7 @@ func (d *Document) shortenNotices(stories []*story) {
 			continue
 		}
 		f.repeatsNotice = told[system] && !slices.Contains(shown, partNotice)
-		told[system] = told[system] || f.Aside == "" && !hasNote(s.file, f.value("scene"))
+		told[system] = told[system] || !f.isFolded() && !hasNote(s.file, f.value("scene"))
 	}
 }
 

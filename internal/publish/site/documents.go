@@ -87,6 +87,8 @@ func (s site) addDocument(t *template.Template, p documentPage, doc *article.Doc
 	}
 	if p.Version == "" {
 		body = siteLinks(body, p.manualPages())
+	} else if doc.Title() != "" && !strings.HasPrefix(body, "<h1") {
+		body = "<h1>" + template.HTMLEscapeString(doc.Title()) + "</h1>\n" + body
 	}
 	for name, content := range doc.Files() {
 		s.page(name, content)
