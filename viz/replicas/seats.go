@@ -1,6 +1,7 @@
 package replicas
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -62,8 +63,10 @@ func brokersOf(stops []*scene) (cast, others []api.NodeID) {
 		}
 	}
 	slices.Sort(all)
+	all = slices.Compact(all)
+	slices.SortStableFunc(all, stops[0].byShownNumber)
 	cue := &stops[0].in.Cue
-	for _, id := range slices.Compact(all) {
+	for _, id := range all {
 		if cue.Scene.Cast.Brokers.Allows(id.String()) || !cue.Parts.ByName {
 			cast = append(cast, id)
 		} else {
@@ -71,6 +74,14 @@ func brokersOf(stops []*scene) (cast, others []api.NodeID) {
 		}
 	}
 	return cast, others
+}
+
+// byShownNumber orders brokers as the reader sees them numbered, which a rename may have changed.
+func (s *scene) byShownNumber(a, b api.NodeID) int {
+	first := s.in.Say("stage.broker", "n", cluster.Number(a))
+	second := s.in.Say("stage.broker", "n", cluster.Number(b))
+	return cmp.Or(cmp.Compare(a.Cluster(), b.Cluster()), len(first)-len(second),
+		cmp.Compare(first, second))
 }
 
 // alike reports whether two replicas have the same records and state at every stop.

@@ -51,3 +51,13 @@ func TestThePostsSpellingReachesThePictureAndItsLines(t *testing.T) {
 	assert.ErrorContains(t, s.OpenLink("#ui=bare&lang=en&lesson=lost-response&rename=word:%3Dx"),
 		"rename")
 }
+
+func TestRenumberedBrokersStandInTheOrderOfTheirNewNumbers(t *testing.T) {
+	s := lastFigure(t, blockOf("lesson: mcco-mtro", "variant: article", "scene: two-phases",
+		"rename: broker:2=3 broker:3=2"))
+	top := map[string]float32{}
+	for _, op := range s.Frame(wideWidth, s.FigureHeight(wideWidth)).Ops {
+		top[op.Text] = op.Y
+	}
+	assert.IsIncreasing(t, []float32{0, top["Broker 1"], top["Broker 2"], top["Broker 3"]})
+}
