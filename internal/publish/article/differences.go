@@ -34,7 +34,8 @@ func (d *Document) Differences() (list []string) {
 		if f.played == nil {
 			continue
 		}
-		if len(f.weakened) > 0 {
+		isExplained := f.Section() != "" && f.value("caption") != "" // by its plan
+		if len(f.weakened) > 0 && !isExplained {
 			var rules []string
 			for _, key := range f.weakened {
 				rules = append(rules, d.say(key))

@@ -50,7 +50,7 @@ func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
 			}
 			require.NotEmpty(t, d.Differences())
 			for _, note := range d.Differences() {
-				assert.Regexp(t, `^post.md:\d+: (ошибка|уточнение|.*правило изменено)`, note)
+				assert.Regexp(t, `^post.md:\d+: (ошибка|уточнение)`, note)
 				assert.NotRegexp(t, `уточнение.*помечена`, note, "only an error marks a caption")
 			}
 		})
