@@ -42,7 +42,7 @@ func forEachScene(t *testing.T, check func(*testing.T, *Player)) {
 				app.Source{Name: id + ".lesson", Text: string(text)})
 		}
 		for i, f := range doc.Figures {
-			if f.Scene() == "" {
+			if f.Scene() == "" || f.IsStepped() {
 				continue
 			}
 			t.Run(chapter.ID+"/"+f.Scene(), func(t *testing.T) {
@@ -79,7 +79,9 @@ func (r reader) playAll(t *testing.T) {
 	}
 	for i, position := range r.Report.Control.Positions {
 		if h.Form == "" {
-			r.Slide(h.Places[i], true)
+			r.Slide(h.Places[i])
+			assert.True(t, r.hasEnded(), "%s keeps its result", position.Line)
+			r.resume(r.Report.Control.Choice) // the reader can still watch how it comes about
 		} else {
 			r.Choose(i)
 		}

@@ -114,6 +114,9 @@ type View struct {
 	// map, so a screen that draws one takes it from here.
 	Mapped *event.Event
 
+	// Said has the sentences of all turns of a figure. The longest decide the room for them.
+	Said []Sentences
+
 	// Route is filled by drawing: the way of the message, from its sender to where it ends.
 	Route []draw.Pt
 }
@@ -126,13 +129,7 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 	p := arrange(area)
 	opened := v.Sheet != NoSheet && (v.Sheet != List || p.diagram.Empty())
 	if !opened || !p.diagram.Empty() {
-		hits, groups, ops := len(k.Hits), len(k.Groups), len(k.Ops)
-		picture(p.picture)
-		k.Hits = k.Hits[:hits]
-		drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
-			partitions: v.Partitions, taken: []draw.Box{p.words, p.diagram}}
-		v.light(k, drawn)
-		v.drawLane(k, drawn, p.lane)
+		v.drawScene(k, area, p, picture)
 	}
 	if opened {
 		v.drawSheet(k, p.sheet)
@@ -141,6 +138,17 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 		Diagram(k, p.diagram.Inset(gap), v.Rows, v.At, v.Say("steps.earlier"))
 	}
 	v.drawWords(k, p)
+}
+
+// drawScene draws the picture, with the turn's lights and its card or test.
+func (v *View) drawScene(k ui.Kit, area draw.Box, p plan, picture func(draw.Box)) {
+	hits, groups, ops := len(k.Hits), len(k.Groups), len(k.Ops)
+	picture(p.picture)
+	k.Hits = k.Hits[:hits]
+	drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
+		partitions: v.Partitions, taken: []draw.Box{p.words, p.diagram}}
+	v.light(k, drawn)
+	v.drawLane(k, drawn, p.lane)
 }
 
 // ink is the colour of a message.
