@@ -8,14 +8,21 @@ import (
 	"highwater/viz/draw"
 )
 
+// machineLine is the sentence under a machine's picture, and empty for a scene.
+func machineLine(s *app.Session) string {
+	if machine := s.FigureReport().Offer.Machine; machine != nil {
+		return machine.Line
+	}
+	return ""
+}
+
 // withoutInvitations returns a machine's frame without what addresses a player: its dares, its own
 // links, and the line with which it opens. The buttons that the pointer presses stay.
-func withoutInvitations(f *draw.Frame, s *app.Session) *draw.Frame {
-	report := s.FigureReport()
-	if report.Offer.Machine == nil {
+func withoutInvitations(f *draw.Frame, s *app.Session, opening string) *draw.Frame {
+	if !s.History().Lesson.IsMachine() {
 		return f
 	}
-	isOpening := report.Offer.Machine.Line == s.History().Stops[0].Say.In(report.Lang)
+	isOpening := machineLine(s) == opening
 	invites := make([]bool, len(f.Groups))
 	for i, g := range f.Groups {
 		isLink := strings.HasPrefix(g.ID, "machine ") && !strings.HasPrefix(g.ID, "machine world")
@@ -23,6 +30,7 @@ func withoutInvitations(f *draw.Frame, s *app.Session) *draw.Frame {
 			isOpening && g.ID == "line"
 	}
 	out := *f
-	out.Ops = slices.DeleteFunc(slices.Clone(f.Ops), func(op draw.Op) bool { return invites[op.Group] })
+	out.Ops = slices.DeleteFunc(slices.Clone(f.Ops),
+		func(op draw.Op) bool { return invites[op.Group] })
 	return &out
 }
