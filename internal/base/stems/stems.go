@@ -27,7 +27,9 @@ func (p Pairs) With(rename string) Pairs {
 }
 
 // IsStem reports whether a text can begin a word.
-func IsStem(text string) bool { return text != "" && strings.TrimFunc(text, unicode.IsLetter) == "" }
+func IsStem(text string) bool {
+	return text != "" && strings.TrimFunc(text, unicode.IsLetter) == ""
+}
 
 // Respell changes the words of a text that begin with an old stem, and keeps a capital letter.
 func (p Pairs) Respell(text string) string {

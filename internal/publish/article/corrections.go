@@ -86,7 +86,8 @@ func (d *Document) notesOnSentences() (notes []string) {
 				continue
 			}
 			if quote, stands := d.wrongSentence(f); stands {
-				notes = append(notes, d.at(quote.Line+1, "%s", d.tellCorrection(f, kind, quote.Text)))
+				note := d.tellCorrection(f, kind, quote.Text)
+				notes = append(notes, d.at(quote.Line+1, "%s", note))
 			} else {
 				words, _ := sections.Ends(f.wrongWords())
 				gone = append(gone, d.say("author.quoted", "words", words))
@@ -109,7 +110,8 @@ func (d *Document) tellCorrection(f *Figure, kind, sentence string) string {
 	for _, c := range f.Claims(d.notesLang) {
 		lines = append(lines, d.say("author.refuted", "said", c.Said, "truth", c.Truth),
 			d.say("author.evidence", "text", c.Evidence))
-		if slices.ContainsFunc(d.Figures, func(g *Figure) bool { return g.lists("corrects", c.Name) }) {
+		corrects := func(figure *Figure) bool { return figure.lists("corrects", c.Name) }
+		if slices.ContainsFunc(d.Figures, corrects) {
 			lines[0] = d.say("author.contradicted", "kind", d.say("author."+kind))
 		}
 	}

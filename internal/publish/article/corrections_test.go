@@ -9,7 +9,7 @@ import (
 )
 
 var correctingPlan = testOutline +
-	blockOf("section: retries", "refinement: use all", "instead: Use less.", "reason: It is slow.") +
+	blockOf("section: retries", "refinement: use all", "instead: Use less.", "reason: Too slow.") +
 	blockOf("section: five", "error: holds them … wait", "instead: It rejects them.",
 		"claims: broker-buffers") +
 	blockOf("section: five", "lesson: basics", "caption: No buffer.", "corrects: broker-buffers",

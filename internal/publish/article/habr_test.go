@@ -15,6 +15,8 @@ func TestHabrGetsItsOwnTagsAndNoFrontMatter(t *testing.T) {
 	o.Images, d.Habr = "png", true
 	require.NoError(t, d.Play(o))
 	assert.Regexp(t, `^# Logs\n\[a\]\(#why\)\s+<anchor>why</anchor>\s+<spoiler title="Why\?">\s+`+
-		`Because.\s+</spoiler>\s+<anchor>next</anchor>\s+## Next\s+<spoiler title="A &#34;log&#34;\?">`+
-		`\s+<img src="01-basics.png" alt="A log" width="360">\s+</spoiler>\s*$`, string(d.Markdown("")))
+		`Because.\s+</spoiler>\s+<anchor>next</anchor>\s+## Next\s+`+
+		`<spoiler title="A &#34;log&#34;\?">`+
+		`\s+<img src="01-basics.png" alt="A log" width="360">\s+</spoiler>\s*$`,
+		string(d.Markdown("")))
 }

@@ -40,7 +40,8 @@ func (d *Document) Markdown(root string) []byte {
 	for i, f := range d.Figures {
 		paragraphs := []string{f.figure(page{root: root, site: d.Site, jsx: d.MDX, first: i == 0})}
 		if d.images != "" {
-			paragraphs = d.imageUnderQuestion(f, append(d.plainImage(f, root), f.plainExercise()...))
+			image := append(d.plainImage(f, root), f.plainExercise()...)
+			paragraphs = d.imageUnderQuestion(f, image)
 		}
 		edits = append(edits, d.replaceBlock(f, paragraphs))
 	}
@@ -284,15 +285,19 @@ func (f *Figure) figure(p page) string {
 	if f.hasLines() && f.stillLine != "" {
 		b.WriteString("<noscript>" + escape(f.stillLine) + "</noscript>")
 	}
-	b.WriteString("</highwater-figure>" + after)
-	if caption := f.value("caption"); caption != "" {
-		b.WriteString("<figcaption>")
-		if label := f.captionLabel(); label != "" {
-			b.WriteString("<strong>" + label + "</strong> ")
-		}
-		b.WriteString(escape(caption) + "</figcaption>")
-	}
+	b.WriteString("</highwater-figure>" + after + f.captionMarkup())
 	return f.underQuestion(b.String()+"</figure>", class)
+}
+
+func (f *Figure) captionMarkup() string {
+	caption := escape(f.value("caption"))
+	if caption == "" {
+		return ""
+	}
+	if label := f.captionLabel(); label != "" {
+		caption = "<strong>" + label + "</strong> " + caption
+	}
+	return "<figcaption>" + caption + "</figcaption>"
 }
 
 // rowAttributes tell which rows stand under the picture.

@@ -30,7 +30,8 @@ var (
 func (d *Document) readOutline() (parts []sections.Part) {
 	d.eachNode(func(n ast.Node) {
 		block, isFence := n.(*ast.FencedCodeBlock)
-		if !isFence || !bytes.EqualFold(bytes.TrimSpace(block.Language(d.body)), []byte("outline")) {
+		if !isFence ||
+			!bytes.EqualFold(bytes.TrimSpace(block.Language(d.body)), []byte("outline")) {
 			return
 		}
 		for _, segment := range block.Lines().Sliced(0, block.Lines().Len()) {

@@ -13,7 +13,8 @@ const (
 		"subheading: five\n```\n"
 	plainPost = "A \"short\" guide\n\nRetries\nIt is sent again.\nUse --all on <name>.log.\n\n" +
 		"run --all {\n\n# done\n}\n\nWhy five\n\n• One.\n• Two.\n"
-	markedPost = "---\ntitle: \"A \\\"short\\\" guide\"\n---\n\n## Retries\n\nIt is sent again.\n\n" +
+	markedPost = "---\ntitle: \"A \\\"short\\\" guide\"\n---\n\n## Retries\n\n" +
+		"It is sent again.\n\n" +
 		"Use `--all` on `<name>.log`.\n\n```sh\nrun --all {\n\n# done\n}\n```\n\n### Why five\n\n" +
 		"- One.\n- Two.\n"
 )
@@ -38,14 +39,16 @@ func TestAnOutlineLeavesMarkdownAloneAndNamesWhatItCouldNotMark(t *testing.T) {
 	assert.Equal(t, post+"\n"+memoryBlock, string(d.Source()))
 	assert.Equal(t, []miss{{text: bareListing, words: "run … done", lines: []int{6}}}, d.misses)
 
-	d = planned(t, strings.Replace(plainPost, "# done", "", 1)+"\nAll done.\n", testOutline+memoryBlock)
+	d = planned(t, strings.Replace(plainPost, "# done", "", 1)+"\nAll done.\n",
+		testOutline+memoryBlock)
 	assert.NotContains(t, string(d.Source()), "```sh", "a listing never crosses a heading")
 	assert.Equal(t, []miss{{text: noPart, words: "run … done"}}, d.misses)
 }
 
 func TestAFigureFollowsItsParagraphIntoASubsection(t *testing.T) {
 	const before, after = "## On retries\n\n### Late retries\n\nIt is sent again.\n", "\n### More\n"
-	assert.Equal(t, before+"\n"+retryBlock+after, string(planned(t, before+after, retryBlock).Source()))
+	assert.Equal(t, before+"\n"+retryBlock+after,
+		string(planned(t, before+after, retryBlock).Source()))
 
 	d := planned(t, "## Retries\n\n## Next\n\nIt is sent again.\n", retryBlock)
 	require.Len(t, d.misses, 1, "the paragraph is in another section")

@@ -104,7 +104,7 @@ func TestAMachineThatIsOnlyWatchedAsksForNothing(t *testing.T) {
 		}
 		return text
 	}
-	for _, invitation := range []string{"an order twice", "Send an order", "Show me"} {
+	for _, invitation := range []string{"written twice", "Send an order", "Show me"} {
 		assert.Contains(t, words(false), invitation)
 		assert.NotContains(t, words(true), invitation)
 	}

@@ -58,7 +58,8 @@ func (t *Text) Quote(name string, from int) (Quote, bool) {
 
 func sentenceWith(sentences []string, words string) int {
 	phrase := wordsOf(words)
-	return slices.IndexFunc(sentences, func(s string) bool { return indexOf(wordsOf(s), phrase) >= 0 })
+	return slices.IndexFunc(sentences,
+		func(s string) bool { return indexOf(wordsOf(s), phrase) >= 0 })
 }
 
 // sentencesAround splits the paragraph or the list item that a line is in. Top is its first line.
