@@ -43,6 +43,10 @@ func TestAnOutlineLeavesMarkdownAloneAndNamesWhatItCouldNotMark(t *testing.T) {
 		testOutline+memoryBlock)
 	assert.NotContains(t, string(d.Source()), "```sh", "a listing never crosses a heading")
 	assert.Equal(t, []miss{{text: noPart, words: "run … done"}}, d.misses)
+
+	d = planned(t, strings.Replace(plainPost, "# done", memoryBlock+"# done", 1),
+		testOutline+memoryBlock)
+	assert.NotContains(t, string(d.Source()), "```sh", "nor a figure")
 }
 
 func TestAFigureFollowsItsParagraphIntoASubsection(t *testing.T) {

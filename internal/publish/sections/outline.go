@@ -74,7 +74,7 @@ func (t *Text) headingOf(part Part) int {
 
 // listing finds the line that begins with the first words of a name, and the next that has its
 // last words. Lines without words after that, such as a closing brace, belong to it. Both are -1 if
-// a heading comes first.
+// a heading or a fence comes first.
 func (t *Text) listing(name string, from int, headings []int) (first, last int) {
 	opening, closing := Ends(name)
 	openingWords, closingWords := wordsOf(opening), wordsOf(closing)
@@ -83,6 +83,9 @@ func (t *Text) listing(name string, from int, headings []int) (first, last int) 
 		words := wordsOf(t.lines[last].Text)
 		if first < 0 && indexOf(words, openingWords) == 0 {
 			first = last
+		}
+		if first >= 0 && t.kind(first) != Verbatim && t.kind(last) == Verbatim {
+			break
 		}
 		if first >= 0 && indexOf(words, closingWords) >= 0 {
 			for t.kind(last+1) == Prose && len(t.lines[last+1].words) == 0 {
