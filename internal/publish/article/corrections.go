@@ -90,7 +90,7 @@ func (d *Document) notesOnSentences() (notes []string) {
 				notes = append(notes, d.at(quote.Line+1, "%s", note))
 			} else {
 				words, _ := sections.Ends(f.wrongWords())
-				gone = append(gone, d.say("author.quoted", "words", words))
+				gone = append(gone, `"`+words+`"`)
 			}
 		}
 	}
