@@ -36,8 +36,9 @@ type drawing struct {
 	recording  string            // the element's attribute
 	unrecorded error             // why the figure needs the simulator
 
-	image  []byte // instead of all these, for Options.Images
-	format string
+	image      []byte // instead of all these, for Options.Images
+	format     string
+	imageWidth float32 // in points
 	// compares is set if the image shows several values of the control, and drawsLines if it has
 	// the lines in it.
 	compares, drawsLines bool
@@ -191,10 +192,11 @@ func figureHeight(s *app.Session, width float32) float32 {
 // drawImage draws a plain image, which can follow neither the page's theme nor its width.
 func (f *Figure) drawImage(s *app.Session, link string, o Options) error {
 	image := picture.Options{Format: o.Images, Width: narrowWidth, Scale: 2, Opaque: true,
-		Coarse: true}
+		Coarse: true, OnlyWatched: true}
 	if o.Wide {
 		image.Width = wideWidth
 	}
+	f.imageWidth = image.Width
 	if f.IsStepped() {
 		return f.drawDiagram(s, image)
 	}
