@@ -35,6 +35,7 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 		t.addTest(w)
 		t.addMirrorTest(w)
 		r.weigh(&t, h)
+		t.joinCopyReader(w)
 		if e.Kind == event.CleanSkipped || e.Kind == event.CleanStarted {
 			if held := heldLimit(r.kept, &t); held != nil &&
 				!r.hasTold(event.LimitHeld, held[0].Event.Peer) {

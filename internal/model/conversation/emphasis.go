@@ -32,6 +32,9 @@ func (f *Focus) emphasise(all []Turn) {
 		case f.HarmedAt != 0 && t.At > f.HarmedAt && !t.has(always) &&
 			slices.Contains(recovery, t.Name):
 			t.rank = housekeeping
+		case f.ShowsProducerExpiry &&
+			(kind == event.ProducerExpired || t.Event.Why == why.EmptyForEpoch):
+			t.rule = rule{essential, once}
 		case t.Name == "append" && t.Case == "plain" &&
 			t.After.Of(t.From).Partition(t.Event.Topic, 1) != nil:
 			t.Case = "partitioned"

@@ -31,6 +31,8 @@ type Focus struct {
 	Since api.Time
 	// HarmedAt, unless it is 0, is when an accident's last harm was done.
 	HarmedAt api.Time
+	// ShowsProducerExpiry is set if the picture has the timer of producer.id.expiration.ms.
+	ShowsProducerExpiry bool
 	// Stressed names the kinds of events that are among the last to be folded.
 	Stressed []string
 }

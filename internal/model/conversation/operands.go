@@ -59,6 +59,10 @@ func (t *Turn) addTest(w *world.World) {
 	switch r := replicaOf(w, e.Node, t.partition()); {
 	case e.Kind == event.PartitionAssigned:
 		t.compareMembers(w)
+	case e.Kind == event.ProducerExpired:
+		t.compare("producer-idle", e.B, e.C)
+	case t.Name == "leader" && e.Why == why.ElectedUnclean:
+		t.compare("unclean", int64(e.Node.Local()))
 	case r == nil:
 	case e.Why == why.RecordSuperseded:
 		t.light(RecordAt, e.Node, e.A)

@@ -146,3 +146,20 @@ func (t *Turn) compareMembers(w *world.World) {
 		t.compare("members", members, owned)
 	}
 }
+
+// joinCopyReader tells an application that reads a topic and its copy as the one consumer that the
+// picture shows. That it has no bookmark in a topic with no records is no news.
+func (t *Turn) joinCopyReader(w *world.World) {
+	for i := range w.Members {
+		switch m := &w.Members[i]; {
+		case m.CopyOf == 0:
+		case m.ID == t.From:
+			t.From, t.Event.Node = m.CopyOf, m.CopyOf
+		case m.CopyOf == t.From && t.Event.Kind == event.PositionReset:
+			r := w.Clusters[m.Cluster].LeaderReplica(t.Event.Topic, t.Event.Part)
+			if r != nil && r.Log.EndOffset == 0 {
+				t.rule = rule{}
+			}
+		}
+	}
+}

@@ -24,7 +24,7 @@ func nearest(span, unit api.Span) api.Span { return (span + unit/2) / unit * uni
 
 // timeTests compare a duration with a limit, or with zero.
 var timeTests = []string{"segment-ms", "retention-ms", "local-retention-ms", "lagging",
-	"horizon-ahead", "horizon-passed", "request-timeout"}
+	"horizon-ahead", "horizon-passed", "request-timeout", "producer-idle"}
 
 // legible rounds a test's duration as far as leaves it above its limit.
 func legible(t *conversation.Test) []int64 {

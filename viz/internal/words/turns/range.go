@@ -154,9 +154,12 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 		HidesSegments: len(r.Stops) > 0 && (!r.Live() || r.IsMachine()) &&
 			(r.ScreenAt(stop) != "stage" || len(scene.Play) > 0) &&
 			!slices.Contains(scene.Play, event.Rolled.String())}
-	showsDisks := func(i int) bool { return slices.Contains(r.Stops[i].Picture.Show, "disks") }
-	focus.HidesFollowers = len(scene.Cast.Brokers) == 1 && !r.Forked ||
-		slices.ContainsFunc(r.StopsOf(scene.Name), showsDisks)
+	shows := func(part string) bool {
+		return slices.ContainsFunc(r.StopsOf(scene.Name),
+			func(i int) bool { return slices.Contains(r.Stops[i].Picture.Show, part) })
+	}
+	focus.HidesFollowers = len(scene.Cast.Brokers) == 1 && !r.Forked || shows("disks")
+	focus.ShowsProducerExpiry = shows("producer-id-timer")
 	focus.ShowsSites = r.ScreenAt(stop) == "mirror" || r.IsMachine() && len(w.Clusters) > 1
 	if focus.ShowsRequests = r.ScreenAt(stop) == "producer"; focus.ShowsRequests {
 		focus.HidesFollowers = !slices.Contains(scene.Play, event.Fetched.String())

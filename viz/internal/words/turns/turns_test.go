@@ -59,7 +59,8 @@ func TestGoldenConversations(t *testing.T) {
 		"lowest-mcco": "mcco-mtro", "homecoming": "failback", "atomic": "transactions",
 		"short-scan": "index", "clean-transfer": "tombstones-and-markers",
 		"revived-transfer": "wrong-marker", "blackout": "failover", "stall": "epoch-ratchet",
-		"newcomer": "new-replica", "early-ok": "leader-change"} {
+		"newcomer": "new-replica", "early-ok": "leader-change",
+		"two-timers": "tombstones-and-markers", "rounding": "offsets-mm2"} {
 		golden.File(t, "testdata/"+scene+".txt", printed(t, play(t, id, ""), scene))
 	}
 }
