@@ -1,6 +1,7 @@
 package app
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -150,4 +151,16 @@ func TestBothVariantsAtOnce(t *testing.T) {
 		assert.Contains(t, text, "No idempotence\n", size)
 		assert.Contains(t, text, "Idempotent\n", size)
 	}
+}
+
+func TestARequestNamesItsRecordOnTheReplicasScreen(t *testing.T) {
+	s := open(t, Options{})
+	do(t, s, "lesson high-watermark", "motion none", "seek stop=in-step", "experiment on")
+	var cards string
+	for range 5 {
+		if do(t, s, "step"); s.Do("select m13") == nil && s.Status().Selected != nil {
+			cards += fmt.Sprint(s.Status().Selected.Facts)
+		}
+	}
+	require.Contains(t, cards, "bob")
 }

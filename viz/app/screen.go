@@ -77,6 +77,9 @@ func (usualScreen) facts(s *snapshot, w *world.World, sel *view.Selection, out *
 		s.describer().brokerFacts(w, sel, out)
 	case view.SelectMessage:
 		s.describer().messageFacts(w, sel, out)
+		if m := cluster.MessageNamed(w, sel.ID); m != nil {
+			out.addFacts(wire.MessageFacts(s.still(), m))
+		}
 	case view.SelectClient:
 		s.describer().clientFacts(w, sel, out)
 	case view.SelectLink:

@@ -47,14 +47,6 @@ func (p producerPicture) flow() topology.Screen {
 		Reads: topology.Reads(p.after.Run.Timeline)}
 }
 
-func (producerScreen) facts(s *snapshot, w *world.World, sel *view.Selection, out *Selected) bool {
-	ok := usualScreen{}.facts(s, w, sel, out)
-	if m := cluster.MessageNamed(w, sel.ID); m != nil && sel.Kind == view.SelectMessage {
-		out.addFacts(wire.MessageFacts(s.still(), m))
-	}
-	return ok
-}
-
 // tables are the picture in words, and under it the nodes and the replicas.
 func (producerScreen) tables(s *snapshot, w *world.World) []Table {
 	var out []Table
