@@ -20,7 +20,7 @@ func partsOf(screen string) (names []string) {
 	return names
 }
 
-// PictureParts returns the names that show= and hide= accept. LESSONS.md describes them.
+// PictureParts returns the names that show= and hide= accept. docs/screens.md describes them.
 func PictureParts() []string { return slices.Clone(pictureParts) }
 
 var pictureParts = sortedParts()

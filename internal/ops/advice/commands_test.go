@@ -35,7 +35,7 @@ var mentions = map[string]string{
 	"docs/sandbox-reference.md": "--create|--alter|--delete",
 	"docs/differences.md":       "--execute",
 	"core/line/":                "--alter|--delete|leader-election|abort",
-	"LESSONS.md":                "--alter|--delete|leader-election|abort",
+	"docs/commands.md":          "--alter|--delete|leader-election|abort",
 	"assets/texts/console.txt":  "--alter|--delete|abort",
 
 	// What an operator has done in a simulation.

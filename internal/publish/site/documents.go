@@ -52,6 +52,7 @@ type documentPage struct {
 	Title     string
 	Languages []link
 	Body      template.HTML
+	source    string // of a page of the manual
 
 	// Of the preview that serve shows:
 	Problems string
@@ -86,7 +87,7 @@ func (s site) addDocument(t *template.Template, p documentPage, doc *article.Doc
 		return err
 	}
 	if p.Version == "" {
-		body = siteLinks(body, p.manualPages())
+		body = siteLinks(restoreAnchors(body, p.docs[p.source]), p.manualPages())
 	} else if doc.Title() != "" && !strings.HasPrefix(body, "<h1") {
 		body = "<h1>" + template.HTMLEscapeString(doc.Title()) + "</h1>\n" + body
 	}

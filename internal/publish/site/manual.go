@@ -29,7 +29,6 @@ var movedPages = map[string]string{
 	"json":            "cli.html#json-output",
 	"links":           "figures.html#links",
 	"menus":           "sandbox-reference.html#menus",
-	"screens":         "lesson-reference.html#screens",
 	"settings":        "files.html#topic-and-broker-settings",
 	"speed":           "measurements.html",
 }
@@ -45,11 +44,12 @@ const redirectPage = `<!DOCTYPE html>
 `
 
 // manualPages are published as docs/NAME.html: those that lessons link to, and in the whole site
-// also those that the accuracy page or a moved page leads to.
+// also the authors' reference, and those that the accuracy page or a moved page leads to.
 func (c Content) manualPages() []string {
 	names := []string{"differences", "mirroring", "search"}
 	if !c.partial() {
-		names = append(names, "reproduce")
+		names = append(names, "reproduce", "lesson-reference", "scenes", "machines", "levels",
+			"screens", "commands", "facts")
 		for _, target := range movedPages {
 			name, _, _ := strings.Cut(target, ".html")
 			names = append(names, name)
@@ -67,7 +67,7 @@ func (s site) addManual(t *template.Template, base sheet) error {
 			if err != nil {
 				return err
 			}
-			page := documentPage{sheet: base, Title: base.docs.title(source)}
+			page := documentPage{sheet: base, Title: base.docs.title(source), source: source}
 			return s.addDocument(t, page, doc, target)
 		}
 		if err := base.schedule.add(s, build, target); err != nil {
@@ -112,6 +112,18 @@ func readMirroring(files fs.FS) (string, error) {
 	_, tables, _ := strings.Cut(notes, "\n## ")
 	section = strings.ReplaceAll(section, "\n##", "\n#")
 	return "# " + heading + "\n" + section + "\n## " + tables, err
+}
+
+// anchoredLink is a link that holds the anchor of a section which has moved to another page.
+var anchoredLink = regexp.MustCompile(`<a id="([\w-]+)"></a>\[[^]]*]\(([^)]+)\)`)
+
+// restoreAnchors puts the anchors of such links back, because rendering drops all raw HTML.
+func restoreAnchors(html, markdown string) string {
+	for _, match := range anchoredLink.FindAllStringSubmatch(markdown, -1) {
+		anchor, link := `<span id="`+match[1]+`"></span>`, `<a href="`+match[2]+`">`
+		html = strings.Replace(html, link, anchor+link, 1)
+	}
+	return html
 }
 
 var relativeLink = regexp.MustCompile(`(?s)<a href="([^":#]+)(#[^":]*)?">(.*?)</a>`)
