@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -69,14 +70,46 @@ func TestDocumentedLinksOpen(t *testing.T) {
 	}
 }
 
-func TestDocumentedLessonPlays(t *testing.T) {
-	example := strings.Split(page(t, "LESSONS.md"), "```\n")[1]
+// openFirstExample opens the lesson with which a page for authors begins.
+func openFirstExample(t *testing.T, name string) *app.Session {
+	t.Helper()
+	example := strings.Split(page(t, name), "```\n")[1]
 	l, err := lesson.Parse("first.lesson", []byte(example))
 	require.NoError(t, err)
-	_, stops, err := l.Run("")
+	_, _, err = l.Run("") // a session forgives a failing expect
 	require.NoError(t, err)
-	require.Len(t, stops, 1)
-	require.Regexp(t, `takes 5.?070 bytes`, stops[0].Say.EN)
+	s := session(t, app.Options{Lang: "en"})
+	require.NoError(t, s.OpenLesson(app.Source{Name: "first.lesson", Text: example}))
+	return s
+}
+
+// The documented level is searched and played in cmd/highwater.
+func TestDocumentedMachineWinsItsDare(t *testing.T) {
+	s := openFirstExample(t, "docs/machines.md")
+	say(t, s, "move off on=b2")
+	require.NotContains(t, s.Status().Link, "won=")
+	for range 150 {
+		s.Tick(100 * time.Millisecond)
+	}
+	require.Contains(t, s.Status().Link, "won=alone")
+}
+
+func TestDocumentedLessonsPlay(t *testing.T) {
+	for _, c := range []struct{ page, commands, caption string }{
+		{"LESSONS.md", "end", `takes 5.?070 bytes`},
+		{"docs/scenes.md", "end", `in the log: 2`},
+		{"docs/scenes.md", "set idempotent=true; end", `in the log: 1`},
+		{"docs/screens.md", "end", `stays at 1`},
+		{"docs/commands.md", "end", `Broker.2 leads, and has 2 records`},
+		{"docs/facts.md", "end", `ends at 2, and the last value is paid`},
+	} {
+		t.Run(c.page, func(t *testing.T) {
+			s := openFirstExample(t, c.page)
+			say(t, s, strings.Split(c.commands, "; ")...)
+			settle(t, s)
+			require.Regexp(t, c.caption, s.Status().Caption)
+		})
+	}
 }
 
 var (
