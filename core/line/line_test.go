@@ -252,17 +252,24 @@ func TestEveryVerbIsDocumented(t *testing.T) {
 	golden.Section(t, "../../docs/commands.md", "verbs", verbTables())
 }
 
-// verbTables prints the verbs as tables of Markdown, one a group.
+// verbTables prints the verbs as Markdown, one section a group. The story's and the program's get
+// only their syntax, because the other pages and the console explain them.
 func verbTables() string {
 	titles := map[Group]string{OnWorld: "What acts on the cluster", OnStory: "What tells the story",
 		OnLook: "What shows and checks", OnSession: "What moves the program"}
 	var b strings.Builder
 	for _, g := range []Group{OnWorld, OnStory, OnLook, OnSession} {
-		b.WriteString("### " + titles[g] + "\n\n| line | |\n| --- | --- |\n")
+		explained := g == OnWorld || g == OnLook
+		b.WriteString("### " + titles[g] + "\n\n")
+		if explained {
+			b.WriteString("| line | |\n| --- | --- |\n")
+		}
 		for _, v := range Verbs() {
-			if v.Group == g {
+			if v.Group == g && explained {
 				usage := strings.ReplaceAll(v.Usage(), "|", `\|`)
 				b.WriteString("| `" + usage + "` | " + v.Help + " |\n")
+			} else if v.Group == g {
+				b.WriteString("- `" + v.Usage() + "`\n")
 			}
 		}
 		b.WriteString("\n")
