@@ -115,7 +115,7 @@ var partsByScreen = []struct {
 		{"producer", "the producer and its requests, unless hidden"},
 		{"order", "how the log differs from what was sent"},
 		{"producer-state", "the batches that the leader remembers"},
-		{"next-sequence", "the PID, and the sequence that the leader expects, unless hidden"},
+		{"next-sequence", "the PID and, in `producer-state`, the expected sequence, unless hidden"},
 		{"in-flight", "‡ a column for each batch, under the limit of requests in flight"},
 		{"followers", "the other replicas"},
 		{"clients", "the consumers"},
