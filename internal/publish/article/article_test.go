@@ -294,8 +294,13 @@ func TestTheDocumentedBlocksPlay(t *testing.T) {
 	require.NoError(t, err)
 	manual = append(manual, guide...)
 	examples := regexp.MustCompile("(?s)````markdown\n(.*?)````").FindAllSubmatch(manual, -1)
-	require.Len(t, examples, 6)
+	require.Len(t, examples, 9)
+	var plan string // the outline and the correction, which draw nothing
 	for _, example := range examples {
+		if regexp.MustCompile("^```outline|\ninstead:").Match(example[1]) {
+			plan += string(example[1])
+			continue
+		}
 		page := convert(t, string(example[1]), Options{})
 		if strings.Contains(string(example[1]), "\nquestion:") {
 			assert.Contains(t, page, `<details data-right="true">`)
@@ -303,6 +308,11 @@ func TestTheDocumentedBlocksPlay(t *testing.T) {
 			assert.Regexp(t, figureMarkup, page)
 		}
 	}
+	d := planned(t, "Reliable producers\n\nLost response\n\ndocker compose up\nsleep 10\n\n"+
+		"Five requests\n\nThe broker keeps them in a buffer.\n", plan)
+	require.NoError(t, d.Check(allLessons(t)))
+	assert.Contains(t, string(d.Source()), "sleep 10\n```\n\n### Five requests")
+	assert.Contains(t, strings.Join(d.Differences(), "\n"), "Instead: The broker rejects them")
 	for _, key := range keys {
 		assert.Regexp(t, "(?m)^\\| [^|]*`"+key+"`", string(manual))
 	}
