@@ -44,6 +44,7 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 		v.Card = w.card(p, words.Title)
 		v.Card.Badge = words.Badge
 	}
+	v.IsResult = p.Kind == conversation.Result
 	v.Mapped, v.Partitions = s.mapped(), partitionsOf(p.After)
 	w.addMarks(v, p)
 	w.addLinks(v, words)

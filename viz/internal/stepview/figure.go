@@ -61,8 +61,20 @@ func arrangeFigure(area draw.Box, wordsHeight float32) (p plan) {
 }
 
 // drawWholeDiagram leaves out the start, at which nothing has happened, and lights no row.
+// A result is written under it.
 func (v *View) drawWholeDiagram(k ui.Kit, b draw.Box) (lacking float32) {
 	rows := v.Rows[1 : v.At+1]
+	if v.IsResult {
+		words := k.T.Words(theme.Lead).Bold()
+		height := heightOf(v.Headline, words, b.W)
+		if lacking = height + gap + headRow + rowHeight - b.H; lacking > 0 {
+			return lacking
+		}
+		var line draw.Box
+		line, b = b.CutBottom(height, gap)
+		named(k, "result", line, func() { paragraph(k, line, v.Headline, words) })
+		rows = rows[:len(rows)-1]
+	}
 	ground(k, b)
 	d := diagram{Kit: k, box: b.Inset(gap / 2), nodes: nodesOf(rows)}
 	head, body := d.box.CutTop(headRow, 0)

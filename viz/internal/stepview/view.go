@@ -92,6 +92,8 @@ type View struct {
 	// Rows are all the turns. Those after At are not drawn, but their nodes have their places.
 	Rows []Row
 	At   int
+	// IsResult is set if the turn sums up the others.
+	IsResult bool
 
 	Headline, Detail string
 	Card             *Card

@@ -79,6 +79,9 @@ func (c *Told) Words(t *conversation.Turn) (w Words) {
 		return w // it may begin with a topic's name, which keeps its case
 	case t.Kind == conversation.Message:
 		w.Title = c.title(t.Message)
+		if len(t.Records) == 1 && readable(t.Records[0].Key) && readable(t.Records[0].Value) {
+			w.Label = cmp.Or(text("-record-label"), w.Label)
+		}
 		w.Label = cmp.Or(w.Label, w.Title)
 		w.Headline = cmp.Or(w.Headline, c.say("turn.message", args...))
 		if key := "turn.badge-" + string(t.Message.Origin); c.texts.Has(key) {
