@@ -39,9 +39,13 @@ func (d *Document) readOutline() (parts []sections.Part) {
 			if m := outlineLine.FindStringSubmatch(line); m != nil && sections.HasWords(m[3]) {
 				parts = append(parts, sections.Part{Words: strings.TrimSpace(m[3]),
 					Level: outlineLevels[m[1]], Language: m[2]})
+			} else if marks := columnMarks(line); len(marks) > 0 && len(parts) > 0 &&
+				parts[len(parts)-1].Level == 0 {
+				parts[len(parts)-1].Columns = marks
 			} else if line != "" && line[0] != '#' {
 				d.problems.add(d.lineAt(segment.Start), "%.40q: expected `title: WORDS`, "+
-					"`heading: WORDS`, `subheading: WORDS` or `listing: FIRST … LAST`", line)
+					"`heading: WORDS`, `subheading: WORDS` or `listing: FIRST … LAST`, "+
+					"which `columns: MARKS` may follow", line)
 			}
 		}
 	})
@@ -88,7 +92,7 @@ func lacksMarkup(places []sections.Place) bool {
 	return balance > 0
 }
 
-// markWriter copies a text line by line. It adds only marks and blank lines, and never a word.
+// markWriter copies a text line by line. It adds only marks and white space, and never a word.
 type markWriter struct {
 	post    *Document
 	text    []byte
@@ -149,8 +153,13 @@ func (w *markWriter) addPart(at sections.Place) {
 		w.add(at.First, strings.Repeat("#", at.Level)+" "+protected(line))
 	default:
 		w.add(at.First, "```"+at.Language)
+		var lines []string
 		for i := at.First; i <= at.Last; i++ {
-			w.add(i, w.written(i))
+			lines = append(lines, w.written(i))
+		}
+		for i, line := range inColumns(lines, at.Columns) {
+			w.add(at.First+i, line)
+			w.origins[len(w.origins)-1].written = lines[i]
 		}
 		w.add(at.Last, "```")
 	}

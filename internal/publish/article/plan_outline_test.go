@@ -57,3 +57,16 @@ func TestAFigureFollowsItsParagraphIntoASubsection(t *testing.T) {
 	d := planned(t, "## Retries\n\n## Next\n\nIt is sent again.\n", retryBlock)
 	require.Len(t, d.misses, 1, "the paragraph is in another section")
 }
+
+func TestAnOutlineAlignsTextArtThatLostItsSpaces(t *testing.T) {
+	const plan = "```outline\nheading: five\nlisting: offset … end\ncolumns: 1 [\n```\n" +
+		"```highwater\nsection: five\nerror: paid\ninstead: [sent]\n```\n" + memoryBlock
+	d := planned(t, "Five\n\noffset: 10 11\n[создан] [paid] end\n", plan)
+	assert.Contains(t, string(d.Source()), "offset:  10        11\n         [создан]  [paid] end\n")
+	require.NoError(t, d.Check(allLessons(t)))
+	assert.Contains(t, strings.Join(d.Differences(), "\n"), "[создан] [paid] end",
+		"a note quotes the line as the author's file has it")
+
+	const own = "offset:   10 11\n[создан] [paid] end\n"
+	assert.Contains(t, string(planned(t, "Five\n\n"+own, plan).Source()), own)
+}

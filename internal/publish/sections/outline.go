@@ -12,6 +12,8 @@ type Part struct {
 	Words    string
 	Level    int    // 1 for the title, more for a heading, and 0 for a listing
 	Language string // of a listing
+	// Columns are what begins a column in a listing whose spaces were lost in copying.
+	Columns []string
 }
 
 // TitleLevel is that of an article's title.
