@@ -14,7 +14,8 @@ func groupFacts(w *world.World, who string) (facts []named, state string) {
 		c := w.Counters()
 		facts = []named{{"acknowledged", c.Acknowledged}, {"lost", c.Lost}, {"lag", c.Lag},
 			{"duplicated", c.Duplicated}, {"reordered", c.Reordered}, {"reread", c.Reread},
-			{"skipped", c.Skipped}, {"clusters", int64(len(w.Clusters))}}
+			{"skipped", c.Skipped}, {"clusters", int64(len(w.Clusters))},
+			{"wiped", wipedRecords(w)}}
 	case "metric":
 		for _, m := range w.Metrics(0).Named() {
 			facts = append(facts, named{m.Name, m.Value})
@@ -49,4 +50,11 @@ func oneIf(condition bool) int64 {
 		return 1
 	}
 	return 0
+}
+
+func wipedRecords(w *world.World) (count int64) {
+	for _, d := range w.Wiped() {
+		count += d.Count
+	}
+	return count
 }

@@ -21,6 +21,8 @@ type accident struct {
 	end api.Span
 	// rescue is empty unless that design survives it in a way that the lesson tells.
 	rescue map[i18n.Lang]subject.Rescue
+	// awaitedRow is the row for whose sake the ghost has played on, or nil.
+	awaitedRow *int
 }
 
 func (l *level) promise(index int) *lesson.Promise { return &l.rules().Promises[index] }
@@ -114,6 +116,9 @@ func (l *level) play(phase phase, stored *accident) error {
 	}
 	if a.end = end; err == nil {
 		err = l.rehearse(a, script)
+	}
+	if err == nil && phase == attacking && l.rules().Holds(l.design) {
+		err = l.playOn(a, script)
 	}
 	if err != nil {
 		return errors.Join(err, l.enter(l.home()))

@@ -37,12 +37,16 @@ func (w levelWriter) harmWords(row int) (words string) {
 	return markup.Plain(words)
 }
 
-func (w levelWriter) breachPins() (pins []machine.Pin) {
+func (w levelWriter) resultPins() (pins []machine.Pin) {
 	for i := range w.rules().Promises {
 		if breach := w.shownBreach(i); breach != nil {
 			pins = append(pins, machine.Pin{At: w.game.scale.share(breach.At), Tone: subject.Bad,
 				Verb: w.harmWords(breach.Row)})
 		}
+	}
+	if a := w.state.playing; a != nil && a.awaitedRow != nil && w.hasEnded() {
+		pins = append(pins, machine.Pin{At: w.game.scale.share(a.end), Tone: subject.Good,
+			Verb: markup.Plain(w.worlds[0].rows(w.game.lang)[*a.awaitedRow].Labelled())})
 	}
 	return pins
 }
@@ -125,10 +129,6 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 		return w.say("level.status-broken"), subject.Bad
 	case verdict.Attacks == 0:
 		return w.say("level.status-untried"), subject.Plain
-	case w.breach(promise) != nil,
-		w.breachPins() != nil && !w.promise(promise).Covers(w.script.Moves()):
-		// Green would seem to be about the accident on screen.
-		return w.say("level.status-holds"), subject.Plain
 	}
 	return w.say("level.status-holds"), subject.Good
 }

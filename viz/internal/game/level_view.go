@@ -48,7 +48,7 @@ func (l *level) View(texts *i18n.Texts, lang i18n.Lang) *View {
 		Level: &machine.Level{Rounds: w.roundTabs(), Promises: w.promises(), Dials: w.dials(),
 			Tries: w.tries(), TriesLabel: w.say("level.tries"), Ghost: l.ghostButton(),
 			Price: w.price(), Ruling: w.ruling(), IsWon: l.isSettled()}}
-	board.Bar.Results = w.breachPins()
+	board.Bar.Results = w.resultPins()
 	w.addButtons(board.Level)
 	w.addHelp(board.Level)
 	w.game.addLine(board, w.line())

@@ -1,6 +1,8 @@
 package topology
 
 import (
+	"slices"
+
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
@@ -10,7 +12,7 @@ import (
 // that this broker had acknowledged, which no log may have any more.
 func (f *flow) drawWiped(l *shownLog, cells draw.Box, ink draw.RGBA) {
 	free := cells.Pad(flowGap, 0)
-	for _, d := range f.World.Damage() {
+	for _, d := range slices.Concat(f.World.Damage(), f.World.Wiped()) {
 		if f.live == nil || d.Kind != "lost" || d.TP != l.tp || d.Cause.Broker != l.id {
 			continue
 		}

@@ -148,6 +148,11 @@ func (c *cast) tighten(rows *[logRowCount]planner.Row) {
 	}
 }
 
+func (f *flow) isLevel() bool {
+	m := f.in.Machine
+	return m != nil && m.Board != nil && m.Board.Level != nil
+}
+
 // liveWindow has a column for each of the newest records that some replica has, and for those
 // to come. The records that the stop singles out are the last to leave.
 func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
@@ -161,6 +166,12 @@ func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 	}
 	for _, offset := range slices.Backward(offsets) {
 		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
+	}
+	if len(offsets) > 1 && f.isLevel() {
+		// A promise is about all records, so a pile counts those out of view.
+		if w.Cols[0].From = 0; !w.Cols[0].Single() {
+			offsets = offsets[:len(offsets)-1]
+		}
 	}
 	for offset := w.end; len(w.Cols) < w.count && offset < w.end+int64(ahead); offset++ {
 		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})

@@ -95,10 +95,16 @@ func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64
 	return slices.Concat(f.saved, telling, named, limits), removed
 }
 
-// removedTombstones lists those of a replica's latest pass.
+// removedTombstones lists those of a replica's latest pass. In a level, one move may bring several
+// passes, so all recent offsets count.
 func (f *flow) removedTombstones(id api.NodeID, tp api.TP) (offsets []int64) {
+	const recent = 32
 	cleanup := f.World.Cleanup(id, tp)
-	for _, offset := range cleanup.Pass.Offsets() {
+	searched := cleanup.Pass.Offsets()
+	if f.isLevel() && cleanup.LongestTombstone > 0 {
+		searched = latest(endOffset(f.World, tp), recent)
+	}
+	for _, offset := range searched {
 		if was, _ := cleanup.Written(offset); was.Tombstone {
 			offsets = append(offsets, offset)
 		}

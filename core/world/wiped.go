@@ -1,0 +1,20 @@
+package world
+
+import (
+	"highwater/core/api"
+	"highwater/core/internal/audit"
+	"highwater/core/log"
+)
+
+// Wiped lists the acknowledged records that are on no disk while their partition has no running
+// leader. Once it has one, they are in Damage and Counters instead.
+func (w *World) Wiped() []Damage {
+	return audit.Wiped(&w.observed.audit, func(tp api.TP) (logs []*log.Log) {
+		for b := range w.AllBrokers() {
+			if r := b.Replica(tp.Topic, tp.Partition); r != nil {
+				logs = append(logs, r.Log)
+			}
+		}
+		return logs
+	})
+}
