@@ -179,6 +179,7 @@ func (g *gridRow) simplify(c *logview.Cell) {
 // annotate draws what a column has besides the log's own record: a ghost, and the offset.
 func (g *gridRow) annotate(c strip.Column, fate *pin) {
 	b, ruler := g.w.at(c.From)
+	g.drawSegmentStart(c, b)
 	switch {
 	case fate == nil || !fate.ghost:
 	case !c.Single() && c.From >= g.w.end:
@@ -206,6 +207,21 @@ func (g *gridRow) annotate(c strip.Column, fate *pin) {
 			logview.Offset(kit, ruler, c.From, c.To, min(ruler.H-3, theme.Body))
 		})
 	}
+}
+
+// drawSegmentStart draws a wall before the cell with which a later segment begins.
+func (g *gridRow) drawSegmentStart(c strip.Column, cell draw.Box) {
+	const width, overhang = 2.5, 3
+	i := g.r.log.SegmentIndex(c.From)
+	if !g.in.Cue.Parts.Shows(partSegments) || i <= 0 || g.r.log.Segments[i].BaseOffset != c.From {
+		return
+	}
+	at, reach := g.w.Left(c.From), cell.Inset(-overhang)
+	from, to := draw.P(at, reach.Y), draw.P(at, reach.Bottom())
+	if g.w.upright {
+		from, to = draw.P(reach.X, at), draw.P(reach.Right(), at)
+	}
+	g.At(draw.Fx, func() { g.Line(draw.Edge(g.T.Ink, width).MayCross(), from, to) })
 }
 
 // drawCell draws a cell with its fate, which may be nil. A word that finds room inside is taken
