@@ -1,6 +1,8 @@
 package scene
 
 import (
+	"strings"
+
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/theme"
@@ -39,29 +41,44 @@ func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
 			k.At(draw.Boxes,
 				func() { k.Rect(line.badge, draw.Edge(k.T.Mute, 1).Round(line.badge.H/2)) })
 			view.Whole(k, line.badge, words.At(draw.Middle), in.Badge)
+			paragraph(k, line.beside, line.opening, words)
 		}
 		paragraph(k, line.box, line.text, words)
 	})
 	return stage
 }
 
-// premiseLine is the places of a premise's badge, which may be empty, and of the text after it.
+// premiseLine is the places of a premise's badge, which may be empty, of the opening words beside
+// it, and of the rest of the text.
 type premiseLine struct {
-	badge, box draw.Box
-	text       string
+	badge, beside, box draw.Box
+	opening, text      string
 }
 
-// placePremise puts the text beside the badge, or under it if that takes less height.
+// placePremise lets the text begin beside the badge, and go on under it.
 func placePremise(in *view.Input, words draw.Words, row draw.Box) premiseLine {
 	const padding = 8
 	line := premiseLine{box: row, text: in.Premise}
 	if in.Badge != "" {
-		row.H, line.text = theme.Leading(words.Px), in.BadgeNote
-		line.badge, line.box = row.CutLeft(words.Width(in.Badge)+2*padding, padding)
-		if textHeight(line.text, words, line.box.W) > row.H+textHeight(line.text, words, row.W) {
-			line.box = row.Shift(0, row.H)
+		row.H = theme.Leading(words.Px)
+		line.badge, line.beside = row.CutLeft(words.Width(in.Badge)+2*padding, padding)
+		line.opening, line.text = cutFirstLine(in.BadgeNote, words, line.beside.W)
+		line.box = row.Shift(0, row.H)
+	}
+	if line.box.H = 0; line.text != "" {
+		line.box.H = textHeight(line.text, words, line.box.W)
+	}
+	return line
+}
+
+// cutFirstLine cuts a text at the last space that fits a width and is outside its markup.
+func cutFirstLine(text string, words draw.Words, width float32) (first, rest string) {
+	for end := len(text); end > 0; end = strings.LastIndexByte(text[:end], ' ') {
+		first = text[:end]
+		isWhole := strings.Count(first, "`")%2 == 0 && strings.Count(first, "**")%2 == 0
+		if isWhole && len(font.Wrap(words.Face, words.Px, first, width)) == 1 {
+			return first, strings.TrimSpace(text[end:])
 		}
 	}
-	line.box.H = textHeight(line.text, words, line.box.W)
-	return line
+	return "", text
 }

@@ -120,7 +120,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .menu { position: relative; display: flex; margin-left: auto; }
 .menu > a { padding-left: 10px; color: inherit; line-height: 40px; white-space: nowrap; text-underline-offset: 3px; }
 @media (max-width: 440px) { /* the link and the slider need the room */
-  :host(:not([waits])) .row:has(.menu > a):has(.back:not([hidden])) { gap: 0; font-size: 12px; }
+  .row:has(.menu > a):has(.back:not([hidden])) { gap: 0; font-size: 12px; }
 }
 .back:not([hidden]) + .menu { margin-left: -8px; }
 .row .more { display: block; width: 40px; background: radial-gradient(circle, currentColor 2px,
@@ -199,11 +199,12 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
   .row.stepped .slider { display: none; }
   .row.stepped :is(.previous, .next) { min-width: 0; padding: 0 10px; }
   .row.stepped .next { flex: 1; }
-  /* With a button that takes back, the bar of time needs a row of its own. */
-  :host([waits]) .row { flex-wrap: wrap; align-content: start; row-gap: 0; height: 80px; }
-  :host([waits]) .row .slider { flex-basis: calc(100% - 144px); }
-  :host([waits]) .row .back { margin-inline: 0 auto; }
-  :host(:not([waits])) .row :is(.back, .slider) { min-width: 24px; }
+  /* All stays in one row: beside the link, the button that takes back has only its sign. */
+  .row :is(.back, .slider) { min-width: 24px; }
+  :host([waits]) .row { gap: 0; }
+  :host([waits]) .row :is(.previous, .next):empty { width: 32px; margin: 0; }
+  :host([waits]) .row:has(.menu > a) .back:not(.urged) { width: 40px; padding-left: 10px; font-size: 0; }
+  :host([waits]) .row:has(.urged) .next[aria-disabled] { display: none; }
   :host(:not([waits])) .row:has(.back:not([hidden])) :is(.previous, .next) { display: none; }
 }
 @media (prefers-reduced-motion: no-preference) {

@@ -12,7 +12,7 @@ const (
 	dialLabel, dialGap, valueGap = 17, 10, 2
 	dialRow                      = dialLabel + invite.Height + 2
 	valuePadding                 = 10
-	mainRow, linkRow             = invite.Height + 12, invite.Height
+	mainRow, linkRow             = invite.Height + 8, invite.Height
 )
 
 // valueWidth is the least that a value of a dial needs.

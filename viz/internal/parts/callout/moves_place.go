@@ -110,6 +110,10 @@ func (s *surroundings) inside(sizes ...draw.Pt) (b draw.Box, found bool) {
 	for i := 0; i < len(sizes) && !found; i++ {
 		b, found = s.firstFree(s.object.Inset(buttonAir), s.corners(sizes[i]))
 	}
+	if found { // the other end of its row may be clear of a line that crosses this one
+		left := b.Shift(s.object.X+insetAcross-b.X, 0)
+		return s.firstFree(s.object.Inset(buttonAir), []draw.Box{b, left})
+	}
 	return b, found
 }
 
