@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/world"
 	"highwater/viz/internal/player"
 )
 
@@ -33,13 +34,30 @@ func (s *snapshot) premise(r *player.Run, beat float32) (p premise) {
 	if hasNotes && (s.figure.IsBare() || !r.Forked && s.compared() == player.NoComparison) {
 		p.note = r.Stops[stop].Premise.In(string(s.lang))
 	}
-	key := "premise." + r.Lesson.Differs
-	if !s.texts.Has(key) || p.note != "" && len(r.State(r.Steps[stop]).World.Makers) > 0 {
+	key, w := "premise."+r.Lesson.Differs, r.State(r.Steps[stop]).World
+	if !s.texts.Has(key) || p.note != "" && len(w.Makers) > 0 {
 		return p // MirrorMaker 2 is Kafka's own
 	}
 	p.notice = s.say(key)
-	if p.note != "" || s.figure.IsBare() && isBrief {
+	if (p.note != "" || s.figure.IsBare() && isBrief) && isAllOf(r.Lesson.Differs, w) {
 		p.badge = s.say(key + "-badge")
 	}
 	return p
+}
+
+// isAllOf reports whether a world has a system without Apache Kafka's counterpart. A badge reads as
+// the label of the whole picture, so any other world needs the sentence.
+func isAllOf(system string, w *world.World) bool {
+	if system != "redpanda" {
+		return len(w.Makers) == 0
+	}
+	coordinates := make([]bool, len(w.Clusters))
+	for b := range w.AllBrokers() {
+		for _, r := range b.Replicas {
+			if r.Coordinator != nil {
+				coordinates[b.ID.Cluster()] = true
+			}
+		}
+	}
+	return !slices.Contains(coordinates, false)
 }

@@ -248,6 +248,9 @@ func (s *shot) held(g *grid, i int) (count int, first *view.Record) {
 			}
 		}
 	}
+	if l != s.after && first != nil && !x.staged { // the step's writes come before its pass
+		count += int(max(min(to, s.upTo)-l.EndOffset, 0))
+	}
 	return count, first
 }
 

@@ -129,8 +129,11 @@ func (s *shot) broom(f *file, b draw.Box, k float32) {
 // sweptSlots returns the range of the slots that the pass reads, from an offset on.
 func (s *shot) sweptSlots(g *grid, from int64) (first, end int) {
 	for i, x := range g.slots {
-		if at := s.before.SegmentIndex(x.From); x.staged || at >= 0 &&
-			s.before.Segments[at].BaseOffset > s.sweep.to {
+		isBeyond := func(l *log.Log) bool {
+			at := l.SegmentIndex(x.From)
+			return at >= 0 && l.Segments[at].BaseOffset > s.sweep.to
+		}
+		if x.staged || isBeyond(s.before) || isBeyond(s.after) { // the step may roll a segment
 			break
 		}
 		if end = i + 1; x.To <= from {
@@ -184,8 +187,8 @@ func (s *shot) cleaner(track draw.Box, x float32, offset int64) {
 	half := min(logview.CleanerWidthFor(t, say), s.box.W) / 2
 	x = max(min(x, s.box.Right()-half), s.box.X+half)
 	y := track.Y - logview.MarkerHeight/4
-	if s.form() == asCells && !s.layout.sharesLabels() { // the offsets must stay legible
-		y = max(track.Y-offsetsHeight, s.box.Y+logview.MarkerHeight) - logview.MarkerHeight/2
+	if s.form() == asCells { // the titles and the offsets are above the cells
+		y = min(track.Bottom(), s.box.Bottom()-logview.MarkerHeight) + logview.MarkerHeight/2
 	}
 	box := draw.B(x-half, y-logview.MarkerHeight/2, 2*half, logview.MarkerHeight)
 	group := draw.Group{ID: "sweep", Role: draw.RoleMarker, Say: say, Box: box,

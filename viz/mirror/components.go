@@ -76,6 +76,9 @@ func (s *scene) pools(most int) (list []pool, others int) {
 				t.topics = append(t.topics, r.Topic)
 			}
 		}
+		if len(t.topics) > 0 && s.mirrorState() == mirror.Pausing {
+			t.runs = !s.writesPaused() || s.play.T < threadStopsAt
+		}
 		i := slices.IndexFunc(list, func(p pool) bool { return p.mirror == of.Of })
 		if i < 0 {
 			i, list = len(list), append(list, pool{mirror: of.Of})
@@ -83,6 +86,15 @@ func (s *scene) pools(most int) (list []pool, others int) {
 		list[i].threads = append(list[i].threads, t)
 	}
 	return list, len(all) - shown
+}
+
+// The step that ends a pause stops the thread at this share of its time, and then writes PAUSED.
+const threadStopsAt = 0.45
+
+func (s *scene) writesPaused() bool {
+	return slices.ContainsFunc(s.in.Step.Events, func(e event.Event) bool {
+		return e.Kind == event.MirrorState && mirror.State(e.To) == mirror.Paused
+	})
 }
 
 // destinationBroker names the broker that leads the mirror partition.
@@ -168,12 +180,16 @@ func (s *scene) components(b draw.Box) {
 // threads draws what a destination broker runs, in cards of a height, each beside its peer.
 func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 	sources := map[api.NodeID]draw.Box{}
+	fetcher := free
 	for _, pool := range p.pools {
 		var frame draw.Box
 		height := p.heading + pool.rows()*(card+framePadding)
 		frame, free = free.CutTop(height, framePadding)
 		row := s.poolFrame(frame, p.heading, pool.mirror)
 		row.H = card
+		if pool.mirror == s.link.Copy.Of {
+			fetcher = row
+		}
 		for _, t := range pool.threads {
 			tint, job := s.white(s.T.Flight), strings.Join(t.partitions, ", ")
 			names := nameFetcher
@@ -208,7 +224,7 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 			s.in.Say("mirror.more-threads", "n", p.others))
 	}
 	if p.control {
-		s.control(draw.B(free.X, free.Y+controlGap-framePadding, free.W, card), peers)
+		s.control(draw.B(free.X, free.Y+controlGap-framePadding, free.W, card), fetcher, peers)
 	}
 }
 
@@ -269,7 +285,7 @@ func (s *scene) elbow(from, to draw.Box, x float32) {
 }
 
 // control draws the manager in a box under the threads, and the coordinator under that.
-func (s *scene) control(manager, peers draw.Box) {
+func (s *scene) control(manager, fetcher, peers draw.Box) {
 	say, pair := s.in.Say, s.T.State
 	coordinator := manager.Shift(0, manager.H+controlGap)
 	controller := draw.B(peers.X, manager.Y, peers.W, manager.H)
@@ -289,12 +305,12 @@ func (s *scene) control(manager, peers draw.Box) {
 		s.arrow(manager, coordinator, pair.Edge)
 		s.arrow(coordinator, topic, pair.Edge)
 	})
-	s.drawCommand(controller, manager, coordinator, topic)
+	s.drawCommand(controller, manager, fetcher, coordinator, topic)
 }
 
 // drawCommand draws an operator's wish on its way to the manager, and each new state on its way to
 // the topic. The wish stays with the manager until the partition has reached it.
-func (s *scene) drawCommand(controller, manager, coordinator, topic draw.Box) {
+func (s *scene) drawCommand(controller, manager, fetcher, coordinator, topic draw.Box) {
 	token := func(label string, b draw.Box) {
 		tag := logview.Marker{ID: "command", Label: label, Tint: s.T.Wait}
 		view.InFlight(s.Kit, func() { tag.Badge(s.Kit, draw.P(b.X+tag.Width(s.T)/2, b.Y-2)) })
@@ -307,9 +323,16 @@ func (s *scene) drawCommand(controller, manager, coordinator, topic draw.Box) {
 		case e.Kind == event.MirrorAsked:
 			token(wish, controller.Lerp(manager, s.play.T))
 			return
+		case s.writesPaused() && s.play.T < threadStopsAt:
+			under := fetcher.Shift(fetcher.W/2, fetcher.H+framePadding)
+			token(wish, manager.Lerp(under, s.play.T/threadStopsAt))
+			return
 		case e.Kind == event.MirrorState:
-			token(mirror.State(e.To).String(),
-				along([]draw.Box{manager, coordinator, topic}, s.play.T))
+			sent := s.play.T
+			if s.writesPaused() {
+				sent = theme.Phase(sent, threadStopsAt, 1)
+			}
+			token(mirror.State(e.To).String(), along([]draw.Box{manager, coordinator, topic}, sent))
 			return
 		}
 	}

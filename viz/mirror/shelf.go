@@ -330,7 +330,7 @@ func (s *scene) noOffsetMarks(l *lane) []mark {
 
 // drawMarks draws the marks of a log, with their words side by side.
 func (s *scene) drawMarks(k ui.Kit, l *lane) {
-	row, marks := s.room.logRow(l, rowMarks), s.marksOf(l)
+	row, marks := s.room.logRow(l, rowMarks), s.withOldBookmark(l, s.marksOf(l))
 	line, signs := s.room.clearOfClients(row).CutBottom(textLeast, 0)
 	if !s.room.wide {
 		line.X, line.W = line.X-s.room.names, line.W+s.room.names

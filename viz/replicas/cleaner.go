@@ -122,7 +122,10 @@ func (b *broker) refusal(list []view.Attempt) *view.Attempt {
 		return nil
 	}
 	last := &list[len(list)-1]
-	if b.progress(last) < 1 || !isRefused(*last) ||
+	if b.progress(last) < 1 && isRefused(*last) { // an earlier refusal holds meanwhile
+		return b.refusal(list[:len(list)-1])
+	}
+	if !isRefused(*last) ||
 		int64(roundOf(last).limit(b.lane.agreed)) > last.Event.B {
 		return nil
 	}

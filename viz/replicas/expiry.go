@@ -7,6 +7,8 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
+	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -17,6 +19,12 @@ func (s *scene) timeLeft(l *lane, r *view.Record) (left int64, shown bool) {
 	if !isMarker && r.Kind != view.KindTombstone || !s.playsUpClose(l, event.RecordRemoved) ||
 		s.in.Cue.Question || slices.Contains(s.in.Cue.Parts.Hidden, "timers") {
 		return 0, false
+	}
+	isEarlier := func(m *view.Record) bool {
+		return m.Offset < r.Offset && (m.Kind == view.KindAbort || m.Kind == view.KindCommit)
+	}
+	if isMarker && l.agreed != nil && slices.ContainsFunc(l.Has, isEarlier) {
+		return 0, false // the lock and its words are about the first marker
 	}
 	counts := func(c view.Callout) bool { return c.Countdown }
 	if s.in.Cue.Parts.Names(partRemovalTimer) && slices.ContainsFunc(s.in.Callouts, counts) {
@@ -51,6 +59,10 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 	if !shown || rows[recordsRow].H < logRow { // in a squeezed log, it would cover words
 		return
 	}
+	if left == 0 && s.awaitsPass(l, r) {
+		s.drawAwaitedPass(r, cell)
+		return
+	}
 	tint, text := s.T.Wait, s.in.Say("countdown.time", "ms", inWholeUnits(left))
 	if left == 0 {
 		tint, text = s.T.Gone, s.in.Say("cell.expired")
@@ -58,6 +70,7 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 	words := s.T.Words(theme.Body).Bold().In(tint.Edge)
 	tag := s.expiryBox(l, cell, expiryHeight+words.Width(text)+margin)
 	ring, label := tag.CutLeft(expiryHeight, 0)
+	s.nameTimer(l, r, tag)
 	share := float32(left) / float32(max(l.Now.Config.DeleteRetentionMs, 1))
 	s.Group(draw.Group{ID: fmt.Sprint("expiry ", r.Offset), Role: draw.RoleNote, Box: tag}, func() {
 		s.At(draw.Fx, func() {
@@ -70,6 +83,45 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 			} else {
 				s.Circle(ring.Mid(), radius, draw.Fill(tint.Edge))
 			}
+		})
+	})
+}
+
+// nameTimer writes the config over a log's first timer, in the row of a cleaner that rests.
+func (s *scene) nameTimer(l *lane, r *view.Record, tag draw.Box) {
+	isTimed := func(other *view.Record) bool {
+		_, shown := s.timeLeft(l, other)
+		return shown && other.Offset < r.Offset
+	}
+	if !s.hasSweep(l) || s.isInPass(l) || slices.ContainsFunc(l.Has, isTimed) {
+		return
+	}
+	left := max(s.ax.X, s.seatOf(l.Node).Box.X+cleanerWidth) + sideGap
+	box := draw.B(left, tag.Y-tag.H, tag.Right()-left, tag.H)
+	logview.Note(s.Kit, "timer-name", box, func() {
+		view.Whole(s.Kit, box, s.T.Data(theme.Body).In(s.T.Wait.Edge).At(draw.End),
+			"delete.retention.ms")
+	})
+}
+
+// awaitsPass reports whether a follower rests with a tombstone that is below its MTRO, and that the
+// leader has removed.
+func (s *scene) awaitsPass(l *lane, r *view.Record) bool {
+	return s.in.Phase >= 1 && r.Kind == view.KindTombstone && s.lead() != nil && l.agreed != nil &&
+		l.agreed.MTRO.Covers(r.Offset) && !strip.Same(r, s.lead().Has.At(r.Offset))
+}
+
+// drawAwaitedPass takes the place of such a tombstone's timer, once that has run out.
+func (s *scene) drawAwaitedPass(r *view.Record, cell draw.Box) {
+	const margins, corner = 8, 5
+	text := s.in.Say("replicas.waits-pass")
+	words := s.T.Words(theme.Body).In(s.T.Wait.Edge).At(draw.Middle)
+	width := words.Width(text) + margins
+	tag := draw.B(cell.Mid().X-width/2, cell.Y+expiryOverlap-expiryHeight, width, expiryHeight)
+	logview.Note(s.Kit, fmt.Sprint("expiry ", r.Offset), tag, func() {
+		s.At(draw.Fx, func() {
+			s.Rect(tag, s.T.Wait.Style(1, corner))
+			s.TextIn(tag, text, words)
 		})
 	})
 }

@@ -25,10 +25,10 @@ func (s *scene) hasSweep(l *lane) bool {
 		!slices.ContainsFunc(s.in.Stops(), isOff)
 }
 
-// isInPass reports whether the step that plays is a pass of the broker's cleaner.
-func (b *broker) isInPass() bool {
-	isPass := func(e event.Event) bool { return e.Kind == event.MapBuilt && b.lane.About(&e) }
-	return b.in.Phase < 1 && slices.ContainsFunc(b.in.Step.Events, isPass)
+// isInPass reports whether the step that plays is a pass of a replica's cleaner.
+func (s *scene) isInPass(l *lane) bool {
+	isPass := func(e event.Event) bool { return e.Kind == event.MapBuilt && l.About(&e) }
+	return s.in.Phase < 1 && slices.ContainsFunc(s.in.Step.Events, isPass)
 }
 
 // sweptOffsets are those of the drawn records that this pass removes.
@@ -51,37 +51,35 @@ func (b *broker) sweepFrom(tip float32, offsets []int64) float32 {
 	return tip
 }
 
-// drawSweep draws a cleaner that waits at the start of its row. A pass takes it to the records that
-// it removes, or else to the end of the log.
+// drawSweep draws a cleaner that waits at the start of its row. In a pass it reads the log to its
+// end, and then goes to the records that it removes.
 func (b *broker) drawSweep(row draw.Box) {
 	tip := max(row.X, b.seat.Box.X+poleClearance+cleanerWidth)
-	if b.isInPass() {
-		goal, swept := b.ax.Left(min(b.lane.Now.EndOffset, b.ax.End())), b.sweptOffsets()
-		if swept != nil {
-			goal = b.middle(swept[0])
-		}
-		tip = draw.Lerp(tip, max(goal, tip), b.play.Scanned(&b.lane.Log))
-		tip = max(b.sweepFrom(tip, swept), tip)
+	if b.isInPass(b.lane) {
+		end := b.ax.Left(min(b.lane.Now.EndOffset, b.ax.End()))
+		read := draw.Lerp(tip, end, b.play.Scanned(&b.lane.Log))
+		tip = max(b.sweepFrom(read, b.sweptOffsets()), tip)
 	}
 	b.drawCleanerIn(draw.B(tip-cleanerWidth, row.Y, cleanerWidth, row.H))
 }
 
-// drawVisit draws a cleaner that has no row. It is in the log only while it removes records.
+// drawVisit draws a cleaner that has no row. It is over the log only while it removes records.
 func (b *broker) drawVisit(log draw.Box) {
 	l := b.lane
 	if l.agreed != nil || !b.playsUpClose(l, event.RecordRemoved) || b.hasSweep(l) ||
-		!b.isInPass() || b.play.T == 0 {
+		!b.isInPass(b.lane) || b.play.T == 0 {
 		return
 	}
 	swept, width := b.sweptOffsets(), float32(cleanerWidth)
 	if swept == nil {
 		return
 	}
-	if b.Name == 0 { // its name would cover a record that stays
+	if b.Name == 0 { // its name would cover the broker's
 		width = cleanerLeast
 	}
 	tip := b.sweepFrom(b.ax.Left(swept[0])+width/2, swept)
-	box := draw.B(max(tip-width, b.seat.Box.X), log.Mid().Y-cleanerHeight/2, width, cleanerHeight)
+	box := draw.B(max(tip-width, b.seat.Box.X), log.Y+expiryOverlap-expiryHeight, width,
+		expiryHeight)
 	view.InFlight(b.Kit, func() { b.drawCleanerIn(box) })
 }
 
