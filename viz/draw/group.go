@@ -29,6 +29,8 @@ type Group struct {
 	Say string
 	// Names are those by which prose can point at it, with spaces between.
 	Names string
+	// Invites is set if it asks the reader to act, so that an image can leave it out.
+	Invites bool
 	// Box is its place.
 	Box Box
 	// Parent is an index into Frame.Groups, which the pen sets.

@@ -59,7 +59,7 @@ func TestAFigureFollowsItsParagraphIntoASubsection(t *testing.T) {
 }
 
 func TestAnOutlineAlignsTextArtThatLostItsSpaces(t *testing.T) {
-	const plan = "```outline\nheading: five\nlisting: offset … end\ncolumns: 1 [\n```\n" +
+	plan := "```outline\nheading: five\nlisting: offset … end\ncolumns: 1 [\n```\n" +
 		"```highwater\nsection: five\nerror: paid\ninstead: [sent]\n```\n" + memoryBlock
 	d := planned(t, "Five\n\noffset: 10 11\n[создан] [paid] end\n", plan)
 	assert.Contains(t, string(d.Source()), "offset:  10        11\n         [создан]  [paid] end\n")

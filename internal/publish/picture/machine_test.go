@@ -97,8 +97,7 @@ func TestAMachineThatIsOnlyWatchedAsksForNothing(t *testing.T) {
 	s := machine(t, "machine-retries")
 	require.NoError(t, s.Do("lang en"))
 	words := func(isWatched bool) (text string) {
-		o := Options{Width: 720, Height: s.FigureHeight(720), OnlyWatched: isWatched,
-			opening: machineLine(s)}
+		o := Options{Width: 720, Height: s.FigureHeight(720), OnlyWatched: isWatched}
 		for _, op := range o.frame(s).Ops {
 			text += op.Text + "\n"
 		}

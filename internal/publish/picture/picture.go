@@ -39,7 +39,6 @@ type Options struct {
 	Comparison *Comparison
 	// OnlyWatched leaves out what a machine asks of a player.
 	OnlyWatched bool
-	opening     string // the line of such a machine before any move
 	// Opaque paints the ground of a bare figure. A GIF always has it.
 	Opaque bool
 	// SystemFonts leaves the outlines of letters out of an SVG, which are most of its size.
@@ -62,9 +61,6 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 		s.ReplaceCaption(*o.Caption)
 	}
 	for !s.History().Lesson.ClockRuns && s.Study(1) { // the thresholds of a slider
-	}
-	if o.OnlyWatched {
-		o.opening = machineLine(s)
 	}
 	fitted := o.Height == 0
 	if fitted {
@@ -112,7 +108,8 @@ func (o Options) frame(s *app.Session) *draw.Frame {
 			func(op draw.Op) bool { return f.Groups[op.Group].Role == draw.RoleHandle })
 	}
 	if o.OnlyWatched {
-		return withoutInvitations(&f, s, o.opening)
+		f.Ops = slices.DeleteFunc(slices.Clone(f.Ops),
+			func(op draw.Op) bool { return f.Groups[op.Group].Invites })
 	}
 	return &f
 }

@@ -1,7 +1,6 @@
 package game
 
 import (
-	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -25,6 +24,7 @@ type Account struct {
 	Text    string
 	because string
 	cause   *world.Notable
+	invites bool // nothing has happened, so it is the line with which the machine opens
 }
 
 // news tells what has just happened after a step of a machine, in the simulator's own words. It is
@@ -81,6 +81,8 @@ func (w writer) ownAccount() (a Account) {
 	if a.Text == "" {
 		a = news(w.texts, w.lang, r, step)
 	}
-	a.Text = cmp.Or(a.Text, stop.Say.In(string(w.lang)))
+	if a.Text == "" {
+		a.Text, a.invites = stop.Say.In(string(w.lang)), true
+	}
 	return a
 }

@@ -118,6 +118,7 @@ func (w writer) rescue() subject.Rescue {
 
 func (w writer) addLine(b *machine.Board, account Account) {
 	b.Line = account.Text
+	b.LineInvites = account.invites || len(w.script) == 0 || w.now < w.script[0].At
 	switch {
 	case w.story != nil:
 		b.Why, b.Reasons = w.button("machine why", "machine.close"), w.reasons(account)

@@ -36,6 +36,7 @@ type Board struct {
 	// Of the Dares, only the one that is Next has its text shown. A Title takes their place.
 	Dares       []Dare
 	Title, Line string
+	LineInvites bool
 	// Action stands beside the title, and Restore beside the bar.
 	Action, Why, Restore invite.Move
 	// While "Why?" is open, its Reasons lie over the picture in order, and Because after them.
@@ -92,6 +93,7 @@ func (b *Board) DrawHead(k ui.Kit, area draw.Box) draw.Box {
 }
 
 func (b *Board) drawDares(k ui.Kit, row draw.Box, words draw.Words) {
+	defer markInviting(k, len(k.Groups))
 	isLater := func(d Dare) bool { return !d.Next && !d.Done }
 	shown := slices.DeleteFunc(slices.Clone(b.Dares), isLater)
 	ticks, text := row.CutLeft(float32(len(shown)*tickPitch), invite.Gap)
@@ -155,6 +157,9 @@ func (b *Board) Draw(k ui.Kit, room draw.Box, stage draw.Pt) {
 		}
 		text.H -= leadingExtra // the play button is higher than the rail
 		note(k, LineID, "", text, func() { writeFitted(k, text, b.Line, k.T.Words(theme.Lead)) })
+		if b.LineInvites {
+			markInviting(k, len(k.Groups)-1)
+		}
 		drawLink(k, &b.Why, link)
 		_, bar = bar.CutLeft(playRoom, 0)
 	}
@@ -192,11 +197,19 @@ func note(k ui.Kit, id, say string, b draw.Box, paint func()) {
 		func() { k.At(draw.Labels, paint) })
 }
 
+// markInviting declares that the groups from an index on ask the reader to act.
+func markInviting(k ui.Kit, first int) {
+	for i := first; i < len(k.Groups); i++ {
+		k.Groups[i].Invites = true
+	}
+}
+
 // drawLink draws a button that is only its label, unless it urges. A long one takes two lines.
 func drawLink(k ui.Kit, m *invite.Move, b draw.Box) {
 	if m.Line == "" {
 		return
 	}
+	defer markInviting(k, len(k.Groups))
 	b = b.Pad(0, (b.H-invite.Height)/2)
 	words := k.T.Words(theme.Body).Bold().In(k.T.Flight.Edge).At(draw.Middle)
 	first, second, _ := strings.Cut(m.Label, " ")
