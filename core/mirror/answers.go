@@ -182,7 +182,7 @@ func (p *Partition) Fits(epoch int32, fencing bool) bool {
 		p.Wants = Write{To: EpochFencing}
 		return false
 	}
-	p.Soon = p.Soon || epoch > p.Own-nearest
+	p.Soon = p.Soon || Near(epoch, p.Own)
 	if epoch > p.Epoch {
 		p.Fail(why.MirrorStale, false)
 		return false
