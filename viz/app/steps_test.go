@@ -236,3 +236,26 @@ func TestWithoutHarmTheSandboxStepsFromItsLatestMove(t *testing.T) {
 	s := operate(t, "stop b3; 10s; start b3; 8s; steps on; steps next")
 	assert.Contains(t, spaced(s.caption()), "Broker 3 starts")
 }
+
+func TestWhyOffersTheWayBack(t *testing.T) {
+	s := openSteps(t, numberedSend)
+	do(t, s, "steps to=8", "steps why")
+	back := s.turnInput(steppedSizes[1]).Steps.Return.Line
+	click(s, hitOf(t, s, back))
+	assert.Equal(t, 8, s.Status().Turn.At)
+	assert.Empty(t, s.turnInput(steppedSizes[1]).Steps.Return.Line)
+}
+
+func TestDisksFollowTheSteps(t *testing.T) {
+	s := openSteps(t, "price-of-safety&scene=full-disk")
+	do(t, s, "lang en")
+	stepUntil(t, s, "55 ≤ 55")
+	assert.Len(t, labelsLike(s.Frame(1440, 900), `MTRO 55 · 20 tombstones`), 1)
+}
+
+func TestALevelsStepsEndWithItsAccident(t *testing.T) {
+	s := open(t, Options{Lang: "en"})
+	require.NoError(t, s.OpenLink("#lesson=level-bills"))
+	do(t, s, "machine attack", "machine next", "steps on", "steps to=99")
+	assert.Contains(t, s.caption(), "second bill")
+}

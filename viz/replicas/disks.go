@@ -32,6 +32,7 @@ type usage struct {
 	count   int // of all tombstones
 	// holder is the number of the broker that they wait for.
 	holder      int
+	mtro        string
 	coordinated bool
 	// changing is set between two stops with different counts.
 	changing bool
@@ -55,10 +56,11 @@ func usages(in *view.Input) (list []usage) {
 }
 
 // usagesShown moves all disks together from one stop to the next. In between, the clusters are
-// written to and compacted in turn, so their logs cannot be compared.
+// written to and compacted in turn, so their logs cannot be compared. "Step by step" tells those
+// turns, and shows them as they are.
 func usagesShown(in *view.Input) []usage {
 	list, t := usages(in), elapsed(in)
-	if t >= 1 {
+	if t >= 1 || in.Steps != nil {
 		return list
 	}
 	from, to := usagesIn(in, in.Cue.Start), usagesIn(in, in.Cue.End)
@@ -92,6 +94,7 @@ func (s *scene) usageOf(l *lane) usage {
 		replicas: cluster.PartitionIn(s.in.After, s.at, s.topic, s.part).Replicas}
 	if u.coordinated {
 		u.holder = int(s.slowest(tombstoneRound).Node.Local())
+		u.mtro = boundText(l.agreed.MTRO)
 	}
 	for i := range l.After.Segments {
 		for j := range l.After.Segments[i].Batches {
@@ -125,6 +128,7 @@ func drawDisks(k ui.Kit, in *view.Input, area draw.Box) {
 	list := usagesShown(in)
 	var below float32
 	for _, u := range list {
+		capacity = max(capacity, u.values+u.tombstones+u.overdue) // between a write and its pass
 		below += u.roomBelow(in, area.W)
 	}
 	count, least := float32(max(len(list), 1)), float32(diskLeast)
@@ -155,6 +159,8 @@ func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
 	count := fmt.Sprint(u.count, " ", in.Say("cell.tombstones", "n", u.count))
 	if u.changing {
 		count = "…"
+	} else if u.coordinated && in.Steps != nil {
+		count = "MTRO " + u.mtro + " · " + count
 	}
 	group := draw.Group{ID: u.broker, Role: draw.RoleBroker, Box: row,
 		Say: name + ", " + count, Names: subject.NameLog}

@@ -35,7 +35,9 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 		t.addTest(w)
 		t.addMirrorTest(w)
 		r.weigh(&t, h)
-		t.joinCopyReader(w)
+		if t.joinCopyReader(w); t.resetsInEmptyLog(w) {
+			t.rule = rule{}
+		}
 		if e.Kind == event.CleanSkipped || e.Kind == event.CleanStarted {
 			if held := heldLimit(r.kept, &t); held != nil &&
 				!r.hasTold(event.LimitHeld, held[0].Event.Peer) {
@@ -86,6 +88,8 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 	case e.Kind == event.ClientEpoch && e.B == 0 && !r.hasTold(event.Appended, e.Node),
 		e.Why == why.EvidenceNotClean:
 		t.rank = companion
+	case e.Kind == event.Rolled && slices.ContainsFunc(h.Events, removesSegment):
+		t.Case, t.rank = "retention", supporting
 	case e.Kind == event.PositionReset:
 		t.Case = e.Why.Key()
 	case e.Why == why.MarkerHasData:
@@ -110,6 +114,8 @@ func (r *reader) hasTold(kind event.Kind, peer api.NodeID) bool {
 func isVerdict(e event.Event) bool {
 	return e.Kind == event.RecordRemoved || e.Kind == event.RecordKept
 }
+
+func removesSegment(e event.Event) bool { return e.Kind == event.SegmentRemoved }
 
 func raisesLimits(e event.Event) bool { return e.Kind == event.LimitsRaised }
 

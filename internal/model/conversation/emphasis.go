@@ -22,7 +22,11 @@ func (f *Focus) emphasise(all []Turn) {
 		}
 		if !f.draws(t) {
 			t.rule = rule{}
+			t.endRefusals(all[:i])
 			continue
+		}
+		if f.ShowsDisks {
+			t.stressTombstones()
 		}
 		if f.ShowsSites {
 			f.emphasiseSites(t)
@@ -32,12 +36,21 @@ func (f *Focus) emphasise(all []Turn) {
 		case f.HarmedAt != 0 && t.At > f.HarmedAt && !t.has(always) &&
 			slices.Contains(recovery, t.Name):
 			t.rank = housekeeping
+		case t.Name == "lost" && t.Wire != nil && t.Wire.Lost == why.BrokerIsDown &&
+			slices.ContainsFunc(all[:i], t.wasGivenUpBy):
+			t.rule = rule{}
 		case f.ShowsProducerExpiry &&
 			(kind == event.ProducerExpired || t.Event.Why == why.EmptyForEpoch):
 			t.rule = rule{essential, once}
 		case t.Name == "append" && t.Case == "plain" &&
 			t.After.Of(t.From).Partition(t.Event.Topic, 1) != nil:
 			t.Case = "partitioned"
+			if f.showsAssignments() {
+				t.rank = essential
+			}
+		case f.showsAssignments() && slices.Contains(aroundAssignments, t.Name) &&
+			!slices.Contains(f.Stressed, t.Name):
+			t.rule = rule{}
 		case f.ShowsRequests && (t.Name == "produce" || t.Name == "produce-numbered" ||
 			t.Name == "lost" && t.From.IsClient()):
 			t.traits |= perOffset
@@ -50,6 +63,43 @@ func (f *Focus) emphasise(all []Turn) {
 		if f.HidesSegments && all[i].Name == "cleaned" {
 			f.mergePass(all[i+1-all[i].Address.Cut : i+1])
 		}
+	}
+}
+
+// wasGivenUpBy reports whether a turn queued a request's batch again while that was on its way.
+func (t *Turn) wasGivenUpBy(retry Turn) bool {
+	return retry.Name == "p-retry" && retry.From == t.From && retry.At >= t.Wire.Sent
+}
+
+func (f *Focus) showsAssignments() bool { return slices.Contains(f.Stressed, "partition-assigned") }
+
+// aroundAssignments is what a scene about who reads which partition does not draw.
+var aroundAssignments = []string{"commit", "position-reset", "ok", "ok-leader", "rebalance-started"}
+
+// endRefusals tells an undrawn follower's return to the ISR, if writes were rejected for its lack.
+func (t *Turn) endRefusals(earlier []Turn) {
+	wasRefused := func(o Turn) bool {
+		return o.Name == "refuse" && o.rank > housekeeping && o.Event.Why == why.TooFewInSync &&
+			o.partition() == t.partition()
+	}
+	if t.Name != "isr-joined" {
+		return
+	}
+	if i := slices.IndexFunc(earlier, wasRefused); i >= 0 {
+		size := int64(len(t.After.Of(t.From).Partition(t.Event.Topic, t.Event.Part).ISR))
+		if least := earlier[i].Event.A; size == least {
+			t.Case, t.rule, t.Lit = "enough", rule{essential, 0}, nil
+			t.compare("enough-isr", size, least)
+		}
+	}
+}
+
+// stressTombstones tells each cluster's verdicts on tombstones once, and none on values.
+func (t *Turn) stressTombstones() {
+	if t.Event.Why == why.RecordSuperseded {
+		t.rank = housekeeping
+	} else if t.Name == "drop" || t.Name == "keep" {
+		t.traits |= once
 	}
 }
 

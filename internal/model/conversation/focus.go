@@ -33,6 +33,8 @@ type Focus struct {
 	HarmedAt api.Time
 	// ShowsProducerExpiry is set if the picture has the timer of producer.id.expiration.ms.
 	ShowsProducerExpiry bool
+	// ShowsDisks is set if the picture has only the amounts of values and of tombstones.
+	ShowsDisks bool
 	// Stressed names the kinds of events that are among the last to be folded.
 	Stressed []string
 }
@@ -45,7 +47,7 @@ func (f *Focus) draws(t *Turn) bool {
 			return false
 		}
 	}
-	if e.Kind == event.Rolled && f.HidesSegments {
+	if e.Kind == event.Rolled && f.HidesSegments && t.Case != "retention" {
 		return false
 	}
 	if f.HidesFollowers && t.isReplication() {

@@ -68,8 +68,11 @@ func (f *folder) press(t Turn) {
 
 // pause adds the time before a turn, if it matters, and returns the untold turns that it leaves.
 func (f *folder) pause(untold []Turn, next *Turn) []Turn {
-	least := longPause
-	if slices.Contains(timeouts, next.Name) || next.Kind == "" && len(f.presses) == 0 {
+	least, awaited := longPause, next.Name
+	if awaited == "roll" && next.Case == "retention" {
+		awaited = "remove-segment"
+	}
+	if slices.Contains(timeouts, awaited) || next.Kind == "" && len(f.presses) == 0 {
 		least = shortPause
 	}
 	if api.Span(next.At-f.at) < least {
@@ -83,7 +86,7 @@ func (f *folder) pause(untold []Turn, next *Turn) []Turn {
 	after := before.Clone()
 	after.Now = next.At
 	f.press(Turn{Address: at, Kind: Time, Name: "time", At: next.At, Folded: untold[:n],
-		Event: event.Event{Topic: -1, Group: next.Name}, After: after})
+		Event: event.Event{Topic: -1, Group: awaited}, After: after})
 	return untold[n:]
 }
 

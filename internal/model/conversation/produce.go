@@ -50,10 +50,13 @@ func (r *reader) produce(t *Turn, decisions []Turn) {
 			t.rank = detail
 		}
 	} else {
-		if r.foldSend(t); sent.Data.HasProducerID() {
+		if sent.Data.HasProducerID() {
 			t.call("produce-numbered")
 		}
-		t.Case = r.caseOfAttempt(t, sent.Data)
+		if t.Case = r.caseOfAttempt(t, sent.Data); t.Case == "compressed" {
+			r.explainCompression(t, sent.Data)
+		}
+		r.foldSend(t)
 	}
 	for i := range decisions {
 		switch d := &decisions[i]; {
@@ -79,7 +82,7 @@ func (r *reader) produceResponse(t *Turn) {
 		t.call("ok-alone")
 	}
 	if i, seen := r.requests[t.Wire.Request]; seen && i+1 < len(r.turns) {
-		if t.To.IsMaker() {
+		if t.To.IsMaker() || r.turns[i].Case == "compressed" {
 			t.rule = rule{}
 		}
 		switch verdict := r.turns[i+1].Name; {
@@ -143,10 +146,27 @@ func (r *reader) caseOfAttempt(t *Turn, batch record.Batch) string {
 func (r *reader) foldSend(request *Turn) {
 	for i := len(r.turns) - 1; i >= 0 && r.turns[i].At.Add(api.Second) > request.Wire.Sent; i-- {
 		if t := &r.turns[i]; t.Name == "command-routine" && t.From == request.From &&
-			t.Event.Group == "send" && len(request.Records) > 0 &&
-			t.After.Producer(t.After.Name(t.From)).Pending() <= int64(len(request.Records)) {
+			t.Event.Group == "send" && len(request.Records) > 0 && (request.Case == "compressed" ||
+			t.After.Producer(t.After.Name(t.From)).Pending() <= int64(len(request.Records))) {
 			t.rule = rule{}
 		}
+	}
+}
+
+// explainCompression tells how a compressed batch was closed, and what it has saved.
+func (r *reader) explainCompression(request *Turn, batch record.Batch) {
+	for i := len(r.turns) - 1; i >= 0 && r.turns[i].At.Add(api.Second) > request.Wire.Sent; i-- {
+		if t := &r.turns[i]; t.Name == "p-full" && t.From == request.From {
+			t.rank = supporting
+		}
+	}
+	if records, err := batch.Records(); err == nil { // a damaged batch has nothing to compare
+		var plain int
+		for i := range records {
+			plain += len(records[i].Key) + len(records[i].Value)
+		}
+		request.note("plain", int64(plain))
+		request.note("each", int64(batch.Size()/max(len(records), 1)))
 	}
 }
 

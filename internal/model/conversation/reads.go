@@ -34,6 +34,8 @@ func (t *Turn) explainRead(w *world.World) {
 		t.Case = "unstable"
 	case e.Kind == event.ConsumerRead && e.From > 0 && e.A < e.To-e.From:
 		t.Case = "gap"
+	case slices.ContainsFunc(w.Damage(), t.readsDuplicate):
+		t.Case = "duplicate"
 	}
 	if e.Kind == event.ConsumerRead && t.Case != "blocked" {
 		t.compareReplicas(w, served)
@@ -41,6 +43,12 @@ func (t *Turn) explainRead(w *world.World) {
 	if int64(len(t.Records)) != e.A { // the event does not say which it was given
 		t.Records = nil
 	}
+}
+
+func (t *Turn) readsDuplicate(d world.Damage) bool {
+	e := &t.Event
+	return d.Kind == "duplicated" && d.TP == t.partition() && d.Cluster == e.Peer.Cluster() &&
+		e.From <= d.From && d.From < e.To
 }
 
 // setAbortedAside moves the records that a read_committed consumer skips to Others.
@@ -148,18 +156,19 @@ func (t *Turn) compareMembers(w *world.World) {
 }
 
 // joinCopyReader tells an application that reads a topic and its copy as the one consumer that the
-// picture shows. That it has no bookmark in a topic with no records is no news.
+// picture shows.
 func (t *Turn) joinCopyReader(w *world.World) {
-	for i := range w.Members {
-		switch m := &w.Members[i]; {
-		case m.CopyOf == 0:
-		case m.ID == t.From:
-			t.From, t.Event.Node = m.CopyOf, m.CopyOf
-		case m.CopyOf == t.From && t.Event.Kind == event.PositionReset:
-			r := w.Clusters[m.Cluster].LeaderReplica(t.Event.Topic, t.Event.Part)
-			if r != nil && r.Log.EndOffset == 0 {
-				t.rule = rule{}
-			}
-		}
+	if m := w.MemberByID(t.From); m != nil && m.CopyOf != 0 {
+		t.From, t.Event.Node = m.CopyOf, m.CopyOf
 	}
+}
+
+// resetsInEmptyLog reports whether a member chooses its position where there is only one.
+func (t *Turn) resetsInEmptyLog(w *world.World) bool {
+	m := w.MemberByID(t.From)
+	if m == nil || t.Event.Kind != event.PositionReset || t.Event.From >= 0 {
+		return false
+	}
+	r := w.Clusters[m.Cluster].LeaderReplica(t.Event.Topic, t.Event.Part)
+	return r != nil && r.Log.EndOffset == 0
 }

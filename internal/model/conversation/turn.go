@@ -91,6 +91,7 @@ type Turn struct {
 	Before, After *world.World
 
 	rule
+	absorbed int64 // how many other turns it stands for
 }
 
 // Number is a value from the world, under the name of its placeholder in the words.

@@ -66,13 +66,24 @@ func deferEffects(turns []Turn) []Turn {
 	return turns
 }
 
-// mergeSimultaneous tells as one what a picture can show only at once: the partitions of one poll,
-// and a marker with the last stable offset that it moves.
+// mergeSimultaneous tells as one what a picture can show only at once: the partitions of one poll or
+// rebalance, the segments of one check, and a marker with the last stable offset that it moves.
 func mergeSimultaneous(turns []Turn) []Turn {
 	for i := range turns {
 		for j := range i {
 			switch t, earlier := &turns[i], &turns[j]; {
-			case t.From != earlier.From || t.rank == housekeeping || earlier.rank == housekeeping:
+			case t.rank == housekeeping || earlier.rank == housekeeping:
+			case t.Name == "partition-revoked" && earlier.Name == t.Name &&
+				t.Event.Group == earlier.Event.Group:
+				t.absorb(earlier)
+			case t.From != earlier.From:
+			case t.Name == "partition-assigned" && earlier.Name == t.Name && t.Case == "":
+				t.absorb(earlier)
+			case t.Name == "remove-segment" && earlier.Name == t.Name &&
+				t.Event.Why == why.RetentionMs && earlier.Event.Why == why.RetentionMs &&
+				t.partition() == earlier.partition():
+				t.Event.From = earlier.Event.From
+				t.absorb(earlier)
 			case t.Name == "member-fetched" && t.pattern() == earlier.pattern() &&
 				t.Case == "unstable" && t.Records != nil && earlier.Records != nil:
 				earlier.Records = slices.Concat(earlier.Records, t.Records)
@@ -86,4 +97,12 @@ func mergeSimultaneous(turns []Turn) []Turn {
 		}
 	}
 	return turns
+}
+
+// absorb makes a turn stand for an earlier one of its kind too, and for all that that one did.
+func (t *Turn) absorb(earlier *Turn) {
+	t.absorbed = earlier.absorbed + 1
+	t.Case, t.Lit = "several", slices.Concat(earlier.Lit, t.Lit)
+	t.note("count", t.absorbed+1)
+	earlier.rule = rule{traits: early}
 }

@@ -26,6 +26,7 @@ type Stepper struct {
 	presses []*press
 	written []conversation.Record // in the first window
 	at      int
+	asked   int // the press that the reader has left by "Why?", or 0
 	sheet   stepview.Sheet
 	// progress is the share of the way from the previous press that has been shown.
 	progress float32
@@ -75,7 +76,9 @@ func (s *Stepper) has(index int) bool {
 // GoTo jumps to a press, or to the nearest that has been read. The list stays open.
 func (s *Stepper) GoTo(index int) {
 	s.at, s.progress = min(max(index, 0), len(s.presses)-1), 1
-	s.has(s.at + 1)
+	if s.has(s.at + 1); s.at >= s.asked {
+		s.asked = 0
+	}
 	if s.sheet != stepview.List {
 		s.sheet = stepview.NoSheet
 	}
@@ -137,6 +140,9 @@ func (s *Stepper) Unfold() {
 	if p.isOpen = true; p.Kind != conversation.Fold {
 		opened = append(opened, p)
 	}
+	if s.asked > 0 {
+		s.asked += len(opened) - 1
+	}
 	s.presses = slices.Concat(s.presses[:s.at], opened, s.presses[s.at+1:])
 	s.GoTo(s.at)
 }
@@ -151,6 +157,7 @@ func (s *Stepper) cause() int {
 // Why goes to the press that explains this one, if there is one.
 func (s *Stepper) Why() {
 	if cause := s.cause(); cause > 0 {
+		s.asked = max(s.asked, s.at)
 		s.GoTo(cause)
 	}
 }

@@ -1,7 +1,6 @@
 package stepper
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"strconv"
@@ -77,9 +76,16 @@ func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
 		Explanation: s.texts.Say(lang, says), Label: s.texts.Say(lang, "steps.start-label")}
 	r := s.Head.Run
 	for _, stop := range r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name) {
-		if key == "steps.start" && !r.Forked && !r.Live() && r.Steps[stop] == p.Address.Step {
-			p.words.Headline = cmp.Or(r.Stops[stop].Line.In(string(lang)), p.words.Headline)
+		if key != "steps.start" || r.Forked || r.Live() {
 			break
+		}
+		line := r.Stops[stop].Line.In(string(lang))
+		if r.Steps[stop] == p.Address.Step && line != "" {
+			p.words.Headline, p.words.Explanation = line, s.texts.Say(lang, says)
+			break
+		}
+		if claim := r.Stops[stop].Claim.In(string(lang)); claim != "" {
+			p.words.Headline, p.words.Explanation = s.texts.Say(lang, "steps.claim"), claim
 		}
 	}
 	return &p.words
@@ -124,6 +130,9 @@ func (w writer) node(p *press, id api.NodeID) stepview.Node {
 		n.Name, n.Title = n.Site, w.in.Say("steps.cluster", "letter", cluster.Letter(id.Cluster()))
 	case id.IsBroker():
 		n.Title = w.in.Say("stage.broker", "n", cluster.Number(id))
+		if system := turns.System(p.After, id); system != "" {
+			n.Title = fmt.Sprint(system, " ", id.Local())
+		}
 		n.Rank, n.Site = int(id), fmt.Sprint("cluster:", id.Cluster()+1)
 	default:
 		n.Title, n.Rank = w.in.Say("cluster.controller"), math.MaxInt
@@ -159,6 +168,9 @@ func (w writer) addLinks(v *stepview.View, words *turns.Words) {
 	if cause := w.cause(); cause > 0 {
 		v.Why = ui.Say{Line: whyLine, Name: w.in.Say("steps.why-step", "n", cause),
 			Tip: markup.Plain(w.wordsOf(w.presses[cause], w.in.Lang).Headline)}
+	}
+	if w.asked > w.at {
+		v.Return = ui.Say{Line: lineTo(w.asked), Name: w.in.Say("steps.return", "n", w.asked)}
 	}
 	for i, question := range words.WhatIf {
 		v.WhatIf = append(v.WhatIf,

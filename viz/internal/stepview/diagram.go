@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"highwater/viz/draw"
@@ -97,6 +98,9 @@ func (d diagram) row(r *Row, b draw.Box, isCurrent bool) {
 			r.arrow(d.Kit, ink, draw.P(from, top), draw.P(turn, top), draw.P(turn, y),
 				draw.P(to, y))
 		} else {
+			if r.Lost { // its cross stands in the last gap, and so on no other node's lifeline
+				to += to - from - float32(math.Copysign(float64(d.pitch()), float64(to-from)))
+			}
 			r.arrow(d.Kit, ink, draw.P(from, y), draw.P(to, y))
 		}
 	case r.Shape == Note:

@@ -106,9 +106,9 @@ type View struct {
 	// Terms are underlined in the words, since a tap on one gives its definition.
 	Terms glossary.Glossary
 
-	Why, Unfold ui.Say
-	WhatIf      []ui.Say
-	Sheet       Sheet
+	Why, Return, Unfold ui.Say
+	WhatIf              []ui.Say
+	Sheet               Sheet
 
 	Back, Next, Leave ui.Say
 	Position          string

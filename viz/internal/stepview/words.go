@@ -24,6 +24,10 @@ func paragraph(k ui.Kit, b draw.Box, text string, w draw.Words) draw.Box {
 
 // drawWords sets the sentences in the largest type that fits, with the links under them.
 func (v *View) drawWords(k ui.Kit, p plan) {
+	if v.IsResult && v.Sheet == NoSheet && p.lane.X >= p.words.X && p.lane.Y < p.words.Y &&
+		p.diagram.Empty() { // its words are the longest, and it leaves the lane above them empty
+		p.words.Y, p.words.H = p.lane.Y, p.words.Bottom()-p.lane.Y
+	}
 	links, b := p.words.CutBottom(linkHeight, 0)
 	head, body := k.T.Words(theme.Title).Bold(), k.T.Words(theme.Head)
 	if b.W < sideMost {
@@ -72,6 +76,9 @@ func (v *View) linkRows(withList bool) [][]ui.Say {
 	briefest := []ui.Say{list, why, faults}
 	if v.Sheet == List {
 		briefest = []ui.Say{list, v.Unfold}
+	}
+	if v.Return.Line != "" {
+		return [][]ui.Say{{list, v.Why, faults, v.Return}, {list, why, v.Return}}
 	}
 	return [][]ui.Say{slices.Concat([]ui.Say{list, v.Why}, v.WhatIf, []ui.Say{v.Unfold}),
 		{list, v.Why, faults, v.Unfold}, {list, why, faults, v.Unfold}, briefest}

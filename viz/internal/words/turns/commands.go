@@ -32,7 +32,8 @@ func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
 	// The first argument is a name of the author's choice.
 	for i, argument := range strings.Fields(arguments) {
 		name, _, _ := strings.Cut(argument, "=")
-		if key := "turn.verb-" + verb + "-" + name; i > 0 && c.texts.Has(key) {
+		if key := "turn.verb-" + verb + "-" + name; i > 0 && c.texts.Has(key) &&
+			(name != "compression.type" || changesCodec(t)) {
 			return headline, c.say(key)
 		}
 	}
@@ -40,4 +41,10 @@ func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
 		explanation = c.say(key)
 	}
 	return headline, explanation
+}
+
+func changesCodec(t *conversation.Turn) bool {
+	name := t.After.Name(t.From)
+	was, is := t.Before.Producer(name), t.After.Producer(name)
+	return was == nil || is == nil || was.Client.Config.Compression != is.Client.Config.Compression
 }

@@ -55,7 +55,7 @@ func (c *Told) fold(t *conversation.Turn) Words {
 	if len(sentences) == 1 {
 		// An explanation with one turn's numbers would be false of the others.
 		why := c.textOf(first, "-folded", c.args(first))
-		if why == "" && len(groups[kinds[0]]) == 1 {
+		if (why == "" || kinds[0] == event.Appended) && len(groups[kinds[0]]) == 1 {
 			why = c.Words(first).Explanation
 		}
 		sentences = append(sentences, why)
@@ -127,9 +127,26 @@ func (c *Told) sumUp(group []*conversation.Turn) string {
 			places[place], all.Records = true, append(all.Records, t.Records...)
 		}
 	}
+	if last.Event.Kind == event.Fetched && len(nodes) > 1 && !copyTheSame(group) {
+		return c.say("turn.fold-fetch-unequal", "nodes", events.List(c.texts, c.Lang, nodes))
+	}
 	if slices.Sort(nodes); len(nodes) > 1 {
 		key += "-several"
 	}
 	return c.say(key, "nodes", events.List(c.texts, c.Lang, nodes), "n", len(places),
 		"records", c.records(&all))
+}
+
+// copyTheSame reports whether all followers of some turns get the same offsets.
+func copyTheSame(group []*conversation.Turn) bool {
+	spans := map[api.NodeID][2]int64{}
+	for _, t := range group {
+		span, seen := spans[t.From]
+		if !seen {
+			span[0] = t.Event.From
+		}
+		spans[t.From] = [2]int64{span[0], t.Event.To}
+	}
+	return !slices.ContainsFunc(group,
+		func(t *conversation.Turn) bool { return spans[t.From] != spans[group[0].From] })
 }

@@ -8,6 +8,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/coordinate"
 	"highwater/core/event"
+	"highwater/core/world"
 	"highwater/internal/model/conversation"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/words/events"
@@ -28,14 +29,22 @@ func (c *Told) name(t *conversation.Turn, id api.NodeID, form string) string {
 	case !id.IsBroker():
 	case c.NamesClusters() && !isAboutBroker:
 		return c.say("noun.cluster"+form, "letter", cluster.Letter(id.Cluster()))
-	case len(w.Clusters) == 2 && w.Clusters[0].Config.Compaction != w.Clusters[1].Config.Compaction:
-		key := "turn.of-redpanda"
-		if w.Of(id).Config.Compaction == coordinate.Kafka {
-			key = "turn.of-kafka"
-		}
+	case System(w, id) != "":
+		key := "turn.of-" + strings.ToLower(System(w, id))
 		return c.say(key, "node", events.NodeName(c.texts, c.Lang, w, id, form, 1))
 	}
 	return events.NodeName(c.texts, c.Lang, w, id, form, cluster.Clusters(w))
+}
+
+// System is Kafka or Redpanda for a broker of a world that compares them, and otherwise empty.
+func System(w *world.World, id api.NodeID) string {
+	switch {
+	case len(w.Clusters) != 2 || w.Clusters[0].Config.Compaction == w.Clusters[1].Config.Compaction:
+		return ""
+	case w.Of(id).Config.Compaction == coordinate.Kafka:
+		return "Kafka"
+	}
+	return "Redpanda"
 }
 
 func (c *Told) ownName(t *conversation.Turn, id api.NodeID) string {

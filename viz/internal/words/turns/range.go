@@ -158,8 +158,11 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 		return slices.ContainsFunc(r.StopsOf(scene.Name),
 			func(i int) bool { return slices.Contains(r.Stops[i].Picture.Show, part) })
 	}
-	focus.HidesFollowers = len(scene.Cast.Brokers) == 1 && !r.Forked || shows("disks")
-	focus.ShowsProducerExpiry = shows("producer-id-timer")
+	focus.ShowsDisks, focus.ShowsProducerExpiry = shows("disks"), shows("producer-id-timer")
+	focus.HidesFollowers = len(scene.Cast.Brokers) == 1 && !r.Forked || focus.ShowsDisks
+	if r.Forked { // a fault may hand the work to a broker that the scene leaves out
+		focus.Cast.Brokers = nil
+	}
 	focus.ShowsSites = r.ScreenAt(stop) == "mirror" || r.IsMachine() && len(w.Clusters) > 1
 	if focus.ShowsRequests = r.ScreenAt(stop) == "producer"; focus.ShowsRequests {
 		focus.HidesFollowers = !slices.Contains(scene.Play, event.Fetched.String())

@@ -60,7 +60,9 @@ func TestGoldenConversations(t *testing.T) {
 		"short-scan": "index", "clean-transfer": "tombstones-and-markers",
 		"revived-transfer": "wrong-marker", "blackout": "failover", "stall": "epoch-ratchet",
 		"newcomer": "new-replica", "early-ok": "leader-change",
-		"two-timers": "tombstones-and-markers", "rounding": "offsets-mm2"} {
+		"two-timers": "tombstones-and-markers", "rounding": "offsets-mm2",
+		"sharing": "basics-partitions", "empty-log": "retention", "order": "idempotence",
+		"batch-size": "codecs", "full-disk": "price-of-safety"} {
 		golden.File(t, "testdata/"+scene+".txt", printed(t, play(t, id, ""), scene))
 	}
 }

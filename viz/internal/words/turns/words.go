@@ -9,6 +9,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
 	"highwater/internal/model/protocol"
 	"highwater/viz/i18n"
@@ -76,6 +77,9 @@ func (c *Told) Words(t *conversation.Turn) (w Words) {
 		return w
 	case t.Harm != nil:
 		w.Headline, w.Explanation = damage.Worst(c.texts, c.Lang, t.After, t.Harm)
+		if text := c.account(t); text != "" {
+			w.Headline, w.Explanation = text, w.Headline+" "+w.Explanation
+		}
 		return w // it may begin with a topic's name, which keeps its case
 	case t.Kind == conversation.Message:
 		w.Title = c.title(t.Message)
@@ -104,6 +108,21 @@ func (c *Told) Words(t *conversation.Turn) (w Words) {
 		w.WhatIf = append(w.WhatIf, c.say("turn.if-"+f.Name, "actor", c.ownName(t, f.Node)))
 	}
 	return w
+}
+
+// account is what a level says of the accident that has broken a promise, at the last result.
+func (c *Told) account(t *conversation.Turn) string {
+	if !c.run.Lesson.IsLevel() || t.Address != c.Turns[len(c.Turns)-1].Address {
+		return ""
+	}
+	game := c.run.Stops[len(c.run.Stops)-1].Game
+	for _, row := range game.Rows(t.After, c.run.Timeline, string(c.Lang)) {
+		if row.Tone == subject.Bad {
+			text, _, _ := game.Account(t.After, c.run.Timeline, c.Last, string(c.Lang))
+			return text
+		}
+	}
+	return ""
 }
 
 // explanation prefers a case's words to a repeat's, and a repeat's to the general ones.
