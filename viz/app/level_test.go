@@ -132,10 +132,21 @@ func TestALevelsPictureShowsWhatItsAccidentRestsOn(t *testing.T) {
 		"level-orders&round=crashes&clock=20s400ms":        "may lack records",
 		"level-erasure&round=outage&clock=16s":             "awaits broker 2",
 		"level-erasure&clock=12s":                          "has 6 h left",
+		"level-erasure&design=4d&clock=12s":                "3 d 6 h left",
 	} {
 		s := open(t, Options{Chrome: Canvas, Lang: "en"})
 		require.NoError(t, s.OpenLink("#ui=bare&by=ghost&lesson="+link))
 		assert.Contains(t, spaced(strings.Join(drawnWords(figureFrame(s, wideFigure)), " ")), words)
+	}
+}
+
+func TestALevelStrikesOutOnlyWhatADiskHasLost(t *testing.T) {
+	s := openMachine(t, "level-orders")
+	perform(t, s, "lang en; motion none; machine round=crashes; machine attack")
+	for _, width := range []float32{phoneFigure, wideFigure} {
+		f := figureFrame(s, width)
+		assert.Len(t, labelsLike(f, "lost"), 4, "broker 3 has truncated them")
+		assert.Len(t, labelsLike(f, "will be cut|will go"), 3, "broker 2 still has them")
 	}
 }
 

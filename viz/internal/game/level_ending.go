@@ -43,7 +43,13 @@ func (l *level) openRow(at api.Span) (int, error) {
 func (l *level) playOn(a *accident, script gameplay.Script) error {
 	move := l.harmlessMove()
 	awaited, err := l.openRow(a.end)
-	if move == "" || awaited < 0 {
+	if move == "" || err != nil {
+		return err
+	}
+	if awaited < 0 { // the attack's own moves may have led there
+		if awaited, err = l.openRow(0); awaited >= 0 {
+			a.awaitedRow = &awaited
+		}
 		return err
 	}
 	longer, end := script, a.end+endingPause

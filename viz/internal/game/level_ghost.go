@@ -21,7 +21,7 @@ type accident struct {
 	end api.Span
 	// rescue is empty unless that design survives it in a way that the lesson tells.
 	rescue map[i18n.Lang]subject.Rescue
-	// awaitedRow is the row for whose sake the ghost has played on, or nil.
+	// awaitedRow is the row that has turned good during a failed attack, or nil.
 	awaitedRow *int
 }
 

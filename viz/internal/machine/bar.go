@@ -18,7 +18,7 @@ const BarID = "time-bar"
 const (
 	barRow, railRow, playRoom          = 54, 28, 44
 	knobRadius, pinRadius, harmRadius  = 7, 4, 6
-	railThickness, labelRise, harmRoom = 2, 3, 6
+	railThickness, labelRise, harmRoom = 2, 3, 10
 	savedRadius                        = 9
 )
 

@@ -300,7 +300,9 @@ func (f *flow) drawRecords(l *shownLog, role logview.Role, ink draw.RGBA) {
 	})
 	if f.live != nil {
 		f.drawLanded(row, l)
-		f.drawLag(l, ink)
+		if !f.drawTruncated(l) {
+			f.drawLag(l, ink)
+		}
 	}
 }
 
@@ -332,6 +334,10 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 		view.InFlight(f.Kit, func() { c.Draw(f.Kit, overLog(from, b, l.host.Box.Y, progress)) })
 	case progress < 1:
 		f.fly(c, from, b, progress)
+	case f.isLevel() && c.Marks&logview.Lost != 0: // this disk has it until it is truncated
+		c.Marks &^= logview.Lost
+		row.Record(record, c, b, "")
+		f.tag(&c, b, f.solid(f.T.Wait), f.in.Say("flow.to-cut"), f.in.Say("flow.to-cut-short"))
 	case f.live != nil && c.Marks&logview.Lost != 0:
 		f.drawLost(c, b)
 		row.Target(record, ui.Target(b), "")

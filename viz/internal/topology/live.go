@@ -157,7 +157,7 @@ func (f *flow) isLevel() bool {
 // to come. The records that the stop singles out are the last to leave.
 func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 	pitch := f.cell.X + f.recordGap
-	w := &window{box: b, count: max(int(b.W/pitch), 2), end: endOffset(f.World, tp)}
+	w := &window{box: b, count: max(int(b.W/pitch), 2), end: f.shownEnd(tp)}
 	ahead := max(min(f.expected(tp, nil), w.count/2), 1)
 	offsets := latest(w.end, w.count-ahead)
 	if _, l := longestLog(f.World, tp); l != nil && (l.Config.Compact || f.draws(partSegments)) {
@@ -278,6 +278,9 @@ func (f *flow) tag(cell *logview.Cell, b draw.Box, tint theme.Pair, forms ...str
 		return
 	}
 	tag := draw.B(b.Mid().X-width/2, b.Bottom()-overlap, width, float32(len(rows))*tagLine+1)
+	if f.withLedgers { // a tile is low, so its value is close to the edge
+		tag.Y += overlap - 1
+	}
 	f.Group(draw.Group{ID: "damage-" + cell.ID, Role: draw.RoleNote, Say: text, Box: tag}, func() {
 		f.Faded(0.999, func() { // messages may pass under it
 			f.At(draw.Over, func() {
@@ -346,7 +349,7 @@ func (f *flow) drawLag(l *shownLog, ink draw.RGBA) {
 	if !f.isOutOfView(l) {
 		return
 	}
-	text := f.in.Say("flow.behind", "n", l.window.end-l.log.EndOffset)
+	text := f.in.Say("flow.behind", "n", endOffset(f.World, l.tp)-l.log.EndOffset)
 	if l.log.EndOffset == 0 {
 		text = f.emptyLogWords(l)
 	} else if l.leads {

@@ -25,9 +25,9 @@ const rowSends, rowResults = "sends", "results"
 // The sizes of that picture, in points.
 const (
 	ledgerHead                 = invite.Height + 2
-	ledgerCard                 = ledgerHead + ledgerTile + tagLine
+	ledgerCard                 = ledgerHead + ledgerTile + tagLine + 2
 	ledgerTile, ledgerTileWide = 36, 68
-	ledgerLane, ledgerLink     = 63, 7
+	ledgerLane, ledgerLink     = 59, 7
 )
 
 // drawsLedgers is true of a machine that names the part, and has one log between two clients.

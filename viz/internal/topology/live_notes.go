@@ -35,7 +35,9 @@ func (f *flow) replicaNote(id api.NodeID, tp api.TP) nodeview.Text {
 		if left > api.Hour {
 			left = (left + api.Hour/2) / api.Hour * api.Hour
 		}
-		note.Forms = []string{f.in.Say("flow.tombstone-left", "ms", (left - left%api.Second).MS())}
+		ms := (left - left%api.Second).MS()
+		note.Forms = []string{f.in.Say("flow.tombstone-left", "ms", ms),
+			f.in.Say("flow.tombstone-left-short", "ms", ms)}
 		if left <= 0 {
 			note.Forms = []string{f.in.Say("flow.tombstone-due")}
 		}

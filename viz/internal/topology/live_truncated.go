@@ -1,0 +1,75 @@
+package topology
+
+import (
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/why"
+	"highwater/core/world"
+	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/theme"
+)
+
+// truncatedLosses lists the lost records that a level's replica has cut off in its latest
+// truncation, if that was to match a leader.
+func (f *flow) truncatedLosses(id api.NodeID, tp api.TP) (records []world.DamagedRecord) {
+	if !f.isLevel() || f.World.Counters().Lost == 0 {
+		return nil
+	}
+	var cut event.Event
+	for _, n := range f.World.Notables().List {
+		if e := n.Event; e.Kind == event.Truncated && e.Node == id && e.Topic == tp.Topic &&
+			e.Part == tp.Partition {
+			cut = e
+		}
+	}
+	if cut.Why == why.DirectoryDeleted || cut.Why == why.PowerLost {
+		return nil
+	}
+	for _, run := range logrow.Lost(f.in, tp.Topic, tp.Partition) {
+		for _, r := range run.Records {
+			if cut.To <= r.Offset && r.Offset < cut.From {
+				records = append(records, r)
+			}
+		}
+	}
+	return records
+}
+
+// shownEnd is that of the longest replica, or of the lost records that one has truncated.
+func (f *flow) shownEnd(tp api.TP) int64 {
+	end := endOffset(f.World, tp)
+	for b := range f.World.AllBrokers() {
+		for _, r := range f.truncatedLosses(b.ID, tp) {
+			end = max(end, r.Offset+1)
+		}
+	}
+	return end
+}
+
+// drawTruncated strikes those records out until others take their offsets, and reports whether any
+// is in view.
+func (f *flow) drawTruncated(l *shownLog) (isDrawn bool) {
+	records := f.truncatedLosses(l.id, l.tp)
+	for _, c := range l.window.Cols {
+		var cell logview.Cell
+		count := 0
+		for _, r := range records {
+			if l.log.EndOffset <= c.From && c.From <= r.Offset && r.Offset < c.To {
+				cell, count = f.writtenCell(l.tp, r), count+1
+			}
+		}
+		if count == 0 {
+			continue
+		}
+		b := l.boxOf(c.From)
+		if c.Single() {
+			cell.Marks |= logview.Lost
+			f.drawLost(cell, b)
+		} else {
+			logview.MorePile(f.Kit, b, count, f.T.Gone.Style(1, logview.Radius(b)), theme.Body)
+		}
+		isDrawn = true
+	}
+	return isDrawn
+}
