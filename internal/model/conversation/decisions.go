@@ -89,7 +89,8 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 		e.Why == why.EvidenceNotClean:
 		t.rank = companion
 	case e.Kind == event.Rolled && slices.ContainsFunc(h.Events, removesSegment):
-		t.Case, t.rank = "retention", supporting
+		t.Case, t.rank, t.Lit = "retention", supporting, nil
+		t.light(Segment, e.Node, e.From)
 	case e.Kind == event.PositionReset:
 		t.Case = e.Why.Key()
 	case e.Why == why.MarkerHasData:

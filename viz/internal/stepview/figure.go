@@ -26,13 +26,16 @@ func (v *View) DrawFigure(k ui.Kit, area draw.Box, picture func(draw.Box)) (lack
 	}
 	head, body := k.T.Words(theme.Head).Bold(), k.T.Words(theme.Lead)
 	var height float32
+	width, least := area.W-2*gutter, float32(figurePictureLeast+laneHeight)
+	if area.W >= figureDiagramFrom {
+		width = figureDiagramWidth - 2*gutter
+	}
 	for _, s := range v.Said {
-		width := area.W - 2*gutter
 		height = max(height,
 			heightOf(s.Headline, head, width)+gap/2+heightOf(s.Detail, body, width))
 	}
 	height = float32(math.Ceil(float64(height)))
-	if lacking = figurePictureLeast + laneHeight + radius + height - area.H; lacking > 0 {
+	if lacking = least + radius + height - area.H; lacking > 0 {
 		return lacking
 	}
 	p := arrangeFigure(area, height)
@@ -49,10 +52,12 @@ func (v *View) DrawFigure(k ui.Kit, area draw.Box, picture func(draw.Box)) (lack
 
 // arrangeFigure puts the words last, beside the buttons under a figure.
 func arrangeFigure(area draw.Box, wordsHeight float32) (p plan) {
-	p.words, area = area.CutBottom(wordsHeight, radius)
-	if area.W >= figureDiagramFrom {
+	if area.W >= figureDiagramFrom { // under the picture, they would not fit a laptop's window
 		p.diagram, area = area.CutRight(figureDiagramWidth, gap/2)
+		p.words, p.diagram = p.diagram.CutBottom(wordsHeight, radius)
 		p.diagram = p.diagram.Pad(1, 0)
+	} else {
+		p.words, area = area.CutBottom(wordsHeight, radius)
 	}
 	p.lane, p.picture = area.CutBottom(laneHeight, 0)
 	p.lane = centred(p.lane.Pad(margin+gap/2, 0), cardWidth)

@@ -116,10 +116,10 @@ func (c *Told) account(t *conversation.Turn) string {
 		return ""
 	}
 	game := c.run.Stops[len(c.run.Stops)-1].Game
-	for _, row := range game.Rows(t.After, c.run.Timeline, string(c.Lang)) {
-		if row.Tone == subject.Bad {
-			text, _, _ := game.Account(t.After, c.run.Timeline, c.Last, string(c.Lang))
-			return text
+	rows := game.Rows(t.After, c.run.Timeline, string(c.Lang))
+	for _, p := range c.run.Home().Played.Round().Promises {
+		if rows[p.Row].Tone == subject.Bad {
+			return game.Cause(&p, t.After, c.run.Timeline, string(c.Lang)).Text
 		}
 	}
 	return ""
