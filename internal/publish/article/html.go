@@ -34,6 +34,7 @@ func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 	d.markRowsOfLinks()
 	d.keepFormerAnchors()
 	d.foldSections()
+	d.foldListings()
 	var out bytes.Buffer
 	err := markdown.Renderer().Render(&out, d.body, d.root)
 	return out.String(), err

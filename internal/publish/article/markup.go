@@ -28,6 +28,7 @@ func (d *Document) Markdown(root string) []byte {
 	if d.Habr {
 		edits = append(d.habrEdits(), edits...)
 	}
+	edits = append(edits, d.listingEdits()...)
 	styledFirst := d.styledBeforeFigures()
 	// styled puts the style sheet into that node's element, after its start tag. At the start of a
 	// line, a <link> would turn the whole paragraph into HTML.

@@ -2,23 +2,12 @@ package article
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 )
 
 // Text art that is copied from a page loses its runs of spaces. An outline can put them back.
-
-var columnsLine = regexp.MustCompile(`^columns[\s\pZ]*:(.*)$`)
-
-// columnMarks is empty unless a line of an outline declares columns.
-func columnMarks(line string) []string {
-	if m := columnsLine.FindStringSubmatch(line); m != nil {
-		return strings.Fields(m[1])
-	}
-	return nil
-}
 
 // inColumns aligns the words that begin with a mark: the first of each line under one another, and
 // so on. A listing that still has a run of spaces or a tab is the author's own layout, and stays.

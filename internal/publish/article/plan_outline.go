@@ -2,6 +2,7 @@ package article
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -39,17 +40,31 @@ func (d *Document) readOutline() (parts []sections.Part) {
 			if m := outlineLine.FindStringSubmatch(line); m != nil && sections.HasWords(m[3]) {
 				parts = append(parts, sections.Part{Words: strings.TrimSpace(m[3]),
 					Level: outlineLevels[m[1]], Language: m[2]})
-			} else if marks := columnMarks(line); len(marks) > 0 && len(parts) > 0 &&
-				parts[len(parts)-1].Level == 0 {
-				parts[len(parts)-1].Columns = marks
-			} else if line != "" && line[0] != '#' {
+			} else if line != "" && line[0] != '#' && !describeListing(parts, line) {
 				d.problems.add(d.lineAt(segment.Start), "%.40q: expected `title: WORDS`, "+
 					"`heading: WORDS`, `subheading: WORDS` or `listing: FIRST … LAST`, "+
-					"which `columns: MARKS` may follow", line)
+					"which `columns: MARKS` and `fold: QUESTION` may follow", line)
 			}
 		}
 	})
 	return parts
+}
+
+// describeListing reports whether a line says more of the last part, which must be a listing.
+func describeListing(parts []sections.Part, line string) bool {
+	key, value, _ := strings.Cut(line, ":")
+	key, value = strings.TrimSpace(key), strings.TrimSpace(value)
+	switch last := len(parts) - 1; {
+	case last < 0 || parts[last].Level != 0 || value == "":
+		return false
+	case key == "columns":
+		parts[last].Columns = strings.Fields(value)
+	case key == "fold" && !strings.ContainsAny(value, "\"`"):
+		parts[last].Fold = value
+	default:
+		return false
+	}
+	return true
 }
 
 // marked returns the document with the parts of an outline marked, and notes those that are not.
@@ -152,7 +167,11 @@ func (w *markWriter) addPart(at sections.Place) {
 	case at.Level > 0:
 		w.add(at.First, strings.Repeat("#", at.Level)+" "+protected(line))
 	default:
-		w.add(at.First, "```"+at.Language)
+		info := at.Language
+		if at.Fold != "" {
+			info = cmp.Or(info, "text") + ` {fold="` + at.Fold + `"}`
+		}
+		w.add(at.First, "```"+info)
 		var lines []string
 		for i := at.First; i <= at.Last; i++ {
 			lines = append(lines, w.written(i))

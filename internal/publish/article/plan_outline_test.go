@@ -70,3 +70,20 @@ func TestAnOutlineAlignsTextArtThatLostItsSpaces(t *testing.T) {
 	const own = "offset:   10 11\n[создан] [paid] end\n"
 	assert.Contains(t, string(planned(t, "Five\n\n"+own, plan).Source()), own)
 }
+
+func TestAnOutlineFoldsAListingWhereverItIsPublished(t *testing.T) {
+	plan := "```outline\nheading: five\nlisting sh: run\nfold: <How>?\n```\n" + memoryBlock
+	for _, newline := range []string{"\n", "\r\n"} {
+		d := planned(t, strings.ReplaceAll("Five\n\nrun\n\nText.\n", "\n", newline), plan)
+		require.NoError(t, d.Check(allLessons(t)))
+		d.Figures = nil
+		const fence = "\\s+```sh\\s+run\\s+```\\s+"
+		assert.Regexp(t, `How&#62;\?</summary>`+fence+`</details>\s+Text`, string(d.Markdown("/")))
+		d.Habr = true
+		assert.Regexp(t, `<spoiler .*>`+fence+`</spoiler>`, string(d.Markdown("/")))
+		d.Habr = false
+		html, err := d.HTML(func(*Figure) (string, error) { return "", nil })
+		require.NoError(t, err)
+		assert.Regexp(t, `</summary><pre>.*run\s+</code></pre>\s*</details>`, html)
+	}
+}

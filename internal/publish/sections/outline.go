@@ -14,6 +14,7 @@ type Part struct {
 	Language string // of a listing
 	// Columns are what begins a column in a listing whose spaces were lost in copying.
 	Columns []string
+	Fold    string // the question under which a listing is folded
 }
 
 // TitleLevel is that of an article's title.

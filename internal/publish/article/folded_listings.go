@@ -1,0 +1,68 @@
+package article
+
+import (
+	"bytes"
+	"regexp"
+
+	"github.com/yuin/goldmark/ast"
+)
+
+// foldMark ends the first line of a fence that is published under a question.
+var foldMark = regexp.MustCompile(`\s*\{fold="([^"]+)"\}$`)
+
+// foldedListing is such a fence. It stands at the top level, and has at least one line.
+type foldedListing struct {
+	*ast.FencedCodeBlock
+	question  string
+	markStart int // in the source
+}
+
+func (d *Document) foldedListings() (list []foldedListing) {
+	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
+		block, isFence := n.(*ast.FencedCodeBlock)
+		if !isFence || block.Info == nil || block.Lines().Len() == 0 {
+			continue
+		}
+		info := block.Info.Segment
+		if m := foldMark.FindSubmatch(info.Value(d.body)); m != nil &&
+			!bytes.EqualFold(block.Language(d.body), []byte("highwater")) {
+			list = append(list, foldedListing{FencedCodeBlock: block, question: string(m[1]),
+				markStart: info.Stop - len(m[0])})
+		}
+	}
+	return list
+}
+
+func (d *Document) tagsOf(l foldedListing) (start, end string) {
+	attributes := `class="` + asideClass + `" markdown="1"`
+	if d.Habr {
+		return spoilerStart(l.question), spoilerEnd
+	} else if d.MDX {
+		attributes = `className="` + asideClass + `"`
+	}
+	return "<details " + attributes + ">\n<summary>" + escape(l.question) + "</summary>",
+		"</details>"
+}
+
+func (d *Document) foldListings() {
+	for _, l := range d.foldedListings() {
+		start, end := d.tagsOf(l)
+		d.root.InsertBefore(d.root, l.FencedCodeBlock, rawHTML(start))
+		d.root.InsertAfter(d.root, l.FencedCodeBlock, rawHTML(end))
+	}
+}
+
+// listingEdits is foldListings for a site generator, which does not get the mark.
+func (d *Document) listingEdits() (edits []edit) {
+	for _, l := range d.foldedListings() {
+		start, end := d.tagsOf(l)
+		first := d.lineAt(l.markStart)
+		last := min(first+l.Lines().Len()+1, len(d.lineStarts))
+		from := d.lineStarts[first-1]
+		to := d.lineStarts[last-1] + len(bytes.TrimRight(d.line(last), "\r\n"))
+		edits = append(edits, edit{start: from, stop: l.Info.Segment.Stop,
+			text: start + "\n\n" + string(d.source[from:l.markStart])},
+			edit{start: to, stop: to, text: "\n\n" + end + "\n"})
+	}
+	return edits
+}
