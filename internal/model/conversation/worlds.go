@@ -66,8 +66,8 @@ func deferEffects(turns []Turn) []Turn {
 	return turns
 }
 
-// mergeSimultaneous tells as one what a picture can show only at once: the partitions of one poll or
-// rebalance, the segments of one check, and a marker with the last stable offset that it moves.
+// mergeSimultaneous tells as one what a picture can show only at once: the partitions of one poll
+// or rebalance, the segments of one check, and a marker with the last stable offset that it moves.
 func mergeSimultaneous(turns []Turn) []Turn {
 	for i := range turns {
 		for j := range i {
