@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -27,11 +28,19 @@ var downloads = append([]string{lessonsFile, program, svgProgram}, workers...)
 // workers are the modules that run beside a page.
 var workers = []string{finder, reader, exporter, boxProgram}
 
-// playerTexts leaves out the questions of the end pages, which the player never shows.
+// notPlayed are the files of texts that only pages, authors' tools and the desktop app show.
+var notPlayed = []string{"review.txt", "accuracy.txt", "contact-sheet.txt", "desktop.txt",
+	"front.txt", "search.txt"}
+
+var textComment = regexp.MustCompile(`(?m)^#( .*)?\n`)
+
+// playerTexts leaves those and the comments out of every reader's download.
 func playerTexts(texts string) string {
 	const mark = "#file: "
+	texts = textComment.ReplaceAllString(texts, "")
 	return strings.Join(slices.DeleteFunc(strings.Split(texts, mark), func(file string) bool {
-		return strings.HasPrefix(file, "assets/texts/review.txt\n")
+		name, _, _ := strings.Cut(file, "\n")
+		return slices.Contains(notPlayed, path.Base(name))
 	}), mark)
 }
 
