@@ -1,6 +1,7 @@
 package game
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -52,11 +53,14 @@ func (l *level) attack(promise string) (err error) {
 	case own.promise < 0 && !l.rules().Holds(l.design):
 		l.state.setRemark(notSearched)
 		return nil
-	case own.promise < 0:
+	case own.promise < 0 && promise == "":
 		return l.play(attacking, l.vainAccident())
 	case promise != "":
 		if own.promise, err = l.promiseIndex(promise); err != nil {
 			return err
+		}
+		if l.rules().Holds(l.design) {
+			return l.play(attacking, l.vainAccidentFor(own.promise))
 		}
 	}
 	return l.play(attacking, &own)
@@ -64,13 +68,40 @@ func (l *level) attack(promise string) (err error) {
 
 // vainAccident is that of the round's rival, or the latest, or else that of the most similar
 // design. It is nil if all hold.
-func (l *level) vainAccident() (nearest *accident) {
+func (l *level) vainAccident() *accident {
 	if rival := l.rules().Rival; rival != nil && l.brokenIn(rival) >= 0 {
 		return &accident{design: rival, promise: l.brokenIn(rival)}
 	}
 	if l.latest != nil {
 		return l.latest
 	}
+	return l.nearestAccident(func(int) bool { return true })
+}
+
+// vainAccidentFor is aimed at one promise, if some design fails by it.
+func (l *level) vainAccidentFor(promise int) *accident {
+	usual := l.vainAccident()
+	if usual == nil || usual.promise == promise {
+		return usual
+	}
+	return cmp.Or(l.nearestAccident(func(broken int) bool { return broken == promise }), usual)
+}
+
+// unshownPromise is one that a win over the round's rival has not put to the test, or "".
+func (l *level) unshownPromise() string {
+	a := l.state.playing
+	if !l.isVictory() || a == nil || !slices.Equal(a.design, l.rules().Rival) {
+		return ""
+	}
+	other := l.nearestAccident(func(broken int) bool { return broken != a.promise })
+	if other != nil {
+		return l.promise(other.promise).Name
+	}
+	return ""
+}
+
+// nearestAccident is that of the most similar design whose first broken promise is wanted.
+func (l *level) nearestAccident(isWanted func(promise int) bool) (nearest *accident) {
 	least := len(l.design) + 1
 	for _, design := range l.rules().Designs() {
 		differences := 0
@@ -79,7 +110,7 @@ func (l *level) vainAccident() (nearest *accident) {
 				differences++
 			}
 		}
-		if broken := l.brokenIn(design); broken >= 0 && differences < least {
+		if broken := l.brokenIn(design); broken >= 0 && isWanted(broken) && differences < least {
 			nearest, least = &accident{design: design, promise: broken}, differences
 		}
 	}
@@ -119,6 +150,9 @@ func (l *level) play(phase phase, stored *accident) error {
 	}
 	if err == nil && phase == attacking && l.rules().Holds(l.design) {
 		err = l.playOn(a, script)
+		if rival := l.rules().Rival; rival != nil && !slices.Equal(a.design, rival) {
+			a.awaitedRow = nil // its promise need not cover these faults
+		}
 	}
 	if err != nil {
 		return errors.Join(err, l.enter(l.home()))

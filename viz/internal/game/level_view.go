@@ -147,6 +147,8 @@ func (w levelWriter) addButtons(b *machine.Level) {
 	switch {
 	case w.canRepeat() && w.state.is(choosing) && !w.isTried():
 		b.Other = button("machine replay", "level.replay")
+	case w.unshownPromise() != "":
+		b.Other = button("machine attack promise="+w.unshownPromise(), "level.other-promise")
 	case w.state.is(byHand) && w.hasMoves():
 		b.Other = button("machine by-hand", "level.by-hand-again")
 	case !w.state.is(byHand) && !w.state.is(refused):
