@@ -44,7 +44,7 @@ func (s *scene) requestWords(m *cluster.Message, part int) string {
 		batch.recs = append(batch.recs, view.RecordAs(&r))
 	}
 	text := s.named(&batch)
-	if s.in.Overview.Deliveries.Again(m) {
+	if s.in.Overview != nil && s.in.Overview.Deliveries.Again(m) {
 		text = s.in.Say("requests.retry") + " " + text
 	}
 	if m.Arrived && cluster.Busy(s.in.After, m.ID) {

@@ -238,5 +238,6 @@ func BatchFacts(in *view.Input, client api.NodeID, id int64) (title string, out 
 
 // MessageFacts are what a message carries.
 func MessageFacts(in *view.Input, m *cluster.Message) []view.Fact {
-	return []view.Fact{{Name: in.Say("fact.carries"), Value: quiet(in).messageWords(m)}}
+	s := &scene{in: in} // any screen may ask, also one that has no overview of the run
+	return []view.Fact{{Name: in.Say("fact.carries"), Value: s.messageWords(m)}}
 }
