@@ -90,3 +90,11 @@ func TestFormerPagesAndAnchorsLeadToTheirNewPlaces(t *testing.T) {
 		p.await(former, fmt.Sprintf("location.pathname === %q", now))
 	}
 }
+
+func TestTheFrontPageLandsOnTheMachineThoughFiguresAboveItGrow(t *testing.T) {
+	p := newLearner(t, setup{w: 390, h: 844, touch: true}, "en", nil)
+	p.visit(eval[string](p, `document.querySelector("#cause").href`))
+	p.await("every figure", `!document.querySelector(".awaited:not(details:not([open]) *)") &&
+		document.querySelector('[lesson="machine-deleted-key"]')?.ready`)
+	p.assertOnScreen(":target")
+}

@@ -169,7 +169,6 @@ func TestASceneAndAMachineInAWindowByMouseAndByKeyboard(t *testing.T) {
 	require.Contains(t, r.text(), "twice")
 	r.click("Get an order written twice")
 	r.click("shop: Crash it")
-	r.press("PageDown")
 	require.Contains(t, r.text(), "Share my accident")
 	require.NoError(t, x.stopApplication())
 
