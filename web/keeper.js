@@ -67,11 +67,11 @@ async function keepChapter(path, withSimulator) {
   if (program) {
     await keepAll([program, ...list.simulator]);
     await keep(simulatorFrame);
+    // This is all that "Step by step" needs besides, so it does not wait for the figures.
+    await keep(copyOf(site.downloads.lessons, program.endsWith(".gz")));
   }
   await keepAll(list.page);
   await keep(path);
-  // This is all that a lesson's page needs besides the chapter's simulator.
-  if (program) await keep(copyOf(site.downloads.lessons, program.endsWith(".gz")));
 }
 
 /** @type {(file: string, isGzip: boolean) => string} */
