@@ -11,7 +11,7 @@ const (
 // gameRoom is the width that a figure may take, or 0 if it keeps to the column.
 func (v figureView) gameRoom() float32 {
 	room := v.view.W - 2*scrollBarWidth
-	if v.page.chapter == nil || v.Game() == nil || room < gameFigure*leastScale {
+	if v.page.chapter == nil || v.Game() == nil || room < gameFigure*lowScale {
 		return 0
 	}
 	return room
@@ -31,7 +31,7 @@ func (v figureView) layoutWidth() float32 {
 // placeGame takes the next row for a game, which leaves some height for what stands under it.
 func (v figureView) placeGame(under float32) draw.Box {
 	scale := min(v.gameRoom()/v.Frame.W, mostGameScale,
-		max((v.view.H-under)/v.Frame.H, leastScale))
+		max((v.view.H-under)/v.Frame.H, lowScale))
 	b := v.row(float32(int(v.Frame.H * scale)))
 	b = b.Pad(float32(int(b.W-v.Frame.W*scale)/2), 0)
 	b.X = max(b.X, v.view.X+scrollBarWidth)

@@ -334,8 +334,7 @@ export class Bare extends View {
     this.box.classList.toggle("moving", this.#rules.canHurry);
     this.controls.show({ language, position, href: this.#stepsHref, count: this.stops?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
-      pointsToQuestion: this.#rules.pointsToQuestion,
-      offersLesson: this.#rules.offersLesson || !!machine?.game?.escape, // beside an open "Why?"
+      pointsToQuestion: this.#rules.pointsToQuestion, offersLesson: this.#rules.offersLesson,
       hasMovesAhead: this.#rules.hasMovesAhead,
       steps: this.#isStepped ? status?.stops.map(({ title }) => title) ?? [] : null,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,

@@ -59,10 +59,10 @@ func (f *flow) drawTruncated(l *shownLog) (isDrawn bool) {
 				cell, count = f.writtenCell(l.tp, r), count+1
 			}
 		}
-		if count == 0 {
+		b := l.boxOf(c.From)
+		if count == 0 || b.Empty() {
 			continue
 		}
-		b := l.boxOf(c.From)
 		if c.Single() {
 			cell.Marks |= logview.Lost
 			f.drawLost(cell, b)
