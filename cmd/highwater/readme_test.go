@@ -18,7 +18,7 @@ import (
 var readmePicture = regexp.MustCompile(
 	`<!-- go run ./cmd/highwater shot -link '(\S+)' -lang (\w+) -o (\S+) -->\n!\[.+\]\((\S+)\)`)
 
-func TestTheReadmeShowsBothWorldsOfAMachine(t *testing.T) {
+func TestTheReadmeShowsACatchUpStepByStep(t *testing.T) {
 	for name, lang := range map[string]string{"README.md": "en", "README.ru.md": "ru"} {
 		page, err := os.ReadFile("../../" + name)
 		require.NoError(t, err)
@@ -29,10 +29,11 @@ func TestTheReadmeShowsBothWorldsOfAMachine(t *testing.T) {
 		s, err := newSession("", app.Plate)
 		require.NoError(t, err)
 		require.NoError(t, s.OpenLink(m[1]))
-		require.NoError(t, s.Do("motion none"))
-		require.NoError(t, s.Do("machine tour"))
-		assert.Regexp(t, `acks=1: Orders lost: 2.*acks=all: Orders lost: 0.*Done\.`,
-			s.FigureReport().Offer.Machine.State)
+		var told string
+		for _, step := range s.FigureReport().Stops {
+			told += step.Title + " "
+		}
+		assert.Regexp(t, `asks for what follows.*has no record at.2.*has caught up`, told)
 
 		made := filepath.Join(t.TempDir(), "made.gif")
 		status, _, errs := runWith("shot", "-link", m[1], "-lang", lang, "-o", made)
@@ -55,5 +56,5 @@ func assertShortAndLight(t *testing.T, path string) {
 	for _, delay := range loop.Delay {
 		hundredths += delay
 	}
-	assert.InDelta(t, 3000, hundredths, 500, path)
+	assert.InDelta(t, 6000, hundredths, 500, "%s: each step stays for its reading", path)
 }

@@ -105,7 +105,8 @@ func TestTheStartScreenHasTheBookAndTheBoxAndOneButtonForTheRest(t *testing.T) {
 	for _, r := range course.Builtin().Chapters() {
 		assert.Less(t, u.find(u.say(r.TitleKey())).Bottom(), u.find(u.say("desktop.box")).Y)
 	}
-	assert.LessOrEqual(t, len(u.controls.choices), len(course.Builtin().Chapters())+4)
+	assert.LessOrEqual(t, len(u.controls.choices), len(course.Builtin().Chapters())+6,
+		"the hook leads to its machine, its chapter and the evidence")
 	for _, u.size = range []draw.Pt{{X: 1440, Y: 900}, {X: 1366, Y: 650}, {X: 760, Y: 460},
 		{X: 390, Y: 844}} {
 		u.showStart()

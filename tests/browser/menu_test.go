@@ -87,7 +87,7 @@ func TestMenuByKeyboard(t *testing.T) {
 	press(kb.ArrowLeft, "brokers")
 	press(kb.Enter, "b1")
 	press(kb.Enter, "stop")
-	press("k", "kill")
+	press("s", "kill") // the next label with that letter
 	p.look("menu-keyboard")
 	p.axe("an open menu")
 	press(kb.Enter, "actions")
