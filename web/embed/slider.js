@@ -47,7 +47,11 @@ export class Slider {
   mark(position, count) {
     const { track } = this;
     if (track.children.length !== count) {
-      track.replaceChildren(...Array.from({ length: count }, () => create("i")));
+      track.replaceChildren(...Array.from({ length: count }, (_, i) => {
+        const mark = create("i");
+        mark.style.setProperty("--share", String(i / Math.max(count - 1, 1)));
+        return mark;
+      }));
     }
     [...track.children].forEach((mark, i) => mark.classList.toggle("reached", i <= position));
   }

@@ -172,8 +172,8 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
     linear-gradient(var(--line) 0 0) left / 100% 2px no-repeat; }
 .track::after { top: 13px; left: -7px; width: 14px; height: 14px; border-radius: 50%;
   background: var(--accent); translate: calc(var(--share) * 100cqw); }
-.row .track { display: flex; align-items: center; justify-content: space-between; }
-.track i { box-sizing: border-box; flex: none; width: 7px; height: 7px; margin-inline: -3.5px;
+.track i { position: absolute; top: calc(50% - 3.5px); left: -3.5px; width: 7px; height: 7px;
+  translate: calc(var(--share) * 100cqw);
   border-radius: 50%; background: color-mix(in srgb, currentColor 45%, transparent); }
 .track .reached { background: var(--accent); }
 
