@@ -76,7 +76,7 @@ func (b Book) Find(p Place) *Section {
 // first places.
 func (x *Index) addSections(sections []*Section) (map[*Section]int, error) {
 	heads := map[*Section]int{}
-	for _, s := range sections {
+	for i, s := range sections {
 		if s.Paragraphs == nil && !s.HasFigure {
 			continue
 		}
@@ -86,7 +86,11 @@ func (x *Index) addSections(sections []*Section) (map[*Section]int, error) {
 		}
 		heads[s] = len(x.Places)
 		x.addPlace(Place{Section: s, Summary: s.Claim}, heads[s])
-		x.addHeading(rank.TitleWeight, s.Title)
+		weight := rank.TitleWeight
+		if !s.IsRepair() && (i == 0 || sections[i-1].Chapter != s.Chapter) {
+			weight = chapterWeight
+		}
+		x.addHeading(weight, s.Title)
 		x.addHeading(rank.QuestionWeight, s.Terms)
 		for _, paragraph := range s.Paragraphs {
 			x.addPlace(Place{Section: s, Summary: s.Claim}, heads[s])
@@ -117,6 +121,8 @@ func (x *Index) moveInto(book Book, heads map[*Section]int) {
 
 const (
 	proseWeight = 2 * rank.CaptionWeight
+	// A chapter's title outweighs the sections that repeat its words.
+	chapterWeight = 3 * rank.TitleWeight / 2
 	// What the book does not draw comes first only if it fits much better.
 	fullPercent, outsidePercent = 100, 65
 )
