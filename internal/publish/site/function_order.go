@@ -82,13 +82,18 @@ func arrangeFunctions(all []*moduleFunction, imported uint64) (numbers []uint64)
 	return numbers
 }
 
+// readFunctions also shortens their code, so that they are sorted as they will be sent.
 func readFunctions(bodies map[byte][]byte, imported uint64) (all []*moduleFunction, err error) {
 	signatures := wasmReader{rest: bodies[functionSection]}
 	code := wasmReader{rest: bodies[codeSection]}
 	signatures.number()
 	for i := range code.number() {
 		f := &moduleFunction{number: imported + i, signature: signatures.number()}
-		if f.linked, f.opcodes, err = readBody(code.take(code.number())); err != nil {
+		body, err := foldStackOffsets(code.take(code.number()))
+		if err != nil {
+			return nil, err
+		}
+		if f.linked, f.opcodes, err = readBody(body); err != nil {
 			return nil, err
 		}
 		all = append(all, f)

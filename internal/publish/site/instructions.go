@@ -75,6 +75,8 @@ func (r *wasmReader) skipOperands(op byte) {
 	case op >= opBlock && op <= 0x04, op == 0x0c, op == 0x0d: // blocks and branches
 		r.number()
 	case op <= 0x01, op == 0x05, op == opEnd, op == 0x0f, op == 0x1a, op == 0x1b: // other control
+	case op == opCall:
+		r.number()
 	case op == opBranchTable:
 		r.skipNumbers(r.number() + 1)
 	case op == opF32Const:
