@@ -57,6 +57,17 @@ func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
 	}
 }
 
+// Steps rest before their first message, so they show nothing until the reader presses.
+func TestNoBuiltInPlanOpensWithSteps(t *testing.T) {
+	for _, name := range plans.Names {
+		plan, err := ReadPlan(name)
+		require.NoError(t, err)
+		isOpen := func(f *Figure) bool { return f.value("fold") == "" }
+		first := slices.IndexFunc(plan.Figures, isOpen)
+		assert.Empty(t, plan.Figures[first].value("steps"), name)
+	}
+}
+
 // A plan may change, but -source has copied these blocks into posts.
 func TestReleasedBlocksOfPlansBuild(t *testing.T) {
 	posts := map[string]string{}
