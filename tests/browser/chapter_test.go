@@ -108,14 +108,14 @@ func TestAnArrowShowsItsPriceBeforeItIsPressed(t *testing.T) {
 	shows("would delete 4 records")
 	assertValue(p, "price", `lastMoment("f").stop`)
 	p.do(home + `.click()`)
-	shows("4 earlier records were lost")
+	shows("4 deleted:")
 
 	p.do(home + `.focus()`)
 	p.press(kb.Tab)
 	shows("would delete all these; 3 have no copy")
 	assertValue(p, true, away+`.matches(":focus")`)
 	p.press(kb.Enter)
-	shows("3 earlier records were lost")
+	shows("3 deleted:")
 
 	p.do(home + `.dispatchEvent(new PointerEvent("pointermove", { pointerType: "mouse" }))`)
 	shows("would delete 4 records")

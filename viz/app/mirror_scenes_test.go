@@ -1,10 +1,13 @@
 package app
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"highwater/viz/draw"
 )
 
 // saidOnTheWay lists what a figure says while it moves to a stop.
@@ -68,4 +71,59 @@ func TestAStillOfAPausedMirrorKeepsItsThread(t *testing.T) {
 	text := writtenIn(figureFrame(s, wideFigure))
 	assert.Contains(t, text, "Thread: switched off")
 	assert.Contains(t, text, "Cluster A")
+}
+
+func TestALossIsSaidAndSeenInTheSiteThatSuffersIt(t *testing.T) {
+	const homecoming = "failback&scene=homecoming"
+	for _, c := range []struct {
+		link, stop, site string
+		texts            []string
+	}{
+		{link: homecoming, stop: "matched", site: "A",
+			texts: []string{"A loses 2 orders", "2 deleted:", "#4", "#5", "stayed in place"}},
+		{link: homecoming + "&set.way=a-to-b", stop: "matched", site: "B",
+			texts: []string{"B loses its orders", "2 deleted:", "#6", "#7"}},
+		{link: "failover&scene=blackout", stop: "stranded", site: "A",
+			texts: []string{"2 orders stranded in A", "#4", "#5"}},
+		{link: "pause-resume&variant=stop&scene=pause", stop: "again", site: "B",
+			texts: []string{"1 deleted:", "#100"}},
+	} {
+		s := bareScene(t, "lesson="+c.link)
+		do(t, s, "seek stop="+c.stop)
+		for _, width := range []float32{phoneFigure, wideFigure} {
+			assert.Subset(t, textsBySite(figureFrame(s, width))[c.site], c.texts, c.link)
+		}
+	}
+}
+
+func TestAMirrorStartedTheWrongWayShowsItsLossInItsDestination(t *testing.T) {
+	s := mirrorLessonAt(t, "failback", "free")
+	do(t, s, "mirror b-to-a start from=2 on=1 topics=(orders)", "wait 5s", "end")
+	assert.Subset(t, textsBySite(s.Frame(900, 700))["A"], []string{"The new order is lost", "#8"})
+}
+
+// textsBySite divides the texts of a picture at the name of site B.
+func textsBySite(f *draw.Frame) map[string][]string {
+	roof := slices.IndexFunc(f.Ops, func(op draw.Op) bool {
+		return plainSpaces(op.Text) == "Site B"
+	})
+	texts := map[string][]string{}
+	for _, op := range f.Ops {
+		site := "A"
+		if op.Y >= f.Ops[roof].Y {
+			site = "B"
+		}
+		texts[site] = append(texts[site], plainSpaces(op.Text))
+	}
+	return texts
+}
+
+func TestTheTiesOfOffsetsLeaveRoomForTheControlsOnAPhone(t *testing.T) {
+	const screen, heading, lineAndControls = 844, 38, 103
+	s := bareScene(t, "lesson=offsets-mm2&scene=rounding")
+	for _, lang := range []string{"en", "ru"} {
+		do(t, s, "lang "+lang)
+		assert.LessOrEqual(t, s.FigureHeight(phoneFigure), float32(screen-heading-lineAndControls),
+			lang)
+	}
 }

@@ -69,7 +69,7 @@ func TestAnArrowShowsWhatItDeletesBeforeItIsPressed(t *testing.T) {
 		by.press(s)
 		do(t, s, "end")
 		assert.True(t, s.run().Forked, name)
-		assert.Contains(t, sitesText(s), "4 earlier records were lost", name)
+		assert.Contains(t, sitesText(s), "4 deleted:|k2|k3|k4|k5", name)
 	}
 }
 

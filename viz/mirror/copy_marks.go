@@ -8,10 +8,11 @@ import (
 )
 
 // recopyMarks tell what a mirror's destination has kept at its truncation from what it has fetched
-// since. They give way to the mark of the lost records, which has the same place.
+// since. They give way to the lost records, until others have taken their places.
 func (s *scene) recopyMarks(l *lane) (list []mark) {
 	if !s.needsTiles() || !l.isReadOnly() || l.cutFrom <= l.cutTo ||
-		s.in.Cue.Parts.Shows(partLosses) || !s.in.Cue.Parts.Names("fetches") {
+		!s.in.Cue.Parts.Names("fetches") ||
+		s.in.Cue.Parts.Shows(partLosses) && !s.hasReplacedLoss(l) {
 		return nil
 	}
 	for _, m := range []mark{

@@ -53,6 +53,8 @@ type seat struct {
 	logs   []string // by lane.id, from the top
 	rows   map[rowKey]draw.Box
 	owners []string // the brokers whose outcome it holds
+	// besideOutcome is the width for deleted records in the outcome's row, or 0.
+	besideOutcome float32
 }
 
 // rowKey names a row of a site or, with a lane's id, of one of its logs.
@@ -244,6 +246,7 @@ func (p *planner) placeRows(plan fit.Plan[*scene]) {
 		}
 		seat := &p.seats[site]
 		seat.box, seat.rows = draw.B(p.body.X, top, p.body.W, 0), map[rowKey]draw.Box{}
+		seat.besideOutcome = p.widthBesideOutcome(site)
 		for _, key := range p.rowsOf(site) {
 			height := plan.Size(key.part)
 			row := draw.B(p.body.X, top, p.body.W, height).Pad(sitePadding, 0)

@@ -7,37 +7,52 @@ import (
 	"highwater/viz/view"
 )
 
-// goneMarks counts the lost records that no site has. They are shown where they were truncated, or
-// else in the cluster that lost them.
-func (s *scene) goneMarks(l *lane) []mark {
+// goneFrom lists the lost records that no site has, and their offsets. They are shown where they
+// were truncated, or else in the cluster that lost them.
+func (s *scene) goneFrom(l *lane) (list []world.DamagedRecord, offsets strip.Column) {
 	if s.in.Cue.Question || !s.in.Cue.Parts.Shows(partLosses) || s.divergenceAhead() ||
 		l.source != nil || s.in.Machine != nil { // whose card counts them
-		return nil
+		return nil, offsets
 	}
 	if s.link != nil && s.link.Ended() && s.ends != nil && l.cutTo < s.ends.Offset &&
 		l.cutTo < l.cutFrom {
-		return nil // its truncation belongs to an earlier failover
+		return nil, offsets // its truncation belongs to an earlier failover
 	}
-	m, records := mark{id: "gone", tone: view.ToneGone}, int64(0)
+	var m mark
 	for _, lost := range logrow.Lost(s.in, s.topic, s.part) {
 		for _, r := range lost.Records {
 			if s.siteOfLoss(&lost, r.Offset) == l.at {
 				m.extend(strip.Column{From: max(r.Offset, 0), To: r.Offset + 1})
-				records += s.scale()
+				list = append(list, r)
 			}
 		}
 	}
-	if records == 0 {
+	return list, m.Column
+}
+
+// goneMarks counts those, unless they have a row of their own.
+func (s *scene) goneMarks(l *lane) []mark {
+	gone, offsets := s.goneFrom(l)
+	if gone == nil || s.listsReplaced(l) {
 		return nil
 	}
-	m.text = s.in.Say("sites.lost", "n", records)
-	if l.cutTo <= m.From && m.From < l.cutFrom {
+	m, records := mark{Column: offsets, id: "gone", tone: view.ToneGone}, int64(len(gone))*s.scale()
+	switch {
+	case l.hasReplaced(m.From):
+		m.text = s.in.Say("sites.replaced", "n", records)
+	case l.hasTruncated(m.From):
 		m.text = s.in.Say("sites.deleted", "n", records)
-		if m.From < l.Before.EndOffset && l.cutTo < l.After.EndOffset { // others have their offsets
-			m.text = s.in.Say("sites.replaced", "n", records)
-		}
+	default:
+		m.text = s.in.Say("sites.lost", "n", records)
 	}
 	return []mark{m}
+}
+
+func (l *lane) hasTruncated(offset int64) bool { return l.cutTo <= offset && offset < l.cutFrom }
+
+// hasReplaced reports whether another record has taken a truncated offset.
+func (l *lane) hasReplaced(offset int64) bool {
+	return l.hasTruncated(offset) && offset < l.Before.EndOffset && l.cutTo < l.After.EndOffset
 }
 
 // siteOfLoss is the site in which a lost record is counted, or -1 if one still has it.
@@ -48,7 +63,7 @@ func (s *scene) siteOfLoss(lost *world.DamagedRun, offset int64) int {
 		if lost.Covers(l.Node, l.Before, offset) {
 			return -1
 		}
-		if l.cutTo <= offset && offset < l.cutFrom {
+		if l.hasTruncated(offset) {
 			site = l.at
 		}
 	}

@@ -47,6 +47,7 @@ const (
 	rowRoof    = "names"
 	rowOffsets = "offsets"
 	rowMarks   = "marks"
+	rowDeleted = "deleted"
 	rowGap     = "mirror"
 	rowMargin  = "margins"
 )
@@ -135,9 +136,18 @@ func (p *planner) gapHeight() float32 {
 	return usual
 }
 
+// marginHeight is less where the ties between the sites take much of a phone's screen.
+func (p *planner) marginHeight() float32 {
+	const usual, tight = 6, 4
+	if !p.wide && p.hasTies() {
+		return tight
+	}
+	return usual
+}
+
 // siteParts has the sizes of the rows inside a site.
 func (p *planner) siteParts() table {
-	const roof, roofLeast, margin, marks, marksLeast = 28, 21, 6, 28, 20
+	const roof, roofLeast, marks, marksLeast = 28, 21, 28, 20
 	const outcomeLeast = theme.Lead + 5
 	selected := p.anyStop((*scene).selectsRecord)
 	outcome := part{Name: partOutcome, Least: outcomeLeast, Priority: keepOutcome, Named: true}
@@ -147,7 +157,7 @@ func (p *planner) siteParts() table {
 	return table{
 		onlyIf(p.gable == 0,
 			part{Name: rowRoof, Size: roof, Least: roofLeast, Priority: fit.Essential}),
-		{Name: rowMargin, Size: margin, Least: 2, Priority: fit.Essential},
+		{Name: rowMargin, Size: p.marginHeight(), Least: 2, Priority: fit.Essential},
 		{Name: rowOffsets, Size: textLeast + 1, Least: textLeast, Priority: keepOffsets,
 			Named: p.tiles == nil},
 		{Name: partWatermarks, Size: logview.MarkerHeight, Priority: keepFlags,
@@ -160,6 +170,7 @@ func (p *planner) siteParts() table {
 		{Name: rowMarks, Size: marks, Least: marksLeast, Priority: keepMarks,
 			Named: p.tiles != nil || p.asksFor(partLosses, "mirror-end") ||
 				p.anyLog(func(s *scene, l *lane) bool { return s.onlyMarks(l) != nil })},
+		{Name: rowDeleted, Size: marks, Least: labelRow + partsApart, Priority: keepOffsets},
 		p.recordsPart(), p.clientsPart(), onlyIf(p.gable == 0, outcome),
 	}
 }
@@ -190,7 +201,7 @@ func (p *planner) clientsPart() part {
 		row.Priority = fit.Essential
 	} else {
 		row.Size, row.Least = lines*cardHeight+min(lines, 1)*wireLength/2, lines*cardLeast
-		if p.in.Machine != nil { // it has to fit a phone's screen
+		if p.in.Machine != nil || p.hasTies() { // it has to fit a phone's screen
 			row.Size = lines * cardHeight
 		}
 	}
@@ -228,6 +239,9 @@ func (p *planner) rowsOf(site int) []rowKey {
 		})
 		add(partPositions, (*scene).hasPointerRow)
 		add(rowMarks, (*scene).hasMarks)
+		if p.widthBesideOutcome(site) == 0 {
+			add(rowDeleted, (*scene).listsReplaced)
+		}
 		add(rowMargin, func(s *scene, l *lane) bool {
 			return l.follows && s.hasMarks(l) || l.relay != nil && s.followsRecord()
 		})

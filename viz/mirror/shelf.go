@@ -338,7 +338,7 @@ func (s *scene) drawMarks(k ui.Kit, l *lane) {
 	if !slices.ContainsFunc(marks, func(m mark) bool { return m.shape != wordsOnly }) {
 		line.Y = row.Y + 2
 	}
-	line = s.drawDeleted(k, l, line)
+	line = s.drawDeleted(k, s.deletedFrom(l), line)
 	words := k.T.Words(theme.Body).Bold()
 	labels := make([]shelved, len(marks))
 	for i, m := range marks {

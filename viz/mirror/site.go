@@ -249,6 +249,7 @@ func (s *scene) drawLog(words ui.Kit, l *lane) {
 		onFloor.DrawReaders(y.logRow(l, partPositions))
 	}
 	s.drawMarks(words, l)
+	s.drawReplaced(words, l)
 	if s.selectsRecord() {
 		s.bytes(l, under)
 	} else if s.showsEpochs() && l.source == nil && l.family == 0 {
