@@ -4,6 +4,7 @@ package article
 
 import (
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,7 +36,8 @@ func TestAPageSaysEachNoticeOnceWhereEveryReaderSeesIt(t *testing.T) {
 	}
 }
 
-// The site records each block of a chapter by itself, so a block must ask for its badge.
+// The site records each block of a chapter by itself, so a block must ask for its badge. It need
+// not where that changes nothing: beside a note, or in a picture that has both systems.
 func TestAChaptersBlocksHideARepeatedNoticeThemselves(t *testing.T) {
 	names, err := filepath.Glob("../../../web/articles/*.md")
 	require.NoError(t, err)
@@ -45,8 +47,15 @@ func TestAChaptersBlocksHideARepeatedNoticeThemselves(t *testing.T) {
 		require.NoError(t, err)
 		o := allLessons(t)
 		require.NoError(t, d.prepare(&o))
-		for _, f := range d.Figures {
-			assert.False(t, f.repeatsNotice && !hasNote(d.skimLesson(f, o), f.value("scene")),
+		for i, f := range d.Figures {
+			if !f.repeatsNotice {
+				continue
+			}
+			live, err := d.Open(i, o)
+			require.NoError(t, err)
+			alone := strings.NewReplacer("&hide=notice", "", ",notice", "").Replace(f.link)
+			require.NotEqual(t, f.link, alone)
+			assert.True(t, f.looksTheSame(live.Session, alone, ""),
 				"%s:%d needs hide: notice", name, f.line)
 		}
 	}
