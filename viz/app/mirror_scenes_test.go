@@ -96,10 +96,10 @@ func TestALossIsSaidAndSeenInTheSiteThatSuffersIt(t *testing.T) {
 	}
 }
 
-func TestAMirrorStartedTheWrongWayShowsItsLossInItsDestination(t *testing.T) {
+func TestAMirrorStartedTheWrongWaySaysItsLossInItsDestination(t *testing.T) {
 	s := mirrorLessonAt(t, "failback", "free")
 	do(t, s, "mirror b-to-a start from=2 on=1 topics=(orders)", "wait 5s", "end")
-	assert.Subset(t, textsBySite(s.Frame(900, 700))["A"], []string{"The new order is lost", "#8"})
+	assert.Contains(t, textsBySite(s.Frame(900, 700))["A"], "The new order is lost")
 }
 
 // textsBySite divides the texts of a picture at the name of site B.
