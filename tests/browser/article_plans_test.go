@@ -22,7 +22,8 @@ func TestTheAuthorsPagePlaysAPlanAndOffersItsText(t *testing.T) {
 	p.do(`window.plan = document.getElementById("plan-producer").closest("details");
 		plan.querySelector("summary").click()`)
 	p.await("a figure", `!!plan.querySelector("highwater-figure")`)
-	p.do(`plan.querySelector("highwater-figure").id = "f"; f.scrollIntoView()`)
+	p.do(`plan.querySelector("highwater-figure:not(details:not([open]) *)").id = "f";
+		f.scrollIntoView()`)
 	p.await("the article's names", `f.ready && f.shadowRoot.textContent.includes("Orders")`)
 	text, _ := plans.Text("producer")
 	assert.Equal(t, string(text), eval[string](p, `plan.querySelector("pre[lang]").textContent`))
