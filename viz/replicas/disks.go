@@ -93,7 +93,11 @@ func (s *scene) usageOf(l *lane) usage {
 	u := usage{broker: l.Node.String(), coordinated: l.agreed != nil, cluster: s.at,
 		replicas: cluster.PartitionIn(s.in.After, s.at, s.topic, s.part).Replicas}
 	if u.coordinated {
-		u.holder = int(s.slowest(tombstoneRound).Node.Local())
+		// A step may rest where all have compacted further, and the MTRO waits for nobody.
+		if slowest := s.slowest(tombstoneRound); s.in.Steps == nil ||
+			slowest.settled().MCCO <= l.agreed.MTRO {
+			u.holder = int(slowest.Node.Local())
+		}
 		u.mtro = boundText(l.agreed.MTRO)
 	}
 	for i := range l.After.Segments {
@@ -104,6 +108,8 @@ func (s *scene) usageOf(l *lane) usage {
 					u.values++
 				} else if u.count++; s.isOverdue(l, r.Offset) {
 					u.overdue++
+				} else if s.in.Steps != nil && u.coordinated && s.looksExpired(l, r.Offset) {
+					u.overdue, u.holder = u.overdue+1, 0 // it waits only for the cleaner
 				} else {
 					u.tombstones++
 				}

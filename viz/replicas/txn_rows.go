@@ -99,6 +99,9 @@ func (b *broker) txnBars(list []txn, pid int64, row draw.Box) {
 		bar := logview.Bar{ID: fmt.Sprint("transaction ", first), Tint: pair,
 			Labels: []string{b.in.Say("replicas.txn", "state", state), state},
 			Names:  subject.PartPrefix + "transaction"}
+		if x.end != nil && x.end.Kind != view.KindAbort { // the Russian word is long
+			bar.Labels = append(bar.Labels, "COMMIT")
+		}
 		for _, other := range b.interruptions(&x) {
 			if first < other {
 				bar.Draw(b.Kit, barBox(row, b.ax.Left(first)+1, b.ax.Left(other)-1))
