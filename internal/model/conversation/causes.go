@@ -44,6 +44,9 @@ func (r *reader) toldCause(c *Conversation, i int) Address {
 // restsOn knows the nearest cause of some kinds of turn, which a chain or a message would pass by.
 func (t *Turn) restsOn(earlier *Turn) bool {
 	e := &earlier.Event
+	if e.Kind == event.Translated && t.Event.Why == why.RecordsReread { // in the copy's topic
+		return e.Group == t.Event.Group && e.To == t.Event.From
+	}
 	if e.Topic >= 0 && t.Event.Topic >= 0 && earlier.partition() != t.partition() {
 		return false
 	}
@@ -58,7 +61,16 @@ func (t *Turn) restsOn(earlier *Turn) bool {
 		return earlier.Kind == Message && earlier.Address == t.Cause
 	case "p-timeout":
 		return earlier.Name == "lost" && (earlier.From == t.From || earlier.To == t.From)
-	case "fetch-behind":
+	case "p-fail":
+		return earlier.Name == "p-timeout" && e.Node == t.From ||
+			earlier.Name == "refuse" && e.Peer == t.From
+	case "refuse":
+		return t.Event.Why == why.SequenceBehind && earlier.Case == "evicts"
+	case "position-reset":
+		return t.Test != nil && e.Kind == event.SegmentRemoved
+	case "txn-decided":
+		return t.Event.Why == why.None && earlier.Name == "end-txn" && earlier.To == t.From
+	case "fetch-behind", "fetch-diverging":
 		return e.Node == t.From && (e.Kind == event.BrokerUp || e.Kind == event.Truncated)
 	case "fetched-diverging":
 		return e.Kind == event.LeaderChanged && e.Node == t.From
@@ -69,11 +81,14 @@ func (t *Turn) restsOn(earlier *Turn) bool {
 	case "hw-waits":
 		return earlier.Name == "command" && earlier.From == t.Event.Peer
 	case "drop":
+		if t.Event.Why == why.EmptyNotNeeded {
+			return e.Kind == event.ProducerExpired
+		}
 		if t.Event.Why == why.RecordAborted {
 			return earlier.Name == "append-marker" && e.From == t.Event.B
 		}
-		return t.Event.Why == why.RecordSuperseded && e.Kind == event.Appended &&
-			e.From <= t.Event.A && t.Event.A <= e.To
+		return t.Event.Why == why.RecordSuperseded && e.From <= t.Event.A && t.Event.A <= e.To &&
+			(e.Kind == event.Appended || e.Kind == event.Fetched && e.Node == t.From)
 	case "mirror":
 		return t.Case == "" && (earlier.Name == "command" || earlier.From == t.From ||
 			earlier.Name == "epoch-raised")
@@ -82,7 +97,7 @@ func (t *Turn) restsOn(earlier *Turn) bool {
 	case "announce-removable-offsets", "clean-held":
 		return earlier.Name == "limits" || earlier.Name == "limit-held"
 	case "limits":
-		return earlier.Name == "collect-clean-offsets-response"
+		return earlier.Name == "collect-clean-offsets-response" || earlier.Case == "reassigned"
 	case "epoch-raised":
 		return earlier.Name == "bump-leader-epochs"
 	case "maker-rewound", "takes-over":
@@ -106,6 +121,8 @@ func (t *Turn) readRestsOn(earlier *Turn) bool {
 	switch e := &earlier.Event; {
 	case t.Case == "differs" || t.Case == "blocked":
 		return earlier.Name == "copy-marker" || earlier.Name == "fetched-gap"
+	case e.Kind == event.RemoteRead:
+		return e.Node == t.From && e.From == t.Event.From
 	case t.Case == "gap":
 		return earlier.Name == "drop"
 	case t.Case == "filtered":

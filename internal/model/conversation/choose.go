@@ -60,6 +60,9 @@ func (t *Turn) pattern() pattern {
 	if t.Case != "" {
 		p.event.Why = why.None
 	}
+	if t.Name == "p-full" { // a batch of another length is news
+		p.event.A = e.A
+	}
 	if t.has(perTopic) {
 		p.event.Topic = e.Topic
 	}

@@ -13,19 +13,27 @@ import (
 	"highwater/core/world"
 )
 
-// alikeMax is how many events of one kind and reason become turns in one happening.
+// alikeMax is how many events of one kind and reason become turns in one happening. Of more, the
+// middle ones are left out: a picture of a long log shows its ends.
 const alikeMax = 24
+
+func classOf(e *event.Event) event.Event { return event.Event{Kind: e.Kind, Why: e.Why} }
 
 // decisions are the turns of a happening's events. w is the world after it.
 func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
-	alike := map[[2]int]int{}
+	before, after := map[event.Event]int{}, map[event.Event]int{}
+	for i := range h.Events {
+		after[classOf(&h.Events[i])]++
+	}
 	for _, e := range h.Events {
 		t := Turn{Kind: Decision, From: e.Node, Event: e}
-		class := [2]int{int(e.Kind), int(e.Why)}
-		if t.call(nameOf(&e)); t.rank == housekeeping || alike[class] == alikeMax {
+		class := classOf(&e)
+		after[class]--
+		if t.call(nameOf(&e)); t.rank == housekeeping ||
+			min(before[class], after[class]) >= alikeMax/2 {
 			continue
 		}
-		alike[class]++
+		before[class]++
 		if t.has(acts) {
 			t.Kind = Action
 		} else if t.has(controller) {
@@ -45,6 +53,7 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []Turn) {
 			}
 		}
 		turns = append(turns, t.beforeScan(w)...)
+		turns = append(turns, droppedHeaders(r.kept, w, &t)...)
 		if e.Kind == event.Rolled && t.Test != nil {
 			due := t
 			due.call("roll-due")
@@ -76,6 +85,8 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 	case e.Kind == event.ClientFailed && e.Code == errcode.RequestTimedOut &&
 		e.Why == why.FailRetries:
 		t.Case = "no-retries"
+	case t.Name == "p-bump-wanted" && slices.ContainsFunc(h.Events, failsBatch):
+		t.Case = "failed"
 	case e.Kind == event.BrokerUp && h.Index > 0: // one of many that a command starts
 		t.rule = rule{}
 	case t.Name == "isr-joined" && slices.ContainsFunc(h.Events, elects):
@@ -86,13 +97,15 @@ func (r *reader) weigh(t *Turn, h *trace.Happening) {
 		e.Kind == event.LimitHeld && slices.ContainsFunc(h.Events, raisesLimits):
 		t.rule = rule{traits: early}
 	case e.Kind == event.ClientEpoch && e.B == 0 && !r.hasTold(event.Appended, e.Node),
-		e.Why == why.EvidenceNotClean:
+		e.Why == why.EvidenceNotClean, e.Why == why.EpochRaised:
 		t.rank = companion
 	case e.Kind == event.Rolled && slices.ContainsFunc(h.Events, removesSegment):
 		t.Case, t.rank, t.Lit = "retention", supporting, nil
 		t.light(Segment, e.Node, e.From)
 	case e.Kind == event.PositionReset:
-		t.Case = e.Why.Key()
+		t.Case, t.traits = e.Why.Key(), t.traits|early
+	case e.Why == why.MirrorPicks && e.To == int64(mirror.Started):
+		t.Case = "picked"
 	case e.Why == why.MarkerHasData:
 		t.rank, t.traits = supporting, early|once
 	case e.Why == why.TombstoneWaits, e.Why == why.MarkerWaits:
@@ -117,6 +130,8 @@ func isVerdict(e event.Event) bool {
 }
 
 func removesSegment(e event.Event) bool { return e.Kind == event.SegmentRemoved }
+
+func failsBatch(e event.Event) bool { return e.Kind == event.ClientFailed }
 
 func raisesLimits(e event.Event) bool { return e.Kind == event.LimitsRaised }
 
@@ -150,6 +165,8 @@ func nameOf(e *event.Event) string {
 		return ""
 	case e.Why == why.MirrorPicks, e.Why == why.MirrorRights, e.Why == why.MirrorFollows:
 		return "synced-setting"
+	case kind == event.Refused && (e.Group != "" || e.Peer == 0 || !e.Node.IsBroker()):
+		return "refuse-call" // a read, a commit or an operator's command, and no write
 	case kind == event.ISRChanged && e.A == 1:
 		return "isr-joined"
 	case kind == event.LeaderChanged && e.Why == why.MirrorRaised:
@@ -185,7 +202,16 @@ func (t *Turn) locate(before, after *world.World) {
 	case event.SegmentRemoved, event.RemoteCopied:
 		t.light(Segment, node, e.From)
 		t.Others = recordsIn(replicaOf(before, node, tp), e.From, e.To)
-	case event.ISRChanged, event.LeaderChanged, event.Refused:
+	case event.BatchEmptied:
+		t.light(RecordAt, node, e.From)
+	case event.CleanStarted:
+		t.lightDirty(replicaOf(before, node, tp))
+	case event.MapBuilt:
+		t.nameMapped(replicaOf(before, node, tp))
+	case event.LeaderChanged:
+		t.light(Replica, node, 0)
+		t.nameRemovedReplica(before, after)
+	case event.ISRChanged, event.Refused:
 		t.light(Replica, node, 0)
 	case event.CleanBelow:
 		t.light(CleanOffset, node, e.A)

@@ -15,6 +15,7 @@ import (
 func (f *Focus) emphasise(all []Turn) {
 	hidesSequences := !f.ShowsRequests && !slices.ContainsFunc(all,
 		func(t Turn) bool { return t.turnsOnSequence() && !f.ShowsSites && f.draws(&t) })
+	translates := includes(all, "translated")
 	for i := range all {
 		t := &all[i]
 		if hidesSequences {
@@ -28,11 +29,21 @@ func (f *Focus) emphasise(all []Turn) {
 		if f.ShowsDisks {
 			t.stressTombstones()
 		}
+		if f.ShowsMarkerLimit {
+			t.stressMarkers()
+		}
+		if t.Name == "limits" {
+			t.foldOvertakenLimit(all[:i])
+		}
 		if f.ShowsSites {
 			f.emphasiseSites(t)
 			recallCommit(all[:i], t)
 		}
+		f.explainWrite(t, all[:i])
 		switch kind := t.Event.Kind; {
+		case i == 0 && t.Name == "ok" && includes(all[1:], "ok"), // its request came before
+			t.Name == "synced" && !translates && !slices.Contains(f.Stressed, t.Name):
+			t.rule = rule{}
 		case f.HarmedAt != 0 && t.At > f.HarmedAt && !t.has(always) &&
 			slices.Contains(recovery, t.Name):
 			t.rank = housekeeping
@@ -66,6 +77,10 @@ func (f *Focus) emphasise(all []Turn) {
 	}
 }
 
+func includes(turns []Turn, name string) bool {
+	return slices.ContainsFunc(turns, func(t Turn) bool { return t.Name == name })
+}
+
 // wasGivenUpBy reports whether a turn queued a request's batch again while that was on its way.
 func (t *Turn) wasGivenUpBy(retry Turn) bool {
 	return retry.Name == "p-retry" && retry.From == t.From && retry.At >= t.Wire.Sent
@@ -96,7 +111,7 @@ func (t *Turn) endRefusals(earlier []Turn) {
 
 // stressTombstones tells each cluster's verdicts on tombstones once, and none on values.
 func (t *Turn) stressTombstones() {
-	if t.Event.Why == why.RecordSuperseded {
+	if t.Event.Why == why.RecordSuperseded || t.Event.Why == why.ReportMissing {
 		t.rank = housekeeping
 	} else if t.Name == "drop" || t.Name == "keep" {
 		t.traits |= once
@@ -150,6 +165,9 @@ func (f *Focus) emphasiseSites(t *Turn) {
 	}
 	if slices.Contains(withinSite, t.Name) || t.Event.Why == why.SequenceGap ||
 		t.Event.Code == errcode.NotLeaderOrFollower {
+		t.rule = rule{}
+	}
+	if t.Name == "member-fetched" && t.After.Link.Real(1) > 1 { // amounts have no bookmark
 		t.rule = rule{}
 	}
 	if f.Stressed != nil && !slices.Contains(f.Stressed, "mirror") && t.Case != "retry" &&

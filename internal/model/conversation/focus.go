@@ -35,6 +35,10 @@ type Focus struct {
 	ShowsProducerExpiry bool
 	// ShowsDisks is set if the picture has only the amounts of values and of tombstones.
 	ShowsDisks bool
+	// ShowsMarkerLimit is set if the picture has the MXRO, and not the MTRO.
+	ShowsMarkerLimit bool
+	// ShowsMetadata is set if the picture has the clusters' topics and settings, and no records.
+	ShowsMetadata bool
 	// Stressed names the kinds of events that are among the last to be folded.
 	Stressed []string
 }
@@ -42,6 +46,9 @@ type Focus struct {
 // draws reports whether the picture has a turn's nodes and topic.
 func (f *Focus) draws(t *Turn) bool {
 	w, e := t.After, &t.Event
+	if f.ShowsMetadata {
+		return t.Name == "command" || t.Name == "synced-setting"
+	}
 	if e.Topic >= 0 && int(e.Topic) < len(w.Topics()) {
 		if topic := &w.Topics()[e.Topic]; topic.Internal() || !f.Cast.Topics.Allows(topic.Name) {
 			return false
@@ -67,7 +74,8 @@ func (f *Focus) draws(t *Turn) bool {
 
 // isReplication reports whether a turn concerns only the replicas within one cluster.
 func (t *Turn) isReplication() bool {
-	if e := &t.Event; e.Kind == event.Fetched || t.Wire != nil && t.Wire.Request.Kind == api.Fetch {
+	if e := &t.Event; e.Kind == event.Fetched || t.Wire != nil &&
+		(t.Wire.Request.Kind == api.Fetch || t.Wire.Request.Kind == api.OffsetForLeaderEpoch) {
 		return e.Node.Cluster() == e.Peer.Cluster()
 	}
 	switch t.Name {
@@ -76,7 +84,7 @@ func (t *Turn) isReplication() bool {
 	case "clean", "map", "drop", "keep", "cleaned":
 		return !t.isAtLeader()
 	case "truncate":
-		return t.Event.Why == why.Diverged && !t.isAtLeader()
+		return (t.Event.Why == why.Diverged || t.Event.Why == why.AboveLeaderEnd) && !t.isAtLeader()
 	case "leader", "fenced": // of a cluster that has gone down as a whole
 		return t.After.IsDark(t.From.Cluster())
 	}

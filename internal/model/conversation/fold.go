@@ -29,7 +29,7 @@ func fold(all []Turn, told []bool, start *world.World, end Turn) []Turn {
 	for i := range all {
 		if told[i] {
 			t := all[i]
-			t.After = all[lastUnseen(all, told, i)].After
+			t.After = all[max(lastUnseen(all, told, i), stateApplied(all, told, i))].After
 			t.Folded, from = f.pause(f.foldVisible(all[from:i]), &t), i+1
 			f.press(t)
 		}
@@ -51,11 +51,25 @@ func fold(all []Turn, told []bool, start *world.World, end Turn) []Turn {
 func lastUnseen(all []Turn, told []bool, i int) int {
 	last := i
 	for ; last+1 < len(all) && all[last+1].Address.Cut > 1; last++ {
-		if told[last+1] || all[last+1].Shows() {
+		if told[last+1] || all[last+1].Shows() || all[last+1].Name == "refuse" {
 			return i
 		}
 	}
 	return last
+}
+
+// stateApplied is the turn in which a mirror's leader takes the state that turn i has saved, if
+// nothing else is shown until then, or else i. A picture draws the leader's state.
+func stateApplied(all []Turn, told []bool, i int) int {
+	saved := &all[i]
+	for j := i + 1; saved.Event.Kind == event.MirrorState && j < len(all) &&
+		!told[j] && !all[j].Shows() && all[j].At < saved.At.Add(shortPause); j++ {
+		r := replicaOf(all[j].After, saved.From, saved.partition())
+		if r != nil && r.Mirror != nil && int64(r.Mirror.State) == saved.Event.To {
+			return j
+		}
+	}
+	return i
 }
 
 func (f *folder) press(t Turn) {
@@ -72,7 +86,8 @@ func (f *folder) pause(untold []Turn, next *Turn) []Turn {
 	if awaited == "roll" && next.Case == "retention" {
 		awaited = "remove-segment"
 	}
-	if slices.Contains(timeouts, awaited) || next.Kind == "" && len(f.presses) == 0 {
+	goesOn := len(f.presses) > 0 && f.presses[len(f.presses)-1].Name == awaited
+	if slices.Contains(timeouts, awaited) && !goesOn || next.Kind == "" && len(f.presses) == 0 {
 		least = shortPause
 	}
 	if api.Span(next.At-f.at) < least {
@@ -85,8 +100,10 @@ func (f *folder) pause(untold []Turn, next *Turn) []Turn {
 	}
 	after := before.Clone()
 	after.Now = next.At
-	f.press(Turn{Address: at, Kind: Time, Name: "time", At: next.At, Folded: untold[:n],
-		Event: event.Event{Topic: -1, Group: awaited}, After: after})
+	wait := Turn{Address: at, Kind: Time, Name: "time", At: next.At, Folded: untold[:n],
+		Event: event.Event{Topic: -1, Group: awaited}, After: after}
+	wait.explainIdleLog(f.at, next)
+	f.press(wait)
 	return untold[n:]
 }
 

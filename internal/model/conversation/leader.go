@@ -154,3 +154,18 @@ func takeovers(h *trace.Happening, before, after *world.World) (turns []Turn) {
 	}
 	return turns
 }
+
+// nameRemovedReplica tells the new epoch with which a reassignment ends by the replica that leaves.
+func (t *Turn) nameRemovedReplica(before, after *world.World) {
+	e := &t.Event
+	if t.Name != "leader" || e.From != e.To || replicaOf(before, e.Node, t.partition()) == nil {
+		return
+	}
+	was := before.Of(e.Node).Partition(e.Topic, e.Part)
+	is := after.Of(e.Node).Partition(e.Topic, e.Part)
+	for i := 0; was != nil && is != nil && i < len(was.Replicas); i++ {
+		if id := was.Replicas[i]; !slices.Contains(is.Replicas, id) {
+			t.Case, e.Peer = "reassigned", id
+		}
+	}
+}

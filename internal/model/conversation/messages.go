@@ -150,7 +150,7 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart) {
 		if p.EndOffset >= e.A { // only an epoch without records has to go
 			t.rule = rule{}
 		} else if i, seen := r.requests[t.Wire.Request]; seen {
-			r.turns[i].rule = rule{essential, always | anyRecord}
+			r.turns[i].stressLastEpoch()
 		}
 	}
 	if len(p.Batches) == 0 {
@@ -171,6 +171,18 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart) {
 	}
 	if t.Name != "fetched-mirror" {
 		r.findGap(t)
+	}
+}
+
+// stressLastEpoch tells a Fetch by the field from which the leader learns that the logs diverge.
+func (t *Turn) stressLastEpoch() {
+	t.rule = rule{essential, always | anyRecord}
+	for _, p := range t.Message.Partitions {
+		for i := range p.Fields {
+			if p.TP == t.partition() && p.Fields[i].Name == "lastFetchedEpoch" {
+				t.Name, p.Fields[i].Deciding = "fetch-diverging", true
+			}
+		}
 	}
 }
 

@@ -106,7 +106,12 @@ func (t *Turn) explainBump(w *world.World) {
 	if r.Mirror.State == mirror.Stopping {
 		t.Case = "stopping"
 	} else if r.Mirror.Epoch >= 0 && mirror.Near(r.Mirror.Epoch, r.LeaderEpoch) {
+		var lead int32
+		for mirror.Near(0, lead) {
+			lead++
+		}
 		t.Case = "near"
+		t.note("lead", int64(lead))
 	}
 }
 

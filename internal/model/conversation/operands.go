@@ -63,7 +63,15 @@ func (t *Turn) addTest(w *world.World) {
 		t.compare("producer-idle", e.B, e.C)
 	case t.Name == "leader" && e.Why == why.ElectedUnclean:
 		t.compare("unclean", int64(e.Node.Local()))
+	case e.Kind == event.PositionReset, e.Kind == event.RemoteRead:
+		t.compareLogStart(w)
+	case e.Kind == event.ClientFailed && e.Why == why.FailDeadline:
+		if p := w.Producer(w.Name(e.Node)); p != nil {
+			t.compare("delivery-timeout", p.Client.Config.DeliveryTimeoutMS)
+		}
 	case r == nil:
+	case e.Why == why.MarkersHeld:
+		t.compareSettled(r)
 	case e.Why == why.RecordSuperseded:
 		t.light(RecordAt, e.Node, e.A)
 	case e.Why == why.DirtyRatioReached:

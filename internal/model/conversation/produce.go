@@ -62,7 +62,9 @@ func (r *reader) produce(t *Turn, decisions []Turn) {
 		switch d := &decisions[i]; {
 		case d.partition() != tp:
 		case d.Event.Kind == event.Refused:
-			d.Records = t.Records
+			if d.Records = t.Records; d.Event.Why == why.SequenceBehind {
+				r.recallEviction(d, sent.Data)
+			}
 		case d.Event.Kind == event.Appended:
 			if t.Records = d.Records; risky {
 				d.call("append-again")
@@ -86,6 +88,8 @@ func (r *reader) produceResponse(t *Turn) {
 			t.rule = rule{}
 		}
 		switch verdict := r.turns[i+1].Name; {
+		case t.Wire.Lost != why.None && r.turns[len(r.turns)-1].Name == "lost" &&
+			r.turns[len(r.turns)-1].To == t.To: // the first of several losses tells their story
 		case t.Wire.Lost != why.None && r.turns[i].Name != "produce-again":
 			r.turns[i].rule = rule{essential, always | whole}
 		case verdict == "duplicate":
@@ -157,7 +161,7 @@ func (r *reader) foldSend(request *Turn) {
 func (r *reader) explainCompression(request *Turn, batch record.Batch) {
 	for i := len(r.turns) - 1; i >= 0 && r.turns[i].At.Add(api.Second) > request.Wire.Sent; i-- {
 		if t := &r.turns[i]; t.Name == "p-full" && t.From == request.From {
-			t.rank = supporting
+			t.rank, t.traits = supporting, once
 		}
 	}
 	if records, err := batch.Records(); err == nil { // a damaged batch has nothing to compare

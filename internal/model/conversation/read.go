@@ -39,7 +39,7 @@ func Read(tl *trace.Timeline, first, last int, focus Focus) *Conversation {
 	if r.stepWork > windowWork {
 		end.Kind, end.Name = Fold, "too-long"
 	}
-	c.Turns = choose(r.turns, &focus, r.start, end)
+	c.Turns, c.end = choose(r.turns, &focus, r.start, end), end
 	for i := range c.Turns {
 		c.Turns[i].Cause = r.toldCause(c, i)
 		c.Turns[i].Faults = faults(tl, &c.Turns[i])
@@ -149,8 +149,8 @@ var toldByEvent = map[string][]event.Kind{
 	"consume": {event.ConsumerRead}, "elect": {event.LeaderChanged},
 	"clean": {event.CleanStarted, event.CleanSkipped}, "isr": {event.ISRChanged},
 	"commit": {event.OffsetCommitted}, "lookup": {event.LookedUp},
-	"produce": {event.Appended}, "drop": {event.Faulted}, "txn": {event.TxnState},
-	"wipe": {event.Truncated},
+	"produce": {event.Appended, event.ClientFailed}, "drop": {event.Faulted},
+	"txn": {event.TxnState}, "wipe": {event.Truncated},
 }
 
 // routineVerbs are an application's ordinary work, which upsets nothing.
@@ -181,6 +181,12 @@ func (r *reader) withCommand(h *trace.Happening, decisions []Turn) []Turn {
 		if t.Event.Node = t.From; verb != "txn" {
 			t.Event.Group = verb
 		}
+	}
+	if verb == "send" && lingers(r.kept, t.From) {
+		t.Case = "lingers"
+	}
+	if verb == "raw" { // the broker's verdict has its own turn
+		t.traits |= early
 	}
 	addsReplica := func(e event.Event) bool { return e.Kind == event.Reassigned && e.B+e.C > 0 }
 	if slices.Contains(preparingVerbs, verb) ||

@@ -172,3 +172,17 @@ func (t *Turn) resetsInEmptyLog(w *world.World) bool {
 	r := w.Clusters[m.Cluster].LeaderReplica(t.Event.Topic, t.Event.Part)
 	return r != nil && r.Log.EndOffset == 0
 }
+
+// compareLogStart shows that a consumer asks for an offset that its broker's disk no longer has.
+func (t *Turn) compareLogStart(w *world.World) {
+	e := &t.Event
+	switch r := replicaOf(w, e.Peer, t.partition()); {
+	case r == nil || e.From < 0:
+	case e.Kind == event.RemoteRead && e.From < r.Log.Segments[0].BaseOffset:
+		t.From = e.Peer
+		t.compare("local-start", e.From, r.Log.Segments[0].BaseOffset)
+	case e.From < r.Log.LogStart:
+		t.compare("log-start", e.From, r.Log.LogStart)
+		t.light(RecordAt, e.Peer, e.From)
+	}
+}

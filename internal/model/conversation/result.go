@@ -12,20 +12,39 @@ const resultsMax = 3
 
 // Conclude adds a last turn for each group of harm, or one that has none.
 func (c *Conversation) Conclude(harms [][]world.Damage) {
-	if len(c.Turns) == 0 {
-		return
-	}
 	if len(harms) == 0 {
 		harms = [][]world.Damage{nil}
 	}
 	for _, harm := range harms[:min(len(harms), resultsMax)] {
-		last := &c.Turns[len(c.Turns)-1]
+		last := &c.end // the last window of a long range may have nothing else to tell
+		if len(c.Turns) > 0 {
+			last = &c.Turns[len(c.Turns)-1]
+		}
 		t := Turn{Address: last.Address, Kind: Result, Name: "result", At: last.At, Harm: harm,
 			Event: event.Event{Topic: -1}, Before: last.After, After: last.After}
 		if t.Address.Cut++; harm != nil {
 			t.Cause = c.finder(harm[0])
 		}
+		if last.Kind == Time && len(c.Turns) > 1 && harm == nil { // the clock has merely run on
+			t.Before, t.Folded, c.Turns = last.Before, last.Folded, c.Turns[:len(c.Turns)-1]
+		}
 		c.Turns = append(c.Turns, t)
+	}
+}
+
+// safeguards are the turns by which a fault ends without harm, the most telling first.
+var safeguards = []string{"p-fail", "duplicate", "append-again", "leader", "isr-joined"}
+
+// ExplainSafety gives a result without harm the turn that has averted it, if there is one.
+func (c *Conversation) ExplainSafety() {
+	for _, name := range safeguards {
+		for i := range c.Turns {
+			t, result := &c.Turns[i], &c.Turns[len(c.Turns)-1]
+			if t.Name == name && (name != "leader" || t.Test != nil) && result.Harm == nil {
+				result.Case, result.Cause = name, t.Address
+				return
+			}
+		}
 	}
 }
 

@@ -60,7 +60,7 @@ var rules = byName([]ruleGroup{
 	{"append", rule{supporting, visible | perOffset}},
 	{"append-tombstone append-marker", rule{essential, visible | perOffset}},
 	{"append-again", rule{essential, visible | whole | perOffset}},
-	{"duplicate refuse", rule{essential, whole}},
+	{"duplicate refuse refuse-call", rule{essential, whole}},
 	{"p-retry p-rewrite p-blocked p-split", rule{supporting, 0}},
 	{"p-timeout p-fail p-bump-wanted", rule{essential, 0}},
 	{"producer-expired", rule{companion, 0}},

@@ -145,6 +145,8 @@ type Fault struct {
 type Conversation struct {
 	First, Last int
 	Turns       []Turn
+
+	end Turn // has only the last address, time and world
 }
 
 // Find returns the turn that has or folds an address, or else the nearest. It is -1 without turns.

@@ -76,7 +76,12 @@ func mergeSimultaneous(turns []Turn) []Turn {
 			case t.Name == "partition-revoked" && earlier.Name == t.Name &&
 				t.Event.Group == earlier.Event.Group:
 				t.absorb(earlier)
+			case t.Name == "synced-setting" && earlier.Name == t.Name &&
+				t.Event.Topic == earlier.Event.Topic:
+				t.absorb(earlier)
 			case t.From != earlier.From:
+			case t.Name == "p-bump-wanted" && earlier.Name == "p-retry":
+				earlier.rank = companion
 			case t.Name == "partition-assigned" && earlier.Name == t.Name && t.Case == "":
 				t.absorb(earlier)
 			case t.Name == "remove-segment" && earlier.Name == t.Name &&

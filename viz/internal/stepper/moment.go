@@ -38,7 +38,12 @@ func (s *Stepper) Outcomes(owner string, lang i18n.Lang) []subject.Outcome {
 		if step >= s.presses[s.at+1].Address.Step || !player.InStory(stop) {
 			continue
 		}
-		if stop.Outcome == "" || stop.Picture.Owner != owner {
+		sendsAgain := func(p *press) bool { // its outcome was that of the previous request
+			return p.Address.Step > step && p.Message != nil && p.From.IsClient() &&
+				p.After.Name(p.From) == owner
+		}
+		if stop.Outcome == "" || stop.Picture.Owner != owner ||
+			slices.ContainsFunc(s.presses[:s.at+1], sendsAgain) {
 			return nil
 		}
 		now := stop.OutcomesAt(p.After, r.Timeline, s.toldStep(), string(lang))

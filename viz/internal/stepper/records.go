@@ -22,12 +22,15 @@ const cellsMax = 6
 
 func (w writer) card(p *press, title string) *stepview.Card {
 	c := &stepview.Card{Title: markup.Plain(title)}
+	add := func(name, value string, isDeciding bool) {
+		c.Add(stepview.Field{Name: name, Value: value, Meaning: p.told.Meaning(name)}, isDeciding)
+	}
 	for _, f := range p.Fields() {
 		value := p.told.Value(f)
 		if f.Name == "acks" && value == "-1" { // as the config spells it
 			value += " (all)"
 		}
-		c.Add(f.Name, value, f.Deciding)
+		add(f.Name, value, f.Deciding)
 	}
 	batches := p.batches()
 	for i := range batches {
@@ -36,9 +39,9 @@ func (w writer) card(p *press, title string) *stepview.Card {
 	c.Records = w.cells(p)
 	if len(batches) > 0 && !p.Message.Response { // its header has them, or -1
 		b, decides := &batches[0], p.Name != "produce" && p.numberedBatch() != nil
-		c.Add("producerId", fmt.Sprint(b.ProducerID), decides)
-		c.Add("producerEpoch", fmt.Sprint(b.ProducerEpoch), false)
-		c.Add("baseSequence", fmt.Sprint(b.BaseSequence), decides)
+		add("producerId", fmt.Sprint(b.ProducerID), decides)
+		add("producerEpoch", fmt.Sprint(b.ProducerEpoch), false)
+		add("baseSequence", fmt.Sprint(b.BaseSequence), decides)
 	}
 	return c
 }
@@ -82,6 +85,10 @@ func (s *Stepper) arrival() *press {
 		}
 		if p.Message != nil {
 			return p
+		}
+		if n := len(p.Folded) - 1; p.Name == "roll-due" && n >= 0 && p.Address.Cut == 2 &&
+			p.Folded[n].Message != nil { // the scene leaves the producer out, but not its batch
+			return &press{Turn: &p.Folded[n], told: p.told}
 		}
 	}
 	return nil
@@ -132,6 +139,9 @@ func (p *press) lit() (list []conversation.Object) {
 // addMarks lights what the turn compares. A batch that is being tested stays beside its test.
 func (w writer) addMarks(v *stepview.View, p *press) {
 	doomed := w.doomed()
+	if e := &p.Event; e.Topic >= 0 && p.From.IsBroker() {
+		v.Partition = p.After.PartName(e.Topic, e.Part)
+	}
 	for _, o := range slices.Concat(p.lit(), doomed) {
 		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o),
 			IsStruck: slices.Contains(doomed, o)}
@@ -153,7 +163,7 @@ func (w writer) addMarks(v *stepview.View, p *press) {
 }
 
 // fillersMax is how many more records a scene's picture can name.
-const fillersMax = 3
+const fillersMax = 4
 
 // appended lists the records that the turns write or copy.
 func (s *Stepper) appended() (list []conversation.Record) {

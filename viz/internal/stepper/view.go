@@ -58,11 +58,13 @@ func (s *Stepper) Caption(lang i18n.Lang) string {
 }
 
 func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
+	if p.told != nil {
+		p.told.Lang = lang
+	}
 	if p.lang == lang {
 		return &p.words
 	}
 	if p.lang = lang; p.told != nil {
-		p.told.Lang = lang
 		p.words = p.told.Words(p.Turn)
 		return &p.words
 	}

@@ -64,7 +64,9 @@ func (v *View) facts() (facts []string) {
 		fields = v.Card.All
 	}
 	for _, f := range fields {
-		facts = append(facts, f.Name+" "+f.Value)
+		if facts = append(facts, f.Name+" "+f.Value); v.Sheet == Fields {
+			facts = append(facts, f.Meaning)
+		}
 	}
 	for _, record := range v.Card.Records {
 		facts = append(facts, record.Words())

@@ -16,6 +16,7 @@ type scene struct {
 	firstGroup int
 	ops        []draw.Op
 	partitions []string
+	partition  string
 	// A route stays within bounds, and off what is taken.
 	bounds draw.Box
 	taken  []draw.Box
@@ -27,20 +28,31 @@ func hasName(g *draw.Group, name string) bool {
 	return name != "" && (g.ID == name || slices.Contains(strings.Fields(g.Names), name))
 }
 
-// find returns the group that stands for a node, or 0 if the picture has none.
-func (s scene) find(n Node) int {
+// find returns the group that stands for a node, or 0 if the picture has none. A broker that is
+// drawn once for each log is found with the turn's partition.
+func (s scene) find(n Node) (found int) {
 	names := []string{n.Name}
 	if n.Site != "" {
 		names = append(names, n.Site, subject.NameBrokers)
 	}
 	for _, name := range names {
 		for i := s.firstGroup; i < len(s.Groups); i++ {
-			if g := &s.Groups[i]; isActor(g) && hasName(g, name) {
-				return i
+			if g := &s.Groups[i]; isActor(g) && hasName(g, name) &&
+				(found == 0 || s.holdsLog(i) && !s.holdsLog(found)) {
+				found = i
 			}
 		}
+		if found > 0 {
+			break
+		}
 	}
-	return 0
+	return found
+}
+
+func (s scene) holdsLog(actor int) bool {
+	return slices.ContainsFunc(s.Groups[s.firstGroup:], func(g draw.Group) bool {
+		return g.Role == draw.RoleLog && g.ID == s.partition && s.Groups[actor].Box.Has(g.Box.Mid())
+	})
 }
 
 // boxesOf lists the places of a mark. A marker may run across several nodes.

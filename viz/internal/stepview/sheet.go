@@ -32,16 +32,23 @@ func (v *View) drawSheet(k ui.Kit, b draw.Box) {
 	})
 }
 
+// drawFields puts each field's meaning under it, unless there is room only for the values.
 func drawFields(k ui.Kit, b draw.Box, fields []Field) {
-	const rowMost = 28
+	const rowMost, valueMost, twoLinesLeast = 46, 22, 26
 	height := max(min(b.H/float32(len(fields)), rowMost), theme.Body)
 	for _, f := range fields[:min(len(fields), int((b.H+1)/height))] {
-		px := min(theme.Lead, float32(int(height))-lineWidth)
+		row := draw.B(b.X, b.Y, b.W, height)
+		if b.Y += height; height >= twoLinesLeast {
+			row.H = min(height/2, valueMost)
+			words := k.T.Words(min(theme.Body, float32(int(row.H))-lineWidth))
+			under := draw.B(row.X, row.Bottom(), row.W, words.Px+lineWidth)
+			k.TextIn(under, f.Meaning, fitted(f.Meaning, words, row.W))
+		}
+		px := min(theme.Lead, float32(int(row.H))-lineWidth)
 		for px > theme.Tiny && f.width(k.T, px) > b.W {
 			px--
 		}
-		f.draw(k, draw.B(b.X, b.Y, b.W, height), px)
-		b.Y += height
+		f.draw(k, row, px)
 	}
 }
 

@@ -43,7 +43,7 @@ type Row struct {
 func (r *Row) isMessage() bool { return r.Shape == Request || r.Shape == Response }
 
 // Field is one value of a message, under Kafka's name.
-type Field struct{ Name, Value string }
+type Field struct{ Name, Value, Meaning string }
 
 // Card is a message at rest.
 type Card struct {
@@ -56,8 +56,7 @@ type Card struct {
 }
 
 // Add adds a field.
-func (c *Card) Add(name, value string, isDeciding bool) {
-	field := Field{Name: name, Value: value}
+func (c *Card) Add(field Field, isDeciding bool) {
 	if c.All = append(c.All, field); isDeciding {
 		c.Deciding = append(c.Deciding, field)
 	}
@@ -101,8 +100,9 @@ type View struct {
 	Test, Legend string
 	Tested       []logview.Cell
 	Marks        []Mark
-	// Partitions are the names that the picture's logs may have.
+	// Partitions are the names that the picture's logs may have, and Partition is the turn's.
 	Partitions []string
+	Partition  string
 	// Terms are underlined in the words, since a tap on one gives its definition.
 	Terms glossary.Glossary
 
@@ -150,7 +150,7 @@ func (v *View) drawScene(k ui.Kit, area draw.Box, p plan, picture func(draw.Box)
 	picture(p.picture)
 	k.Hits = k.Hits[:hits]
 	drawn := scene{Frame: k.Frame, firstGroup: groups, ops: k.Ops[ops:], bounds: area,
-		partitions: v.Partitions, taken: []draw.Box{p.words, p.diagram}}
+		partitions: v.Partitions, partition: v.Partition, taken: []draw.Box{p.words, p.diagram}}
 	v.light(k, drawn)
 	v.drawLane(k, drawn, p.lane)
 }

@@ -1,8 +1,10 @@
 package turns
 
 import (
+	"slices"
 	"strings"
 
+	"highwater/core/event"
 	"highwater/internal/model/conversation"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/words/verbs"
@@ -16,10 +18,14 @@ func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
 	verb, arguments, _ := strings.Cut(tl.Step(t.Address.Step).Cause.Line, " ")
 	if sender := cluster.Producer(t.After, t.From); verb == "send" && sender != nil {
 		headline = c.say("turn.sends", "name", t.After.Name(t.From), "n", sender.Pending())
+		if t.Case == "lingers" {
+			return headline, c.say("turn.verb-send-lingers", "n", sender.Client.Config.LingerMS)
+		}
 	}
 	if sender := cluster.Producer(t.Before, t.From); verb == "crash" && sender != nil {
 		if sender.Pending() == 0 {
-			return headline, c.say("turn.verb-crash-settled")
+			return c.say("turn.ends", "name", t.After.Name(t.From)),
+				c.say("turn.verb-crash-settled")
 		}
 		return headline, c.say("turn.verb-crash-pending", "n", sender.Pending())
 	}
@@ -28,6 +34,10 @@ func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
 	}
 	if verb == "slow" && explanation != "" { // the end of a delay has no hint
 		return headline, c.say("turn.slowed")
+	}
+	isRefusal := func(e event.Event) bool { return e.Kind == event.ConfigRefused }
+	if slices.ContainsFunc(tl.Step(t.Address.Step).Events, isRefusal) {
+		return headline, c.say("turn.config-refused") + " " + explanation
 	}
 	// The first argument is a name of the author's choice.
 	for i, argument := range strings.Fields(arguments) {

@@ -48,8 +48,10 @@ func (c *Told) fold(t *conversation.Turn) Words {
 		sentences = append(sentences, events.Capital(c.sumUp(groups[kind])))
 	}
 	label := c.foldLabel(groups[kinds[0]])
-	if first.Event.Kind == event.Appended && slices.ContainsFunc(t.Folded, rollsUnseen(first)) {
-		sentences = append(sentences, c.say("turn.fold-rolled"))
+	if first.Event.Kind == event.Appended && write >= 0 &&
+		slices.ContainsFunc(t.Folded, rollsUnseen(first)) {
+		after := slices.Index(kinds, event.Appended) + 1 // it is the write that closes the segment
+		sentences = slices.Insert(sentences, after, c.say("turn.fold-rolled"))
 	}
 	sentences = append(sentences, c.lag(t)...)
 	if len(sentences) == 1 {
@@ -76,7 +78,7 @@ func (c *Told) fold(t *conversation.Turn) Words {
 func (c *Told) lag(t *conversation.Turn) []string {
 	if all := t.After.Mirroring(); c.Focus.ShowsSites && len(all) == 1 && !all[0].Stopped &&
 		all[0].Lag > 0 {
-		return []string{c.say("turn.fold-lag", "n", all[0].Lag)}
+		return []string{c.say("turn.fold-lag", "n", all[0].Lag*c.scale(t))}
 	}
 	return nil
 }
@@ -116,7 +118,7 @@ func (c *Told) sumUp(group []*conversation.Turn) string {
 		return c.say(key, append(c.args(last), "n", len(group))...)
 	}
 	var nodes []string
-	var all conversation.Turn
+	all := conversation.Turn{After: last.After}
 	places := map[event.Event]bool{}
 	for _, t := range group {
 		e := &t.Event

@@ -55,14 +55,42 @@ func (c *Told) ownName(t *conversation.Turn, id api.NodeID) string {
 var inOneLog = []string{"append", "append-first", "append-txn", "drop", "keep", "cleaned", "clean",
 	"remove-segment", "lso"}
 
-// needsPartition reports whether a headline could be taken for another log's.
-func (c *Told) needsPartition(t *conversation.Turn) bool {
-	e := &t.Event
-	return slices.Contains(inOneLog, t.Name) && slices.ContainsFunc(c.Turns,
-		func(o conversation.Turn) bool {
-			return slices.Contains(inOneLog, o.Name) && o.From == t.From &&
-				(o.Event.Topic != e.Topic || o.Event.Part != e.Part)
-		})
+// logPrefix is the key of the words that name a turn's log, if its headline could be taken for
+// another's. Logs of different cleanup policies are known by those.
+func (c *Told) logPrefix(t *conversation.Turn) (key string) {
+	for i := 0; i < len(c.Turns) && slices.Contains(inOneLog, t.Name); i++ {
+		switch o := &c.Turns[i]; {
+		case !slices.Contains(inOneLog, o.Name) || o.From != t.From:
+		case o.Event.Topic != t.Event.Topic && policyOf(o) != policyOf(t):
+			return "turn.in-policy"
+		case o.Event.Topic != t.Event.Topic || o.Event.Part != t.Event.Part:
+			key = "turn.in-partition"
+		}
+	}
+	return key
+}
+
+func policyOf(t *conversation.Turn) string {
+	switch topic := cluster.TopicIn(t.After, t.From.Cluster(), t.Event.Topic); {
+	case topic == nil || !topic.Config.Compact:
+		return "delete"
+	case topic.Config.Delete:
+		return "compact,delete"
+	}
+	return "compact"
+}
+
+// scale is how many records the picture counts for each that is simulated.
+func (c *Told) scale(t *conversation.Turn) int64 {
+	if !c.Focus.ShowsSites {
+		return 1
+	}
+	return t.After.Link.Real(1)
+}
+
+// Meaning explains a field of a message in a few words.
+func (c *Told) Meaning(field string) string {
+	return c.say("meaning." + strings.ToLower(strings.ReplaceAll(field, ".", "-")))
 }
 
 // records names a turn's records if they are few. In Russian it is in the accusative.
@@ -82,6 +110,9 @@ func (c *Told) records(t *conversation.Turn) string {
 	var names []string
 	for _, r := range t.Records {
 		key := "turn.record"
+		if c.scale(t) > 1 { // it stands for many keys
+			r.Key = ""
+		}
 		switch {
 		case r.Marker != "" && r.ProducerID < 0:
 			key = "turn.record-control"

@@ -38,6 +38,9 @@ func legible(t *conversation.Test) []int64 {
 			}
 		}
 	}
+	if t.Name == "retention-ahead" {
+		operands[0] = min(rounded(api.Span(operands[0])*api.Millisecond), operands[1])
+	}
 	return operands[:len(t.Operands)]
 }
 

@@ -159,6 +159,8 @@ func focusOf(r *player.Run, steps Range) conversation.Focus {
 			func(i int) bool { return slices.Contains(r.Stops[i].Picture.Show, part) })
 	}
 	focus.ShowsDisks, focus.ShowsProducerExpiry = shows("disks"), shows("producer-id-timer")
+	focus.ShowsMarkerLimit = shows("mxro") && !shows("mtro")
+	focus.ShowsMetadata = shows("mirror-metadata") && !r.Forked
 	focus.HidesFollowers = len(scene.Cast.Brokers) == 1 && !r.Forked || focus.ShowsDisks
 	if r.Forked { // a fault may hand the work to a broker that the scene leaves out
 		focus.Cast.Brokers = nil

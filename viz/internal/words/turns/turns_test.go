@@ -103,8 +103,22 @@ func TestEveryFigureOfTheBook(t *testing.T) {
 				checkRange(t, r, turns.Range{First: stepAt(0) + 1, Last: stepAt(len(stops) - 1)})
 				_, scene, _ := strings.Cut(f.Scene(), "/")
 				checkRange(t, r, turns.SceneRange(r, scene))
+				checkChoices(t, live.Session, scene)
 			})
 		}
+	}
+}
+
+// checkChoices goes through a scene at both ends of its control.
+func checkChoices(t *testing.T, s *app.Session, scene string) {
+	control := s.FigureReport().Control
+	if control == nil {
+		return
+	}
+	for _, i := range []int{0, len(control.Positions) - 1} {
+		require.NoError(t, s.Do(control.Positions[i].Line))
+		r := player.RunOf(s.History())
+		checkRange(t, r, turns.SceneRange(r, scene))
 	}
 }
 
@@ -173,12 +187,20 @@ func checkWords(t *testing.T, told *turns.Told) {
 		assert.Regexp(t, `[.?]$`, w.Headline, turn.Name)
 		assert.NotRegexp(t, raw, strings.Join(append(w.WhatIf, w.Headline, w.Explanation, w.Label,
 			w.Formula, w.Legend, w.Origin), " "), turn.Name)
+		if turn.Message != nil {
+			for _, field := range turn.Fields() {
+				assert.NotContains(t, told.Meaning(field.Name), "[meaning.")
+			}
+		}
 		return w.Headline
 	}
 	previous := ""
 	for _, turn := range told.Turns {
 		said := check(&turn)
 		assert.NotEqual(t, previous, said, turn.Address)
+		if turn.Kind != conversation.Fold {
+			assert.NotEmpty(t, told.Words(&turn).Explanation, "nothing explains %q", said)
+		}
 		previous = said
 		for i := range turn.Folded {
 			check(&turn.Folded[i])

@@ -51,12 +51,13 @@ func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range) *Told {
 	first := max(steps.First, steps.Read+1)
 	c := &Told{Conversation: conversation.Read(r.Timeline, first, steps.Last, focus),
 		Focus: focus, Lang: lang, run: r, texts: r.Reworded(texts)}
-	if c.Last == steps.Last && first <= c.Last {
+	if c.Last == steps.Last && first <= c.Last && (len(c.Turns) > 0 || first > steps.First) {
 		harm := conversation.HarmBetween(r.World(max(steps.First-1, 0)), r.World(c.Last))
 		if c.closing = closingStop(r, steps); c.closing != nil {
 			c.Conclude(nil)
 		} else if len(harm) > 0 || r.Forked && !r.Live() {
 			c.Conclude(damage.Groups(harm))
+			c.ExplainSafety()
 		}
 	}
 	return c
@@ -98,8 +99,8 @@ func (c *Told) Words(t *conversation.Turn) (w Words) {
 	}
 	w.Label = cmp.Or(w.Label, strings.TrimSuffix(w.Headline, "."))
 	w.Headline, w.Explanation = events.Capital(w.Headline), events.Capital(w.Explanation)
-	if c.needsPartition(t) {
-		w.Headline = c.say("turn.in-partition", append(args, "text", w.Headline)...)
+	if key := c.logPrefix(t); key != "" {
+		w.Headline = c.say(key, append(args, "text", w.Headline, "policy", policyOf(t))...)
 	}
 	if t.Test != nil {
 		w.Formula, w.Legend = c.test(t.Test)
@@ -134,6 +135,13 @@ func (c *Told) explanation(t *conversation.Turn, args []any) (text string) {
 	if t.Repeats && t.Name == "append" && caseOf(t) == "plain" && !c.Focus.HidesSegments {
 		keys = []string{"-position"}
 	}
+	if t.Repeats && t.Name == "produce-numbered" && t.Event.A == 0 {
+		keys = []string{"-anew"}
+	}
+	if n := len(t.Folded); t.Name == "append" && t.Case == "plain" && n > 0 &&
+		t.Folded[n-1].At == t.At && rollsUnseen(t)(t.Folded[n-1]) {
+		return c.say("turn.fold-rolled")
+	}
 	for _, key := range keys {
 		if key = "turn." + t.Name + key; text == "" && c.texts.Has(key) {
 			text = c.say(key, args...)
@@ -144,6 +152,9 @@ func (c *Told) explanation(t *conversation.Turn, args []any) (text string) {
 	}
 	if t.Name == "drop" && len(t.Others) > 0 {
 		text += " " + c.say("turn.drop-others", args...)
+	}
+	if t.Kind == conversation.Result && t.Case != "" {
+		text += " " + c.say("turn.result-says")
 	}
 	return text
 }
@@ -208,7 +219,7 @@ func caseOf(t *conversation.Turn) string {
 // args are the placeholders of events, and {records}, {span}, {title} and a few fields.
 func (c *Told) args(t *conversation.Turn) []any {
 	args := []any{"records", c.records(t), "span", rounded(t.Span),
-		"others", c.records(&conversation.Turn{Records: t.Others})}
+		"others", c.records(&conversation.Turn{Records: t.Others, After: t.After})}
 	for _, n := range t.Numbers {
 		args = append(args, n.Name, n.Value)
 	}
@@ -218,7 +229,8 @@ func (c *Told) args(t *conversation.Turn) []any {
 	if t.Message != nil {
 		args = append(args, "title", c.title(t.Message), "code", t.Field("errorCode"),
 			"mcco", t.Field("MCCO"), "mtro", t.Field("MTRO"), "last", t.Field("lastMirrorOffset"),
-			"hw", t.Field("highWatermark"), "a", t.Event.A, "b", t.Event.B)
+			"hw", t.Field("highWatermark"), "last-epoch", t.Field("lastFetchedEpoch"),
+			"a", t.Event.A, "b", t.Event.B)
 	}
 	return append(args, story.LocalArgs(c.texts, c.Lang, t.After, t.Event)...)
 }
@@ -250,6 +262,8 @@ func (c *Told) whose(t *conversation.Turn) string {
 		return c.say("turn.origin-redpanda")
 	case kind == event.MirrorState, t.Name == "epoch-raised", strings.HasSuffix(t.Name, "-mirror"):
 		return c.say("turn.origin-kip-1279")
+	case kind == event.Appended && c.scale(t) > 1:
+		return c.say("turn.scale", "n", c.scale(t))
 	}
 	return ""
 }

@@ -1,0 +1,106 @@
+package app
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
+)
+
+// stepAbout opens a scene in English, at the first step that has some words.
+func stepAbout(t *testing.T, scene, words string) *Session {
+	lesson, name, _ := strings.Cut(scene, "/")
+	s := openSteps(t, lesson+"&scene="+name+"&lang=en")
+	for !strings.Contains(spaced(s.caption()), words) {
+		require.Less(t, s.Status().Turn.At, s.Status().Turn.Last, "no step says %q", words)
+		do(t, s, "steps next")
+	}
+	settle(t, s)
+	return s
+}
+
+func TestAStepTellsTheTestThatDecidesItsScene(t *testing.T) {
+	for _, c := range []struct{ scene, words, fact, cause string }{
+		{scene: "retention/files", words: "has expired, but it stays", fact: "3 d ≤ 7 d"},
+		{scene: "retention/too-late", words: "not in the log", fact: "1 < 2", cause: "deletes"},
+		{scene: "compaction/experiment&variant=close-up", words: "drops `biz-key-7",
+			fact: "30 < 32"},
+		{scene: "tiers/remote-read", words: "It waits", fact: "0 < 4"},
+		{scene: "high-watermark/min-isr", words: "still large enough", fact: "2 ≥ 2"},
+		{scene: "unclean-election/dilemma", words: "names the epoch", fact: "lastFetchedEpoch 0"},
+		{scene: "lost-response/two-minutes&variant=outage", words: "gives up",
+			fact: "2 min without an OK"},
+		{scene: "reorder/one-or-five", words: "10 ms after the previous batch"},
+		{scene: "five-in-flight/memory", words: "rejects", fact: "0 ≠ 6",
+			cause: "forgets sequence 0"},
+		{scene: "mxfo-mxro/saved-transfer", words: "MXRO has to wait", fact: "MXFOs"},
+		{scene: "beyond-idempotence/buffer", words: "`linger.ms`, here 100 ms"},
+		{scene: "price-of-safety/freed-disk", words: "lowest report", cause: "3 off the replicas"},
+		{scene: "first-mirror/lag", words: "lags by 5000"},
+		{scene: "first-mirror/settings", words: "finds topic `refunds`"},
+	} {
+		t.Run(c.scene, func(t *testing.T) {
+			s := stepAbout(t, c.scene, c.words)
+			assert.Contains(t, spaced(strings.Join(s.Status().Turn.Facts, " ")), c.fact)
+			do(t, s, "steps why")
+			assert.Contains(t, spaced(s.caption()), c.cause)
+		})
+	}
+}
+
+func TestAMirrorIsDrawnInTheStateThatItsStepNames(t *testing.T) {
+	s := stepAbout(t, "migration/stop-button", "enters `STOPPED`")
+	assert.Empty(t, labelsLike(s.Frame(1440, 900), `read-only`))
+	do(t, s, "steps back")
+	assert.NotEmpty(t, labelsLike(s.Frame(1440, 900), `read-only`))
+}
+
+func TestAStepLightsOnlyItsOwnLog(t *testing.T) {
+	groups := stepAbout(t, "policies/what-stays", "(`compact,delete`)").Frame(1440, 900).Groups
+	log := slices.IndexFunc(groups, func(g draw.Group) bool { return g.ID == "orders-both-0" })
+	require.Positive(t, log)
+	rings := 0
+	for _, g := range groups {
+		if strings.HasPrefix(g.ID, "steps lit") {
+			rings++
+			assert.True(t, groups[log].Box.Has(g.Box.Mid()), g.ID)
+		}
+	}
+	assert.Equal(t, 3, rings, "two old records and the one that replaces them")
+}
+
+func TestAnEarlierOKDoesNotStandBesideTheNextRequest(t *testing.T) {
+	s := stepAbout(t, "high-watermark/min-isr", "sends `bob=paid`")
+	assert.Empty(t, s.Status().Outcome)
+	do(t, s, "steps back")
+	assert.Contains(t, s.Status().Outcome, "three copies")
+}
+
+func TestAHarmlessFaultEndsWithWhatAvertedTheHarm(t *testing.T) {
+	s := stepAbout(t, "basics/log", "sends")
+	do(t, s, "steps if=1", "steps to=99")
+	assert.Contains(t, s.caption(), "knew the retry")
+	assert.Contains(t, s.caption(), "may end differently")
+	do(t, s, "steps why")
+	assert.Contains(t, spaced(s.caption()), "has seen sequence 0")
+}
+
+func TestEachOpenedFieldIsExplained(t *testing.T) {
+	const meaning = "the first offset that is wanted"
+	s := stepAbout(t, "deleted-comes-back/key-returns", "asks for what follows")
+	do(t, s, "steps fields")
+	assert.Contains(t, s.Status().Turn.Facts, meaning)
+	for _, size := range steppedSizes {
+		assert.Len(t, labelsLike(s.Frame(size.X, size.Y), meaning), 1, size)
+	}
+}
+
+func TestTombstonesBelowTheMTROWaitForNoBroker(t *testing.T) {
+	s := stepAbout(t, "price-of-safety/freed-disk", "lowest report")
+	assert.Empty(t, labelsLike(s.Frame(1440, 900), `wait for broker.*`))
+	assert.NotEmpty(t, labelsLike(s.Frame(1440, 900), `tombstone expired`))
+}
