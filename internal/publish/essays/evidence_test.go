@@ -95,12 +95,33 @@ func wordEvidence(t *testing.T, lang, name string, data any) string {
 	return text.String()
 }
 
+// wordRuns writes the manual's tables. Versions with equal answers share a row, so that one which
+// differs stands out.
+func wordRuns(t *testing.T, all []evidence.Recording) string {
+	type row struct {
+		Versions []string
+		Cells    string
+	}
+	rows := make([][]row, len(all[0].Failures))
+	for _, run := range all {
+		for i, failure := range run.Failures {
+			cells := wordEvidence(t, "en", "cells", failure)
+			at := slices.IndexFunc(rows[i], func(r row) bool { return r.Cells == cells })
+			if at < 0 {
+				at, rows[i] = len(rows[i]), append(rows[i], row{Cells: cells})
+			}
+			rows[i][at].Versions = append(rows[i][at].Versions, run.Version)
+		}
+	}
+	return wordEvidence(t, "en", "runs", map[string]any{"Runs": all, "Rows": rows})
+}
+
 // isEvidence reports whether a heading's anchor is that of a generated aside.
 func isEvidence(id string) bool { return strings.HasPrefix(id, "is-it-real") }
 
 func TestTheEvidenceIsWhatRealBrokersReturned(t *testing.T) {
 	all := readRecordings(t)
-	golden.Section(t, "../../../docs/reproduce.md", "runs", wordEvidence(t, "en", "runs", all))
+	golden.Section(t, "../../../docs/reproduce.md", "runs", wordRuns(t, all))
 	for i, f := range all[0].Failures {
 		for _, lang := range languages {
 			golden.Section(t, "../../../web/articles/compaction-bug."+lang+".md",
