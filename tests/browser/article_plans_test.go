@@ -15,15 +15,17 @@ import (
 	"highwater/internal/publish/plans"
 )
 
+// unfoldedFigure selects a figure that no closed question hides.
+const unfoldedFigure = `"highwater-figure:not(details:not([open]) *)"`
+
 func TestTheAuthorsPagePlaysAPlanAndOffersItsText(t *testing.T) {
 	p := newTab(t, setup{w: 390, h: 844, before: figureProbes})
 	p.visit(siteURL + "en/authors/")
 	assert.Equal(t, len(plans.Names), eval[int](p, `document.querySelectorAll("#plans h3").length`))
 	p.do(`window.plan = document.getElementById("plan-producer").closest("details");
 		plan.querySelector("summary").click()`)
-	p.await("a figure", `!!plan.querySelector("highwater-figure")`)
-	p.do(`plan.querySelector("highwater-figure:not(details:not([open]) *)").id = "f";
-		f.scrollIntoView()`)
+	p.await("a figure", `!!plan.querySelector(`+unfoldedFigure+`)`)
+	p.do(`plan.querySelector(` + unfoldedFigure + `).id = "f"; f.scrollIntoView()`)
 	p.await("the article's names", `f.ready && f.shadowRoot.textContent.includes("Orders")`)
 	text, _ := plans.Text("producer")
 	assert.Equal(t, string(text), eval[string](p, `plan.querySelector("pre[lang]").textContent`))
@@ -61,6 +63,6 @@ func bytesUntilFirstFigure(b *testing.B, w workspace) float64 {
 	var sent atomic.Int64
 	p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true})
 	p.visit(compressingHost(b, w.path("public"), &sent) + page)
-	p.await("the first figure", firstFigure+".ready")
+	p.await("the first figure", "document.querySelector("+unfoldedFigure+").ready")
 	return float64(sent.Load())
 }
