@@ -20,7 +20,7 @@
  * @typedef {{line: string, name: string, targets: Box[], grip?: Box, choice?: string,
  *   setting?: boolean, chosen?: boolean}} Move
  * @typedef {{second: number, seconds: number, time: string, tour?: string, escape?: string,
- *   level?: {progress: string, scene?: string}}} Game
+ *   hasAccident?: boolean, level?: {progress: string, scene?: string}}} Game
  * @typedef {{line: string, state: string, game?: Game}} Machine
  * @typedef {{moves?: Move[], machine?: Machine, picture?: string, facts?: string, timeBar?: Box}} Offer
  *

@@ -113,8 +113,11 @@ export class Rules {
   /** The line says so if nothing else keeps the figure still, or if a move would answer it unseen. */
   get pointsToQuestion() { return this.#isHeld || this.#restsAtQuestion && !this.#figure.isQuestionInView(); }
 
-  /** "Step by step" leaves the menu once a scene has played. */
-  get offersLesson() { return this.#traits.isScene && this.#finished; }
+  /** "Step by step" leaves the menu once a scene has played, or a game has an accident. */
+  get offersLesson() {
+    const game = this.status?.offer?.machine?.game;
+    return game ? !!game.hasAccident : this.#traits.isScene && this.#finished;
+  }
 
   /** @returns {Memory | null} */
   get memory() {

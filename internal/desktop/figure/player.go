@@ -287,7 +287,11 @@ func (p *Player) PointsToQuestion() bool {
 	return p.played && p.waitsForAnswer() && (!p.waits() || !p.Quiz.InView)
 }
 
-// OffersLesson reports whether "Step by step" has left the menu, once a scene has played.
+// OffersLesson reports whether "Step by step" has left the menu: once a scene has played, or a
+// game has an accident.
 func (p *Player) OffersLesson() bool {
+	if game := p.Game(); game != nil {
+		return game.HasAccident && !p.IsInline
+	}
 	return p.Scene != "" && !p.IsInline && !p.IsStepped && p.finished
 }

@@ -86,7 +86,7 @@ func reportOf(traits, state words) bare.Report {
 		Handle: &bare.Handle{Form: traits["form"], Preview: traits["preview"],
 			Awaited: traits.has("awaited"), Share: float32(strings.Index("123", value)) / 2}}
 	if traits.has("cards") {
-		r.Offer.Machine = &bare.Machine{Game: &bare.Game{}}
+		r.Offer.Machine = &bare.Machine{Game: &bare.Game{HasAccident: state.has("accident")}}
 	}
 	if state.has("beyond") {
 		r.Beat += beatsPerStop / 2

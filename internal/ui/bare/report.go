@@ -90,6 +90,8 @@ type Game struct {
 	Tour string `json:"tour,omitempty"`
 	// Escape is the command that closes what lies over the picture, while something does.
 	Escape string `json:"escape,omitempty"`
+	// HasAccident is set once the world on screen has come to harm.
+	HasAccident bool `json:"hasAccident,omitempty"`
 	// Level is nil unless the machine is one.
 	Level *Level `json:"level,omitempty"`
 	// HasNext is set while "machine next" has something to show.

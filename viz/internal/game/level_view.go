@@ -60,6 +60,8 @@ func (l *level) View(texts *i18n.Texts, lang i18n.Lang) *View {
 		Panel: machine.Panel{Board: board}, Share: new(l.linkTo(l.sharedKeys))}
 	v.Panel.Saved = machine.Saved{Label: w.rescue().Badge, Records: w.rescue().Records}
 	v.Report.HasNext = l.nextInTalk() != nil
+	v.Report.HasAccident = slices.ContainsFunc(board.Bar.Results,
+		func(pin machine.Pin) bool { return pin.Tone == subject.Bad })
 	v.Report.Level = &bare.Level{Scene: w.cause().Scene}
 	v.Progress = new(l.linkTo(l.progressKeys))
 	if l.story != nil {

@@ -156,6 +156,7 @@ func (w writer) report() bare.Game {
 	r := bare.Game{Second: int(w.scale.place(w.now) / api.Second),
 		Seconds: int(w.scale.length / api.Second),
 		HasNext: w.next() != nil, Time: i18n.Duration(w.lang, (w.now - w.now%api.Second).MS())}
+	r.HasAccident = len(w.notes(w.shown, gameplay.Damaged, w.now)) > 0
 	past := w.script.Until(w.now)
 	if len(past) > 0 && w.now < past.End()+api.Second {
 		r.Time += ", " + w.pinOf(past[len(past)-1]).Label()

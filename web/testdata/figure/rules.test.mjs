@@ -11,7 +11,7 @@ const ignore = () => {};
 /** Reads words such as "at=b playing". */
 const wordsOf = (text) => Object.fromEntries(text.split(" ").map((word) => [...word.split("="), true]));
 
-function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, why }) {
+function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, why, accident }) {
   const ids = [...traits.still || traits.machine ? "a" : "abcde"];
   return {
     stops: ids.map((id, i) => ({ id, beat: i * beatsPerStop, waits: traits.waits?.includes(id),
@@ -21,7 +21,7 @@ function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, why }) 
     control: { choice: `set n=${n}`, at: n - 1, byMoves: traits["by-moves"],
       handle: { form: traits.form, preview: traits.preview, awaited: traits.awaited, places: [0, 0.5, 1] } },
     offer: { moves: choices ? [{ choice: "set n=3" }] : [],
-      machine: traits.cards && { game: { escape: why && "machine why" } } },
+      machine: traits.cards && { game: { escape: why && "machine why", hasAccident: accident } } },
   };
 }
 
