@@ -26,7 +26,9 @@ func cleanupFact(w *world.World, id api.NodeID, r *broker.Replica, what string) 
 	case "revived":
 		return countKeys(w.Cleanup(id, tp).Revived()), true
 	case "tombstone.longest":
-		return inLargeUnits(w.Cleanup(id, tp).LongestTombstone), true
+		life := inLargeUnits(w.Cleanup(id, tp).LongestTombstone)
+		life.days = false // its hours are what the cleaner adds to the timer
+		return life, true
 	case "tombstone.age", "tombstone.left":
 		return tombstoneTime(r, what, w.Now), true
 	}

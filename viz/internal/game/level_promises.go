@@ -56,7 +56,10 @@ func (w levelWriter) promises() (cards []machine.Promise) {
 		card := machine.Promise{Title: w.words(p.Title), Faults: w.words(p.Faults)}
 		card.Status, card.Tone = w.status(i)
 		card.Press.Name = markup.Plain(card.Title+" ("+card.Faults+"). ") + card.Status
-		if card.Excess = w.excess(i); card.Excess != "" {
+		if w.state.is(byHand) || card.Tone == subject.Warn {
+			card.Excess = w.excess(i)
+		}
+		if card.Excess != "" {
 			card.Press.Name += ". " + card.Excess
 		}
 		if w.showsVerdicts() && w.rules().Verdict(w.design, &p).Accident != nil {
@@ -67,12 +70,9 @@ func (w levelWriter) promises() (cards []machine.Promise) {
 	return cards
 }
 
-// excess names the limit of a promise that the reader's own moves have passed. It is empty if they
+// excess names the limit of a promise that the moves on screen have passed. It is empty if they
 // have passed none, or broke the promise before they did.
 func (w levelWriter) excess(promise int) string {
-	if !w.state.is(byHand) {
-		return ""
-	}
 	if breach := w.breach(promise); breach != nil && w.isCovered(promise, breach) {
 		return ""
 	}
@@ -109,6 +109,9 @@ func (w levelWriter) ruling() machine.Ruling {
 func (w levelWriter) status(promise int) (string, subject.Tone) {
 	verdict, breach := w.rules().Verdict(w.design, w.promise(promise)), w.shownBreach(promise)
 	isTarget := w.state.playing != nil && w.state.playing.promise == promise
+	row := w.worlds[0].rows(w.game.lang)[w.promise(promise).Row]
+	isInTrouble := row.Tone == subject.Warn || row.Tone == subject.Bad
+	isKnownBroken := w.showsVerdicts() && verdict.Accident != nil && !w.state.is(byHand)
 	switch {
 	case w.state.is(refused):
 		return w.say("level.status-refused"), subject.Warn
@@ -116,10 +119,11 @@ func (w levelWriter) status(promise int) (string, subject.Tone) {
 		return w.harmWords(breach.Row), subject.Bad
 	case breach != nil:
 		return w.harmWords(breach.Row), subject.Warn
-	case w.excess(promise) != "":
+	case isInTrouble && !isKnownBroken && w.excess(promise) != "":
+		return markup.Plain(row.Labelled()), subject.Warn
+	case w.state.is(byHand) && w.excess(promise) != "":
 		return w.say("level.status-unharmed"), subject.Plain
 	case isTarget && !w.hasEnded():
-		row := w.worlds[0].rows(w.game.lang)[w.promise(promise).Row]
 		return cmp.Or(markup.Plain(row.Labelled()), w.say("level.status-attacked")), subject.Plain
 	case !w.showsVerdicts() && isTarget:
 		return w.say("level.status-survived"), subject.Plain

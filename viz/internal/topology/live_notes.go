@@ -24,7 +24,8 @@ func (f *flow) replicaNote(id api.NodeID, tp api.TP) nodeview.Text {
 		return note
 	}
 	if absent := f.awaitedReplica(id, tp); absent != 0 {
-		note.Forms = []string{f.in.Say("flow.tombstone-held", "n", cluster.Number(absent))}
+		note.Forms = []string{f.in.Say("flow.tombstone-held", "n", cluster.Number(absent)),
+			f.in.Say("flow.tombstone-held-short")}
 		return note
 	}
 	for _, d := range f.World.Deadlines() {
