@@ -4,8 +4,10 @@ import "highwater/viz/draw"
 
 // A chapter's machine or level leaves the column, as in web/css/games.css.
 const (
-	gameFigure, broadGameFigure = 780, 1040
-	mostGameScale               = 1.2
+	gameFigure, lowLevelFigure, broadGameFigure = 780, 910, 1040
+	lowLevelScale, mostGameScale                = 0.79, 1.2
+	// In a view up to this height, a level gets its low layout.
+	lowLevelView = 500
 )
 
 // gameRoom is the width that a figure may take, or 0 if it keeps to the column.
@@ -20,6 +22,8 @@ func (v figureView) gameRoom() float32 {
 // layoutWidth is the one in which the figure is drawn, before it is scaled.
 func (v figureView) layoutWidth() float32 {
 	switch room := v.gameRoom(); {
+	case room > 0 && v.Level() != nil && v.view.H <= lowLevelView:
+		return lowLevelFigure
 	case room >= broadGameFigure*lowScale:
 		return broadGameFigure
 	case room > 0:
@@ -30,8 +34,11 @@ func (v figureView) layoutWidth() float32 {
 
 // placeGame takes the next row for a game, which leaves some height for what stands under it.
 func (v figureView) placeGame(under float32) draw.Box {
-	scale := min(v.gameRoom()/v.Frame.W, mostGameScale,
-		max((v.view.H-under)/v.Frame.H, lowScale))
+	least := float32(lowScale)
+	if v.Frame.W == lowLevelFigure {
+		least = lowLevelScale
+	}
+	scale := min(v.gameRoom()/v.Frame.W, mostGameScale, max((v.view.H-under)/v.Frame.H, least))
 	b := v.row(float32(int(v.Frame.H * scale)))
 	b = b.Pad(float32(int(b.W-v.Frame.W*scale)/2), 0)
 	b.X = max(b.X, v.view.X+scrollBarWidth)

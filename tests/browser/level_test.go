@@ -40,6 +40,16 @@ func TestALevelShowsAndKeepsAnEarlyPress(t *testing.T) {
 	assertValue(p, false, `!!part("f", ".wait span")`)
 }
 
+func TestALevelFitsALowWindowAtItsAccident(t *testing.T) {
+	const tallest = 1
+	p := newTab(t, setup{w: 760, h: 460, before: figureProbes, media: reducedMotion()})
+	p.visit(siteURL + "ru/articles/design/")
+	p.showLevel(tallest)
+	p.pressPart(machineButton("attack"))
+	p.await("both links", `part("f", ".taught:not([hidden])") && part("f", ".menu > a")`)
+	assert.LessOrEqual(t, eval[int](p, "f.offsetHeight"), 460)
+}
+
 func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	const saved = `localStorage["highwater.level.level-orders"]`
 	const configs = `document.querySelector("#ending pre").textContent`

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,8 +13,9 @@ import (
 	"highwater/viz/draw"
 )
 
-// broadGame is the width of a machine or a level in a chapter on a laptop.
-const broadGame = 1040
+// broadGame is the width of a machine or a level in a chapter on a laptop, and lowLevel that of
+// a level in a low window.
+const broadGame, lowLevel = 1040, 910
 
 // builtInLevels lists the built-in levels.
 func builtInLevels(t testing.TB) (names []string) {
@@ -46,7 +48,8 @@ func assertLevelIsWhole(t *testing.T, s *Session) {
 		texts := []string{board.Title, board.Line, board.Level.Main.Label, board.Level.GiveUp.Label}
 		for _, promise := range board.Level.Promises {
 			if board.Level.Ruling.Title == "" {
-				texts = append(texts, promise.Title, promise.Faults, promise.Status)
+				texts = append(texts, promise.Title, cmp.Or(promise.Excess, promise.Faults),
+					promise.Status)
 			}
 		}
 		texts = append(texts, board.Level.Ruling.Title, board.Level.Ruling.Text)
@@ -59,7 +62,7 @@ func assertLevelIsWhole(t *testing.T, s *Session) {
 		for _, value := range slices.Concat(board.Level.Dials...) {
 			texts = append(texts, value.Setting, value.Label)
 		}
-		for _, width := range []float32{phoneFigure, wideFigure, broadGame} {
+		for _, width := range []float32{phoneFigure, wideFigure, lowLevel, broadGame} {
 			frame := figureFrame(s, width)
 			require.Empty(t, draw.Check(frame), "%v %s", width, s.Link())
 			drawn := unspaced(strings.Join(drawnWords(frame), ""))
@@ -94,10 +97,12 @@ func TestEveryDesignOfALevelRestsOnItsVerdict(t *testing.T) {
 
 func TestALevelFitsAPhoneAndLeadsToItsAnswer(t *testing.T) {
 	const screen, heading = 844, 38
+	const lowRoom, lowScale = 460 - 40, 714.0 / lowLevel // as in web/css/games.css
 	eachRound(t, func(t *testing.T, s *Session) {
 		for _, lang := range []string{"ru", "en"} {
 			perform(t, s, "lang "+lang)
 			assert.LessOrEqual(t, s.FigureHeight(phoneFigure), float32(screen-heading), lang)
+			assert.LessOrEqual(t, s.FigureHeight(lowLevel)*lowScale, float32(lowRoom), lang)
 		}
 		assert.Equal(t, "machine hint", boardOf(s).Level.Help.Line)
 		for _, command := range []string{"machine by-hand", "machine hint", "machine solve"} {
@@ -140,6 +145,20 @@ func TestALevelsPictureShowsWhatItsAccidentRestsOn(t *testing.T) {
 	}
 }
 
+func TestATombstonesNoteHasRoomInEveryLayout(t *testing.T) {
+	for _, keys := range []string{"round=outage&clock=16s", "design=7d&clock=20s"} {
+		s := open(t, Options{Chrome: Canvas})
+		require.NoError(t, s.OpenLink("#ui=bare&by=ghost&lesson=level-erasure&"+keys))
+		for _, lang := range []string{"ru", "en"} {
+			perform(t, s, "lang "+lang)
+			for _, width := range []float32{phoneFigure, lowLevel, broadGame} {
+				assert.NotEmpty(t, labelsLike(figureFrame(s, width), "∅.+"), "%s %s %v",
+					keys, lang, width)
+			}
+		}
+	}
+}
+
 func TestALevelStrikesOutOnlyWhatADiskHasLost(t *testing.T) {
 	s := openMachine(t, "level-orders")
 	perform(t, s, "lang en; motion none; machine round=crashes; machine attack")
@@ -159,7 +178,7 @@ func TestEveryGameFitsALaptop(t *testing.T) {
 		s := openMachine(t, l.ID)
 		perform(t, s, "lang ru; motion none; machine tour")
 		assert.LessOrEqual(t, s.FigureHeight(broadGame), float32(window-controls), l.ID)
-		for _, width := range []float32{780, broadGame} {
+		for _, width := range []float32{780, lowLevel, broadGame} {
 			assert.Empty(t, draw.Check(figureFrame(s, width)), "%s %v", l.ID, width)
 		}
 	}

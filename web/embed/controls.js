@@ -118,7 +118,7 @@ export class Controls {
     this.#showTime(state);
     this.#stepping.show(state);
     this.#row.classList.toggle("stepped", !!state.steps);
-    if (state.game?.level && !this.#taught.parentNode) this.#row.before(this.#taught);
+    if (state.game?.level && !this.#taught.parentNode) this.#share.before(this.#taught);
     showTaught(this.#taught, state.game?.level?.scene, language);
     this.#showShare(state);
     this.#showTakeBack(state);

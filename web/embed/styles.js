@@ -111,9 +111,14 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .back::before { content: ""; display: inline-block; width: 16px; height: 16px; margin-right: 5px;
   vertical-align: -3px; background: currentColor; clip-path: path("M1 6 6 1v4h4a5 5 0 0 1 0 10H5v-2h5\
   a3 3 0 0 0 0-6H6v4z"); }
-.taught { display: block; width: fit-content; padding: 10px 14px; color: inherit; font-weight: 600; line-height: 20px; }
-.taught::after { content: " →" / ""; }
+.taught { padding: 3px 0 3px 14px; color: inherit; font-weight: 600; }
+.taught::after { content: "\u00a0→" / ""; }
 .row .share { flex: 0 1 auto; padding: 0 14px; text-align: left; }
+@media (max-width: 639px) { /* the link to the book follows the controls, as a caption does */
+  .row:has(.taught:not([hidden])) { flex-wrap: wrap; height: auto; }
+  .taught { order: 1; width: 100%; padding-block: 10px; font-size: 14px; }
+  .taught:not([hidden]) + .share { flex: 1; }
+}
 :is(.back, .share):hover { text-decoration: underline; }
 .row .back.urged { border-radius: 20px; box-shadow: inset 0 0 0 1.5px; }
 .back[aria-disabled] { opacity: .35; text-decoration: none; cursor: default; }

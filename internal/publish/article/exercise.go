@@ -23,7 +23,8 @@ type exercise struct {
 	typed    string // the parameter of the control, if the reader can type its value
 	lastStop string // of the lesson, in the range of a figure that shows steps
 	machine  bool
-	hasCards bool            // it is a machine that draws its own line and time bar
+	hasCards bool // it is a machine that draws its own line and time bar
+	isLevel  bool
 	list     *inventory.List // nil unless it has terms or renames
 	texts    *i18n.Texts
 }
@@ -110,6 +111,7 @@ func (f *Figure) readExercise(s *app.Session) {
 	report := s.FigureReport()
 	f.machine = report.Offer.Machine != nil
 	f.hasCards = f.machine && report.Offer.Machine.Game != nil
+	f.isLevel = f.hasCards && report.Offer.Machine.Game.Level != nil
 	f.waits = nil
 	if f.IsStepped() {
 		f.lastStop = s.Status().Figure.Still

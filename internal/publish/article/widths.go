@@ -4,8 +4,8 @@ package article
 const (
 	wideWidth   = 720
 	narrowWidth = 360
-	// With Options.RoomyGames, these replace wideWidth. Both have the board beside the picture.
-	gameWidth, broadGameWidth = 780, 1040
+	// With Options.RoomyGames, these replace wideWidth. All have the board beside the picture.
+	gameWidth, lowLevelWidth, broadGameWidth = 780, 910, 1040
 )
 
 // layout is a width in which a figure is drawn and recorded, and the windows that get it.
@@ -18,8 +18,13 @@ type layout struct {
 // web/css/games.css has the same queries.
 func (f *Figure) layouts(o Options) []layout {
 	if o.RoomyGames && f.hasCards {
-		return []layout{{width: narrowWidth, media: "(max-width: 639px)"},
-			{width: broadGameWidth, media: "(min-width: 1000px)"}, {width: gameWidth}}
+		list := []layout{{width: narrowWidth, media: "(max-width: 639px)"},
+			{width: broadGameWidth, media: "(min-width: 1000px)"}}
+		if f.isLevel {
+			list = append(list,
+				layout{width: lowLevelWidth, media: "(min-width: 720px) and (max-height: 500px)"})
+		}
+		return append(list, layout{width: gameWidth})
 	}
 	return []layout{{width: narrowWidth, media: "(max-width: 520px)"}, {width: wideWidth}}
 }

@@ -117,6 +117,8 @@ func (b *Board) rows(stage draw.Pt) (line, bar float32) {
 	switch {
 	case b.IsBeside && b.Level == nil:
 		return columnLineRow, barRow
+	case b.Alone && b.Level != nil && stage.X >= levelLineFrom:
+		return lineRow, barRow
 	case b.Alone && stage.X < inLineFrom:
 		return narrowLineRow, barRow
 	case b.Alone:

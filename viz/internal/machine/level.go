@@ -18,12 +18,17 @@ const (
 	levelHead, levelColumn = 36, 270
 	smallWords             = 12
 	promisePad, statusRow  = 7, 20
-	triesRow, tryHeight    = 46, 40
+	triesRow, tryHeight    = 40, 34
 	wonRadius              = 6
-	clearWidth             = 150
 	// A column takes this share of a wide board, up to levelColumnMost.
 	levelColumnShare, levelColumnMost = 0.375, 350
 	lowestPicture                     = 150
+	// From this width on, the tries stand beside the title, and need no row.
+	triesInHeadFrom = 880
+	// A level's line has its whole row, so from this width of the picture on, two lines hold it.
+	levelLineFrom = 540
+	// airMost is the most that a column with height to spare adds to each of its gaps.
+	airMost = 10
 )
 
 // Level is what a level has around its picture, in place of a board's dares and cards.
@@ -88,25 +93,31 @@ func (l *Level) around(middle invite.Moves) (all invite.Moves) {
 // of the whole area.
 func (l *Level) Draw(k ui.Kit, area draw.Box, title string, isBeside bool) (draw.Box, float32) {
 	head, rest := area.CutTop(levelHead, 0)
-	l.drawHead(k, head.Pad(margin, 0), title, isBeside)
+	tries := l.drawHead(k, head.Pad(margin, 0), title)
 	if isBeside {
-		tries, rest := rest.CutBottom(triesRow, 0)
-		l.drawTries(k, tries.Pad(margin, 0))
+		if area.W < triesInHeadFrom {
+			tries, rest = rest.CutBottom(triesRow, 0)
+			tries = tries.Pad(margin, 0)
+		} else {
+			_, rest = rest.CutTop(leadingExtra, 0)
+		}
+		l.drawTries(k, tries)
 		width := min(max(float32(int(area.W*levelColumnShare)), levelColumn), levelColumnMost)
 		column, rest := rest.CutRight(width+margin, 0)
 		column.W = width
-		return rest, levelHead + triesRow + l.drawColumn(k, column)
+		return rest, area.H - column.H + l.drawColumn(k, column)
 	}
 	inner := rest.Pad(margin, 0)
 	cards := l.drawPromisesInRow(k, inner) + invite.Gap
 	controls := l.controlsHeight(k.T, inner.W, false)
-	l.drawControls(k, draw.B(inner.X, inner.Bottom()-controls, inner.W, controls), false)
+	l.drawControls(k, draw.B(inner.X, inner.Bottom()-controls, inner.W, controls), false, 0)
 	rest.Y += cards
 	rest.H = max(rest.H-cards-controls, lowestPicture)
 	return rest, levelHead + cards + controls + lowestPicture
 }
 
-func (l *Level) drawHead(k ui.Kit, row draw.Box, title string, isBeside bool) {
+// drawHead returns the room between the title and the rounds.
+func (l *Level) drawHead(k ui.Kit, row draw.Box, title string) (spare draw.Box) {
 	for _, tab := range slices.Backward(l.Rounds) {
 		var place draw.Box
 		place, row = row.CutRight(invite.Height, invite.Gap)
@@ -119,11 +130,7 @@ func (l *Level) drawHead(k ui.Kit, row draw.Box, title string, isBeside bool) {
 			})
 		}
 	}
-	if isBeside {
-		var link draw.Box
-		link, row = row.CutRight(clearWidth, invite.Gap)
-		drawLink(k, &l.Clear, link)
-	}
+	row, spare = row.CutLeft(min(dareWords(k.T).Width(title)+2*tickPitch, row.W), 0)
 	note(k, "title", "", row, func() {
 		words, text := dareWords(k.T), row
 		if l.IsWon {
@@ -134,20 +141,29 @@ func (l *Level) drawHead(k ui.Kit, row draw.Box, title string, isBeside bool) {
 		}
 		writeFitted(k, text, title, words)
 	})
+	return spare
 }
 
-// drawColumn returns the height that it takes.
-func (l *Level) drawColumn(k ui.Kit, column draw.Box) float32 {
+// drawColumn spreads its parts over the height that it has, and returns the least that it needs.
+func (l *Level) drawColumn(k ui.Kit, column draw.Box) (least float32) {
+	const aroundPrice = 2
+	least = invite.Gap + l.controlsHeight(k.T, column.W, true)
+	for i := range l.Promises {
+		least += l.Promises[i].height(k.T, column.W) + rowGap
+	}
+	dials := l.placeDials(k.T, draw.B(0, 0, column.W, 0), 0)
+	gaps := len(l.Promises) + int(dials[len(dials)-1].Bottom())/dialRow + aroundPrice
+	air := float32(min(max(int(column.H-least)/gaps, 0), airMost))
 	y := column.Y + invite.Gap
 	var places []draw.Box
 	for i := range l.Promises {
-		places = append(places, draw.B(column.X, y, column.W, l.Promises[i].height(k.T, column.W)))
+		height := l.Promises[i].height(k.T, column.W) + air
+		places = append(places, draw.B(column.X, y, column.W, height))
 		y += places[i].H + rowGap
 	}
-	l.drawPromises(k, places)
-	controls := l.controlsHeight(k.T, column.W, true)
-	l.drawControls(k, draw.B(column.X, y, column.W, controls), true)
-	return y + controls - column.Y
+	l.drawPromises(k, places, air)
+	l.drawControls(k, draw.B(column.X, y, column.W, max(column.H, least)), true, air)
+	return least
 }
 
 // drawPromisesInRow returns the height that they take.
@@ -161,17 +177,17 @@ func (l *Level) drawPromisesInRow(k ui.Kit, room draw.Box) (height float32) {
 		x := room.X + float32(float32(i)*pitch)
 		places = append(places, draw.B(x, room.Y, pitch-invite.Gap, height))
 	}
-	l.drawPromises(k, places)
+	l.drawPromises(k, places, 0)
 	return height
 }
 
-func (l *Level) drawPromises(k ui.Kit, places []draw.Box) {
+func (l *Level) drawPromises(k ui.Kit, places []draw.Box, air float32) {
 	if l.Ruling.Title != "" {
 		l.Ruling.draw(k, places[0].Join(places[len(places)-1]))
 		return
 	}
 	for i, place := range places {
-		l.Promises[i].draw(k, i, place)
+		l.Promises[i].draw(k, i, place, air)
 	}
 }
 
@@ -186,9 +202,9 @@ func (p *Promise) height(t *theme.Theme, width float32) float32 {
 		2*leadingExtra
 }
 
-func (p *Promise) draw(k ui.Kit, index int, b draw.Box) {
+func (p *Promise) draw(k ui.Kit, index int, b draw.Box, air float32) {
 	titleWords, faultsWords := promiseWords(k.T)
-	status, rest := b.Pad(promisePad, leadingExtra).CutBottom(statusRow, 0)
+	status, rest := b.Pad(promisePad, leadingExtra+air/2).CutBottom(statusRow, 0)
 	title, faults := rest.CutTop(textHeight(p.Title, titleWords, rest.W), 0)
 	faults.H = textHeight(p.Faults, faultsWords, rest.W)
 	statusWords := k.T.Words(theme.Lead).Bold().In(verdict.Ink(k.T, p.Tone))
@@ -214,13 +230,9 @@ func (p *Promise) draw(k ui.Kit, index int, b draw.Box) {
 
 // drawTries draws the latest ones that fit.
 func (l *Level) drawTries(k ui.Kit, row draw.Box) {
-	if len(l.Tries) == 0 {
-		return
-	}
-	row.H = tryHeight
+	row = row.Pad(0, (row.H-tryHeight)/2)
 	words := k.T.Words(smallWords)
 	label, row := row.CutLeft(words.Width(l.TriesLabel)+1, rowGap)
-	note(k, "tries", "", label, func() { k.TextIn(label, l.TriesLabel, words.In(k.T.Mute)) })
 	widthOf := func(try Try) float32 {
 		return max(words.Bold().Width(try.Press.Label), words.Width(try.Result)) + 2*promisePad + 1
 	}
@@ -228,6 +240,10 @@ func (l *Level) drawTries(k ui.Kit, row draw.Box) {
 	for left := row.W; first > 0 && widthOf(l.Tries[first-1]) <= left; first-- {
 		left -= widthOf(l.Tries[first-1]) + invite.Gap
 	}
+	if first == len(l.Tries) {
+		return
+	}
+	note(k, "tries", "", label, func() { k.TextIn(label, l.TriesLabel, words.In(k.T.Mute)) })
 	for _, try := range l.Tries[first:] {
 		var place draw.Box
 		place, row = row.CutLeft(widthOf(try), invite.Gap)
@@ -240,7 +256,7 @@ func (try *Try) draw(k ui.Kit, b draw.Box, words draw.Words) {
 	if try.Press.Chosen {
 		edge = k.T.Ink
 	}
-	inner := b.Pad(promisePad, leadingExtra)
+	inner := b.Pad(promisePad, 1)
 	upper, lower := inner.CutTop(inner.H/2, 0)
 	note(k, try.Press.Line, "", b, func() {
 		k.Rect(b, draw.Fill(k.T.Card).Edged(edge, 1).Round(rowGap))

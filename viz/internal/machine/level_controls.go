@@ -29,8 +29,8 @@ func dialWidths(t *theme.Theme, dial invite.Moves) (values, whole float32) {
 }
 
 // placeDials puts two in a row where they fit, and makes them as equal as it can.
-func (l *Level) placeDials(t *theme.Theme, room draw.Box) (places []draw.Box) {
-	for y := room.Y; len(places) < len(l.Dials); y += dialRow {
+func (l *Level) placeDials(t *theme.Theme, room draw.Box, air float32) (places []draw.Box) {
+	for y := room.Y + air; len(places) < len(l.Dials); y += dialRow + air {
 		row, left := draw.B(room.X, y, room.W, dialRow), l.Dials[len(places):]
 		_, first := dialWidths(t, left[0])
 		_, second := dialWidths(t, left[min(1, len(left)-1)])
@@ -46,8 +46,8 @@ func (l *Level) placeDials(t *theme.Theme, room draw.Box) (places []draw.Box) {
 
 // controlsHeight is that of the dials and the buttons. A column has the price too.
 func (l *Level) controlsHeight(t *theme.Theme, width float32, isColumn bool) float32 {
-	const linkRows = 2
-	places := l.placeDials(t, draw.B(0, 0, width, 0))
+	const linkRows = 3
+	places := l.placeDials(t, draw.B(0, 0, width, 0), 0)
 	height := places[len(places)-1].Bottom() + mainRow
 	if isColumn {
 		return height + rowGap + l.Price.height() + linkRows*linkRow
@@ -55,20 +55,21 @@ func (l *Level) controlsHeight(t *theme.Theme, width float32, isColumn bool) flo
 	return height + linkRow
 }
 
-func (l *Level) drawControls(k ui.Kit, room draw.Box, isColumn bool) {
+func (l *Level) drawControls(k ui.Kit, room draw.Box, isColumn bool, air float32) {
 	const mainShare, giveUpShare = 0.56, 0.72
-	places := l.placeDials(k.T, room)
+	places := l.placeDials(k.T, room, air)
 	for i, place := range places {
 		drawDial(k, l.Dials[i], place)
 	}
 	_, room = room.CutTop(places[len(places)-1].Bottom()-room.Y, 0)
 	var main, other, giveUp draw.Box
 	if isColumn {
-		_, room = room.CutTop(rowGap, 0)
+		_, room = room.CutTop(rowGap, air)
 		l.Price.draw(k, room)
-		_, room = room.CutTop(l.Price.height(), 0)
+		_, room = room.CutTop(l.Price.height(), air)
 		main, room = room.CutTop(mainRow, 0)
 		room, giveUp = room.CutTop(linkRow, 0)
+		giveUp.H = linkRow
 		if other = room; l.Help.Line != "" {
 			other, room = room.CutLeft(room.W*mainShare, invite.Gap)
 		}
@@ -86,7 +87,10 @@ func (l *Level) drawControls(k ui.Kit, room draw.Box, isColumn bool) {
 	}
 	drawLink(k, &l.Other, other)
 	drawLink(k, &l.GiveUp, giveUp)
-	if !isColumn && l.GiveUp.Line == "" { // the head has no room for it
+	if l.GiveUp.Line == "" {
+		drawLink(k, &l.Clear, giveUp)
+	} else if isColumn {
+		giveUp.Y += linkRow
 		drawLink(k, &l.Clear, giveUp)
 	}
 	drawLink(k, &l.Help, room)
