@@ -1,6 +1,8 @@
 package desktop
 
 import (
+	"strings"
+
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -118,6 +120,9 @@ func (v figureView) drawShare(row draw.Box) {
 	b, _ := row.CutRight(words.Width(label)+2*controlsGap, 0)
 	v.offerButton(pageStop{id: v.id("share"), label: label, box: b,
 		press: func() { v.copyAddress(v.TourLink()) }})
+	if words.Width(label) > b.W { // its verb is enough
+		label, _, _ = strings.Cut(label, " ")
+	}
 	if v.visible(b) {
 		v.kit.TextIn(b, label, words)
 	}

@@ -4,9 +4,10 @@ import "highwater/viz/draw"
 
 // A chapter's machine or level leaves the column, as in web/css/games.css.
 const (
-	gameFigure, lowLevelFigure, broadGameFigure = 780, 910, 1040
-	lowLevelScale, mostGameScale                = 0.79, 1.2
-	// In a view up to this height, a level gets its low layout.
+	gameFigure, lowLevelFigure, broadGameFigure = 780, 840, 1040
+	mostGameScale                               = 1.2
+	// In a view up to this height, a level gets its low layout. That is narrower than the page's,
+	// so that it keeps leastScale.
 	lowLevelView = 500
 )
 
@@ -22,7 +23,7 @@ func (v figureView) gameRoom() float32 {
 // layoutWidth is the one in which the figure is drawn, before it is scaled.
 func (v figureView) layoutWidth() float32 {
 	switch room := v.gameRoom(); {
-	case room > 0 && v.Level() != nil && v.view.H <= lowLevelView:
+	case room >= lowLevelFigure*leastScale && v.Level() != nil && v.view.H <= lowLevelView:
 		return lowLevelFigure
 	case room >= broadGameFigure*lowScale:
 		return broadGameFigure
@@ -36,7 +37,7 @@ func (v figureView) layoutWidth() float32 {
 func (v figureView) placeGame(under float32) draw.Box {
 	least := float32(lowScale)
 	if v.Frame.W == lowLevelFigure {
-		least = lowLevelScale
+		least = leastScale
 	}
 	scale := min(v.gameRoom()/v.Frame.W, mostGameScale, max((v.view.H-under)/v.Frame.H, least))
 	b := v.row(float32(int(v.Frame.H * scale)))

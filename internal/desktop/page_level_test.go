@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/viz/draw"
 )
 
 func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
@@ -24,6 +26,7 @@ func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	reach("Let the ghost try")
 	assert.Equal(t, u.say("level.attack-again"), u.book.page.hand.focus.label)
 	assert.Contains(t, u.text(), "Share my design")
+	assert.Contains(t, u.text(), "Step by step")
 	u.click("Replication › “All” can be a single broker\u00a0→")
 	assert.Equal(t, "replication", u.book.page.chapter.ID)
 	u.Close()
@@ -49,6 +52,15 @@ func TestALevelIsSavedAndEndsTheBook(t *testing.T) {
 	assert.Contains(t, u.text(), "A shared design")
 	assert.Contains(t, u.text(), "min.insync.replicas : 1")
 	assert.Empty(t, u.settings.Levels)
+}
+
+func TestALevelIsLowAndLegibleInALowWindow(t *testing.T) {
+	u := launch(t, Options{Args: []string{defaultSite + "en/articles/design/"}})
+	u.size = draw.P(760, 460)
+	u.look()
+	u.tabToPage("Let the ghost try")
+	assert.Empty(t, draw.Check(u.look()))
+	assert.Less(t, u.book.page.figures[0].box.H, u.size.Y)
 }
 
 func TestEveryAccidentsSceneIsInTheBook(t *testing.T) {

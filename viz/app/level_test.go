@@ -14,8 +14,8 @@ import (
 )
 
 // broadGame is the width of a machine or a level in a chapter on a laptop, and lowLevel that of
-// a level in a low window.
-const broadGame, lowLevel = 1040, 910
+// a level on a low page.
+const broadGame, lowLevel, lowLevelInWindow = 1040, 910, 840
 
 // builtInLevels lists the built-in levels.
 func builtInLevels(t testing.TB) (names []string) {
@@ -62,7 +62,8 @@ func assertLevelIsWhole(t *testing.T, s *Session) {
 		for _, value := range slices.Concat(board.Level.Dials...) {
 			texts = append(texts, value.Setting, value.Label)
 		}
-		for _, width := range []float32{phoneFigure, wideFigure, lowLevel, broadGame} {
+		widths := []float32{phoneFigure, wideFigure, lowLevelInWindow, lowLevel, broadGame}
+		for _, width := range widths {
 			frame := figureFrame(s, width)
 			require.Empty(t, draw.Check(frame), "%v %s", width, s.Link())
 			drawn := unspaced(strings.Join(drawnWords(frame), ""))

@@ -24,9 +24,9 @@ const (
 	levelColumnShare, levelColumnMost = 0.375, 350
 	lowestPicture                     = 150
 	// From this width on, the tries stand beside the title, and need no row.
-	triesInHeadFrom = 880
+	triesInHeadFrom = 840
 	// A level's line has its whole row, so from this width of the picture on, two lines hold it.
-	levelLineFrom = 540
+	levelLineFrom = 510
 	// airMost is the most that a column with height to spare adds to each of its gaps.
 	airMost = 10
 )

@@ -87,10 +87,10 @@ func (l *Level) drawControls(k ui.Kit, room draw.Box, isColumn bool, air float32
 	}
 	drawLink(k, &l.Other, other)
 	drawLink(k, &l.GiveUp, giveUp)
-	if l.GiveUp.Line == "" {
-		drawLink(k, &l.Clear, giveUp)
-	} else if isColumn {
+	if isColumn {
 		giveUp.Y += linkRow
+	}
+	if isColumn || l.GiveUp.Line == "" { // a phone has no row for it
 		drawLink(k, &l.Clear, giveUp)
 	}
 	drawLink(k, &l.Help, room)
