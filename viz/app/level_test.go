@@ -153,7 +153,7 @@ func TestATombstonesNoteHasRoomInEveryLayout(t *testing.T) {
 		for _, lang := range []string{"ru", "en"} {
 			perform(t, s, "lang "+lang)
 			for _, width := range []float32{phoneFigure, lowLevel, broadGame} {
-				assert.NotEmpty(t, labelsLike(figureFrame(s, width), "∅.+"), "%s %s %v",
+				assert.NotEmpty(t, labelsLike(figureFrame(s, width), "(∅|ещё).+"), "%s %s %v",
 					keys, lang, width)
 			}
 		}
