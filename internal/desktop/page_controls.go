@@ -30,6 +30,7 @@ func (v figureView) drawControls(row draw.Box) {
 		back, row = row.CutRight(max(width, leastWidth), controlsGap)
 	}
 	if v.Game() != nil {
+		back.X, lesson.X = menu.X-back.W, back.X // the link comes and goes, and the way back stays
 		v.drawShare(row)
 	} else if v.IsStepped {
 		v.drawStepControls(row)
@@ -40,10 +41,13 @@ func (v figureView) drawControls(row draw.Box) {
 			v.drawTimeline(v.drawStopButtons(bar))
 		}
 	}
+	if v.OffersLesson() && lesson.X < back.X { // in the order of Tab
+		v.drawLessonButton(lesson)
+	}
 	if key != "" {
 		v.drawTakeBack(back, v.say(key), usable)
 	}
-	if v.OffersLesson() {
+	if v.OffersLesson() && lesson.X >= back.X {
 		v.drawLessonButton(lesson)
 	}
 	v.drawMenuButton(menu)

@@ -46,7 +46,7 @@ func TestALevelFitsALowWindowAtItsAccident(t *testing.T) {
 	p.visit(siteURL + "ru/articles/design/")
 	p.showLevel(tallest)
 	p.pressPart(machineButton("attack"))
-	p.await("both links", `part("f", ".taught:not([hidden])") && part("f", ".menu > a")`)
+	p.await("both links", `part("f", ".taught:not([hidden])") && part("f", ".offer > a")`)
 	assert.LessOrEqual(t, eval[int](p, "f.offsetHeight"), 460)
 }
 

@@ -118,7 +118,7 @@ func TestAnAccidentIsReplayedInTheOtherWorldRewoundAndShared(t *testing.T) {
 			p.do(`f.scrollIntoView()`)
 			p.pressPart(machineButton("solve"))
 			p.awaitState(`acks=1: Orders lost: 2.*Done.*Broker 2, leader`)
-			assertValue(p, "Step by step", `part("f", ".menu > a").textContent`)
+			assertValue(p, "Step by step", `part("f", ".offer > a").textContent`)
 			p.pressPart(machineButton("why"))
 			p.await("the causes, told", announcedText+`.includes("Switch off 1")`)
 			p.look(name + "-why")

@@ -60,6 +60,8 @@ export class Controls {
   #share = create("button", { type: "button", className: "share" });
   /** The key of its text while it tells what it has done. */ #shareKey = "";
   #taught = create("a", { className: "taught", hidden: true });
+  /** A game's "Step by step" comes and goes here, where it moves no button. */
+  #offer = create("span", { className: "offer" });
   #row = create("div", { className: "row" });
   /** It holds play and the slider over a bar that the picture draws. */
   #timeBar = create("div", { className: "time" });
@@ -96,7 +98,7 @@ export class Controls {
     this.#line.part.add("line");
     const { previous, next, counter, list } = this.#stepping;
     row.append(this.#play, previous, next, this.timeline.element, counter, this.#share,
-      this.#takeBack, this.#menu.element);
+      this.#offer, this.#takeBack, this.#menu.element);
     keepKeysFromSlides(row);
     keepKeysFromSlides(this.#timeBar);
     this.element.append(this.#line, this.value.row, row, list, this.#refusal, this.#announced);
@@ -128,7 +130,7 @@ export class Controls {
     this.#showAhead(state);
     const typing = { key: "type-value", choose: () => this.value.startTyping() };
     this.#menu.show(language, { href: failed ? "" : state.href, inSight: state.offersLesson,
-      key: state.steps ? "open-step" : "lesson" },
+      key: state.steps ? "open-step" : "lesson", place: state.game && this.#offer },
       [...this.value.takesTyping ? [typing] : [], ...state.items]);
   }
 

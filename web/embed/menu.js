@@ -92,15 +92,16 @@ export class Menu {
 
   /**
    * @param {string} language
-   * @param {{href: string, inSight: boolean, key: string}} lesson its address is empty if it has no page
+   * @param {{href: string, inSight: boolean, key: string, place?: HTMLElement}} lesson its address is
+   *   empty if it has no page. In sight, it stands in its place, or else beside the menu's button.
    * @param {Item[]} items
    */
-  show(language, { href, inSight, key }, items) {
+  show(language, { href, inSight, key, place = this.element }, items) {
     this.#language = language;
     this.#items = items;
     this.element.hidden = !href && !items.length;
     this.#button.hidden = inSight && !items.length;
-    const holder = inSight ? this.element : this.#list;
+    const holder = inSight ? place : this.#list;
     if (this.#link.parentNode !== holder) holder.prepend(this.#link);
     setAttributes(this.#button, { "aria-label": word(language, "more") });
     setText(this.#link, word(language, key));

@@ -117,15 +117,20 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 @media (max-width: 639px) { /* the link to the book follows the controls, as a caption does */
   .row:has(.taught:not([hidden])) { flex-wrap: wrap; height: auto; }
   .taught { order: 1; width: 100%; padding-block: 10px; font-size: 14px; }
-  .taught:not([hidden]) + .share { flex: 1; }
+  .taught:not([hidden]) + .share { flex: 3; }
 }
 :is(.back, .share):hover { text-decoration: underline; }
 .row .back.urged { border-radius: 20px; box-shadow: inset 0 0 0 1.5px; }
 .back[aria-disabled] { opacity: .35; text-decoration: none; cursor: default; }
 .menu { position: relative; display: flex; margin-left: auto; }
-.menu > a { padding-left: 10px; color: inherit; line-height: 40px; white-space: nowrap; text-underline-offset: 3px; }
+.offer { flex: 1; text-align: right; }
+.offer:empty { display: none; }
+.offer > a { display: inline-block; padding-right: 4px; }
+:is(.menu, .offer) > a { padding-left: 10px; color: inherit; line-height: 40px; white-space: nowrap; text-underline-offset: 3px; }
 @media (max-width: 440px) { /* the link and the slider need the room */
-  .row:has(.menu > a):has(.back:not([hidden])) { gap: 0; font-size: 12px; }
+  .row:has(.menu > a):has(.back:not([hidden])), :host([machine="cards"]) .row {
+    gap: 0; font-size: 12px; }
+  .row .share { padding-right: 0; }
 }
 .back:not([hidden]) + .menu { margin-left: -8px; }
 .row .more { display: block; width: 40px; background: radial-gradient(circle, currentColor 2px,
