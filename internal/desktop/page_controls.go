@@ -1,6 +1,8 @@
 package desktop
 
 import (
+	"strings"
+
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -28,6 +30,7 @@ func (v figureView) drawControls(row draw.Box) {
 		back, row = row.CutRight(max(width, leastWidth), controlsGap)
 	}
 	if v.Game() != nil {
+		back.X, lesson.X = menu.X-back.W, back.X // the link comes and goes, and the way back stays
 		v.drawShare(row)
 	} else if v.IsStepped {
 		v.drawStepControls(row)
@@ -38,10 +41,13 @@ func (v figureView) drawControls(row draw.Box) {
 			v.drawTimeline(v.drawStopButtons(bar))
 		}
 	}
+	if v.OffersLesson() && lesson.X < back.X { // in the order of Tab
+		v.drawLessonButton(lesson)
+	}
 	if key != "" {
 		v.drawTakeBack(back, v.say(key), usable)
 	}
-	if v.OffersLesson() {
+	if v.OffersLesson() && lesson.X >= back.X {
 		v.drawLessonButton(lesson)
 	}
 	v.drawMenuButton(menu)
@@ -118,6 +124,9 @@ func (v figureView) drawShare(row draw.Box) {
 	b, _ := row.CutRight(words.Width(label)+2*controlsGap, 0)
 	v.offerButton(pageStop{id: v.id("share"), label: label, box: b,
 		press: func() { v.copyAddress(v.TourLink()) }})
+	if words.Width(label) > b.W { // its verb is enough
+		label, _, _ = strings.Cut(label, " ")
+	}
 	if v.visible(b) {
 		v.kit.TextIn(b, label, words)
 	}
