@@ -59,6 +59,11 @@ func TestReleasedLevelAndShopAreKept(t *testing.T) {
 	}
 }
 
+func TestReleasedGameIsKept(t *testing.T) {
+	u := launchWithReleasedSettings(t, released.DirA8dde53f, defaultSite+deletedKeyMachine)
+	assert.Regexp(t, "off.*b2.*delete", u.moves())
+}
+
 // checkSettings wants the lesson, stop, language, theme and, if given, variant behind a button.
 func checkSettings(t *testing.T, dir, button string, want ...string) *user {
 	u := launchWithReleasedSettings(t, dir)

@@ -53,9 +53,7 @@ func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
 			p.open(link.Link)
 		}
 		p.atRest()
-		var got app.Status
-		text := eval[string](p, "JSON.stringify(highwater.last)")
-		require.NoError(t, json.Unmarshal([]byte(text), &got))
+		got := p.wholeStatus()
 		t.Run(link.Name, func(t *testing.T) { link.Check(t, got) })
 	}
 }
@@ -132,8 +130,18 @@ func TestReleasedFileMessages(t *testing.T) {
 
 func TestReleasedLinksToStepsShowThem(t *testing.T) {
 	p := newTab(t, setup{})
-	for _, link := range released.Read[released.Link](t, "links.json", released.Dir8a5aeb5a) {
-		p.open(link.Link)
-		p.await(link.Name, "highwater.last.turn?.last > 0")
+	for _, link := range released.Read[released.Link](t, "links.json", released.Dir8a5aeb5a,
+		released.DirA8dde53f) {
+		if strings.Contains(link.Link, "&steps=") {
+			p.open(link.Link)
+			p.await(link.Name, "highwater.last.turn?.last > 0")
+			link.Check(t, p.wholeStatus())
+		}
 	}
+}
+
+func (p *tab) wholeStatus() (status app.Status) {
+	text := eval[string](p, "JSON.stringify(highwater.last)")
+	require.NoError(p.t, json.Unmarshal([]byte(text), &status))
+	return status
 }

@@ -19,7 +19,7 @@ import (
 const (
 	outputDir     = "dist/review"
 	renderer      = "tests/review/render"
-	latestRelease = "8a5aeb5a"
+	latestRelease = "a8dde53f"
 )
 
 // request is the command line.

@@ -50,7 +50,7 @@ func playGame(t *testing.T, link string) playedGame {
 }
 
 func TestReleasedGamesPlayToTheirCards(t *testing.T) {
-	for _, release := range []string{"67625bfe", "8a5aeb5a"} {
+	for _, release := range []string{"67625bfe", "8a5aeb5a", "a8dde53f"} {
 		text, err := os.ReadFile("../../tests/testdata/released/" + release + "/games.json")
 		require.NoError(t, err)
 		var games []playedGame

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -29,11 +30,12 @@ const (
 	Dir67625bfe = Dir + "/67625bfe"
 	Dir7b9989c3 = Dir + "/7b9989c3"
 	Dir8a5aeb5a = Dir + "/8a5aeb5a"
+	DirA8dde53f = Dir + "/a8dde53f"
 )
 
 // Dirs has a directory for each release with names, links, commands and runs.
 var Dirs = []string{Dir, Dir3425614a, DirBc47ebae, Dir0f2c8a04, Dir1ce5c472, Dir26caff11,
-	Dir8989d5c7, Dir67625bfe, Dir7b9989c3, Dir8a5aeb5a}
+	Dir8989d5c7, Dir67625bfe, Dir7b9989c3, Dir8a5aeb5a, DirA8dde53f}
 
 // Read decodes the JSON lists of that name in the given directories.
 func Read[T any](t testing.TB, name string, dirs ...string) (all []T) {
@@ -113,6 +115,9 @@ func Links(t testing.TB) []Link {
 	return links
 }
 
+// questionKeys matches the record that a link follows, and its "What if".
+var questionKeys = regexp.MustCompile(`&(follow|whatif)=[^&]+`)
+
 // Check compares the status after opening the link with what the link showed when it was made.
 func (l Link) Check(t testing.TB, got app.Status) {
 	t.Helper()
@@ -134,6 +139,9 @@ func (l Link) Check(t testing.TB, got app.Status) {
 	}
 	if strings.Contains(l.Link, "&steps=") { // the step on which an address lands may change
 		assert.NotNil(t, got.Turn, "Step by step is not open")
+		for _, question := range questionKeys.FindAllString(l.Link, -1) {
+			assert.Contains(t, got.Link, question)
+		}
 		return
 	}
 	assert.Equal(t, want.Stop, got.Stop)

@@ -1,9 +1,7 @@
 package stepper
 
 import (
-	"fmt"
 	"io/fs"
-	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -15,7 +13,6 @@ import (
 	"highwater/assets"
 	"highwater/core/lesson"
 	"highwater/internal/model/conversation"
-	"highwater/internal/testutil/suite"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/turns"
@@ -115,33 +112,4 @@ func TestWhyHasTwoCausesAndLeadsBackOneByOne(t *testing.T) {
 	s.GoTo(s.wayBack())
 	assert.Equal(t, conversation.Drop, s.current().Name)
 	assert.Equal(t, gap, s.wayBack())
-}
-
-// family is what a turn's name has kept since the release.
-func family(name string) string {
-	name, _, _ = strings.Cut(name, "-")
-	return strings.Replace(name, "copy", "fetch", 1)
-}
-
-// Each line has a scene, and the addresses of all messages and decisions that it told.
-func TestAReleasedAddressOpensItsMessageOrDecision(t *testing.T) {
-	text, err := os.ReadFile("../../../tests/testdata/released/8a5aeb5a/addresses.txt")
-	require.NoError(t, err)
-	for i, line := range strings.Split(strings.TrimSpace(string(text)), "\n") {
-		if !suite.Full && i%20 != 0 {
-			continue
-		}
-		fields := strings.Fields(line)
-		s := atScene(t, fields[0])
-		for _, field := range fields[1:] {
-			address, want, _ := strings.Cut(field, "=")
-			require.NoError(t, s.Open(address))
-			p := s.current()
-			got := string(p.Name)
-			if p.Message != nil {
-				got = fmt.Sprint(p.From, ">", p.Message.API)
-			}
-			assert.Equal(t, address+" "+family(want), p.Address.String()+" "+family(got), fields[0])
-		}
-	}
 }

@@ -44,7 +44,7 @@ func eachLessonsGames(t *testing.T, check func(*testing.T, *app.Session, []game)
 	}
 	for _, file := range files {
 		id := strings.TrimSuffix(file, ".lesson")
-		lesson, keys := source(t, id), "#v=12&lesson="+id
+		lesson, keys := source(t, id), "#v=13&lesson="+id
 		var games []game
 		for _, m := range accident.FindAllStringSubmatch(lesson.Text, -1) {
 			games = append(games, game{moves: items(m[3]), keys: keys + "&by=reader&round=" + m[1] +
