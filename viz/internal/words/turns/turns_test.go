@@ -14,8 +14,6 @@ import (
 	"highwater/core/lesson"
 	"highwater/internal/course"
 	"highwater/internal/model/protocol"
-	"highwater/internal/publish/article"
-	"highwater/internal/testutil/golden"
 	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
@@ -55,20 +53,6 @@ func printed(t *testing.T, r *player.Run, scene string) string {
 	return strings.Join(tell(t, r, turns.SceneRange(r, scene)).Lines(), "\n") + "\n"
 }
 
-func TestGoldenConversations(t *testing.T) {
-	for scene, id := range map[string]string{"key-returns": "deleted-comes-back",
-		"full-file": "segments", "number": "idempotence", "slow-follower": "high-watermark",
-		"lowest-mcco": "mcco-mtro", "homecoming": "failback", "atomic": "transactions",
-		"short-scan": "index", "clean-transfer": "tombstones-and-markers",
-		"revived-transfer": "wrong-marker", "blackout": "failover", "stall": "epoch-ratchet",
-		"newcomer": "new-replica", "early-ok": "leader-change",
-		"two-timers": "tombstones-and-markers", "rounding": "offsets-mm2",
-		"sharing": "basics-partitions", "empty-log": "retention", "order": "idempotence",
-		"batch-size": "codecs", "full-disk": "price-of-safety"} {
-		golden.File(t, "testdata/"+scene+".txt", printed(t, play(t, id, ""), scene))
-	}
-}
-
 func TestWordsAndFieldsFollowRenames(t *testing.T) {
 	r := play(t, "idempotence", "article")
 	assert.Contains(t, printed(t, r, "number"), "Broker 0 appends #42=paid")
@@ -79,12 +63,8 @@ func TestWordsAndFieldsFollowRenames(t *testing.T) {
 
 func TestEveryFigureOfTheBook(t *testing.T) {
 	for _, chapter := range course.Builtin().Chapters() {
-		doc, err := article.Read("../../../../web/articles/" + chapter.ID + ".en.md")
-		require.NoError(t, err)
-		options := article.Options{Texts: assets.Texts, TrustsTerms: true}
-		for _, id := range doc.Lessons() {
-			options.Lessons = append(options.Lessons, source(t, id))
-		}
+		doc := readChapter(t, chapter.ID)
+		options := optionsFor(t, doc)
 		for i, f := range doc.Figures {
 			if !suite.Full && i > 0 {
 				break

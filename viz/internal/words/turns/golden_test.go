@@ -1,0 +1,62 @@
+package turns_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
+	"highwater/internal/course"
+	"highwater/internal/publish/article"
+	"highwater/internal/publish/plans"
+	"highwater/internal/testutil/golden"
+)
+
+func readChapter(t *testing.T, id string) *article.Document {
+	doc, err := article.Read("../../../../web/articles/" + id + ".en.md")
+	require.NoError(t, err)
+	return doc
+}
+
+func optionsFor(t *testing.T, doc *article.Document) article.Options {
+	options := article.Options{Texts: assets.Texts, TrustsTerms: true}
+	for _, id := range doc.Lessons() {
+		options.Lessons = append(options.Lessons, source(t, id))
+	}
+	return options
+}
+
+// printedFigures has the steps that a reader gets from each figure, under that figure's block.
+func printedFigures(t *testing.T, doc *article.Document) string {
+	var figures []string
+	options := optionsFor(t, doc)
+	for i, f := range doc.Figures {
+		live, err := doc.Open(i, options)
+		require.NoError(t, err)
+		if live.IsMachine { // it has steps only once it is played
+			continue
+		}
+		require.NoError(t, live.Session.OpenLink(live.Link))
+		require.NoError(t, live.Session.Do("steps on"))
+		figures = append(figures, "== "+f.Scene()+"\n"+
+			strings.Join(live.Session.ConversationLines(), "\n")+"\n")
+	}
+	return strings.Join(figures, "\n")
+}
+
+// The chapters are kept in English, and the plans in the Russian of their articles.
+func TestGoldenConversations(t *testing.T) {
+	for _, chapter := range course.Builtin().Chapters() {
+		if steps := printedFigures(t, readChapter(t, chapter.ID)); steps != "" {
+			golden.File(t, "testdata/chapters/"+chapter.ID+".txt", steps)
+		}
+	}
+	for _, name := range plans.Names {
+		t.Run("plan "+name, func(t *testing.T) {
+			plan, err := article.ReadPlan(name)
+			require.NoError(t, err)
+			golden.File(t, "testdata/plans/"+name+".txt", printedFigures(t, plan))
+		})
+	}
+}
