@@ -33,6 +33,13 @@ func IsStem(text string) bool {
 
 // Respell changes the words of a text that begin with an old stem, and keeps a capital letter.
 func (p Pairs) Respell(text string) string {
+	if p == "" {
+		return text
+	}
+	return p.respellWords(p.respellAsSites(text))
+}
+
+func (p Pairs) respellWords(text string) string {
 	for pair := range strings.FieldsSeq(string(p)) {
 		from, to, _ := strings.Cut(pair, "=")
 		text = replace(replace(text, from, to), capitalised(from), capitalised(to))
