@@ -23,13 +23,17 @@ func TestALessonLeadsBackOnlyToAWebAddress(t *testing.T) {
 	assert.Contains(t, open("retention", "javascript:void(0)"), siteURL+"en/")
 }
 
-func TestTheSandboxLeadsBackToTheSectionThatLinksToIt(t *testing.T) {
-	const link = `document.querySelector('article a[href*="/sandbox/"][href*="back="]')`
-	p, chapter := newTab(t, setup{}), siteURL+"en/articles/replication/"
-	p.visit(chapter)
-	p.await("the link", link)
-	p.visit(eval[string](p, link+".href"))
-	p.await("the sandbox", loaded)
-	assert.Equal(t, chapter+"#production-checklist", eval[string](p, wayBack))
-	assertValue(p, true, `document.getElementById("part").checkVisibility()`)
+func TestALessonAndTheSandboxLeadBackToTheirLink(t *testing.T) {
+	p := newTab(t, setup{})
+	for _, lesson := range []string{"sandbox", "power-loss"} {
+		link := `document.querySelector('article a[href*="/` + lesson + `/"][href*="back="]')`
+		p.visit(siteURL + "en/articles/replication/")
+		p.await("the link", link)
+		p.visit(eval[string](p, link+".href"))
+		p.await("the lesson", loaded)
+		assertValue(p, true, `document.getElementById("part").checkVisibility()`)
+		p.visit(eval[string](p, wayBack))
+		p.await("the link in view", `((box) => box?.top > 0 && box.bottom < innerHeight)(`+
+			link+`?.getBoundingClientRect())`)
+	}
 }

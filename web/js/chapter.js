@@ -1,10 +1,10 @@
 // A chapter's page: the place in its contents, the record of progress and the definitions of terms.
 import { fetchFigures } from "./awaited.js";
 import { wireEnding } from "./ending.js";
+import { wireLessonLinks } from "./lesson-links.js";
 import { countText, scenesOf } from "./marks.js";
 import { leaveAt, readScenes, recordScene } from "./progress.js";
 import { keepReadingPlace, readingLine } from "./reading-place.js";
-import { wireSandboxLinks } from "./sandbox-links.js";
 import { wireSource } from "./snippet.js";
 import { defineTerm, wireTerms } from "./terms.js";
 
@@ -62,7 +62,7 @@ const foldContents = () => { contents.open = besideText.matches; };
 
 /** Follows an anchor whose section has moved to another page. */
 function followAnchor() {
-  const target = document.querySelector(":target");
+  const target = document.querySelector(":target:not([data-lesson-link])");
   if (target instanceof HTMLAnchorElement) location.replace(target.href);
 }
 
@@ -71,7 +71,7 @@ for (const link of all("a[data-definition]")) {
   link.addEventListener("click", (event) => event.ctrlKey || event.metaKey || event.preventDefault());
 }
 wireTerms();
-wireSandboxLinks();
+wireLessonLinks();
 addEventListener("load", followAnchor);
 addEventListener("hashchange", followAnchor);
 all(".scene, #ending").forEach(wireScene);

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"html/template"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
+	"highwater/assets"
 	"highwater/internal/base/cast"
 	"highwater/internal/course"
 	"highwater/internal/publish/article"
@@ -134,7 +136,7 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 	if body, err = p.withDefinitions(p.withoutDeadLinks(body)); err != nil {
 		return err
 	}
-	p.Body = template.HTML(colourCustomers(body)) // no raw HTML of the source
+	p.Body = template.HTML(anchorLessonLinks(colourCustomers(body))) // no raw HTML of the source
 	return s.render(t, p, p.Chapter.Href+"index.html")
 }
 
@@ -177,6 +179,21 @@ func (p sheet) withDefinitions(html string) (string, error) {
 			link, template.HTMLEscapeString(e.Name), template.HTMLEscapeString(e.Definition)))
 	}
 	return html, err
+}
+
+var pageLink = regexp.MustCompile(`<a href="\.\./\.\./([\w-]+)/[^"]*"`)
+
+// anchorLessonLinks gives each link to a lesson an id, to which web/js/lesson-links.js leads back.
+func anchorLessonLinks(html string) string {
+	counts := map[string]int{}
+	return pageLink.ReplaceAllStringFunc(html, func(link string) string {
+		page := pageLink.FindStringSubmatch(link)[1]
+		if !slices.Contains(assets.LessonNames(), page) {
+			return link
+		}
+		counts[page]++
+		return fmt.Sprintf(`%s id="to-%s-%d" data-lesson-link`, link, page, counts[page])
+	})
 }
 
 // colourCustomers marks each code span that is a customer's name with the number of its colour.
