@@ -69,8 +69,13 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 	}
 	words := s.T.Words(theme.Body).Bold().In(tint.Edge)
 	tag := s.expiryBox(l, cell, expiryHeight+words.Width(text)+margin)
+	if !s.nameTimer(l, r, tag) && left > 0 && tag.W > expiryHeight {
+		long := s.in.Say("countdown.expires", "ms", inWholeUnits(left))
+		if more := words.Width(long) - words.Width(text); s.isFirstTimer(l, r) && tag.X-more >= s.ax.X {
+			text, tag.X, tag.W = long, tag.X-more, tag.W+more
+		}
+	}
 	ring, label := tag.CutLeft(expiryHeight, 0)
-	s.nameTimer(l, r, tag)
 	share := float32(left) / float32(max(l.Now.Config.DeleteRetentionMs, 1))
 	s.Group(draw.Group{ID: fmt.Sprint("expiry ", r.Offset), Role: draw.RoleNote, Box: tag}, func() {
 		s.At(draw.Fx, func() {
@@ -87,14 +92,18 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 	})
 }
 
-// nameTimer writes the config over a log's first timer, in the row of a cleaner that rests.
-func (s *scene) nameTimer(l *lane, r *view.Record, tag draw.Box) {
-	isTimed := func(other *view.Record) bool {
+func (s *scene) isFirstTimer(l *lane, r *view.Record) bool {
+	return !slices.ContainsFunc(l.Has, func(other *view.Record) bool {
 		_, shown := s.timeLeft(l, other)
 		return shown && other.Offset < r.Offset
-	}
-	if !s.hasSweep(l) || s.isInPass(l) || slices.ContainsFunc(l.Has, isTimed) {
-		return
+	})
+}
+
+// nameTimer writes the config over a log's first timer, in the row of a cleaner that rests. It
+// reports whether the log has such a row.
+func (s *scene) nameTimer(l *lane, r *view.Record, tag draw.Box) bool {
+	if !s.hasSweep(l) || s.isInPass(l) || !s.isFirstTimer(l, r) {
+		return s.hasSweep(l)
 	}
 	left := max(s.ax.X, s.seatOf(l.Node).Box.X+cleanerWidth) + sideGap
 	box := draw.B(left, tag.Y-tag.H, tag.Right()-left, tag.H)
@@ -102,6 +111,7 @@ func (s *scene) nameTimer(l *lane, r *view.Record, tag draw.Box) {
 		view.Whole(s.Kit, box, s.T.Data(theme.Body).In(s.T.Wait.Edge).At(draw.End),
 			"delete.retention.ms")
 	})
+	return true
 }
 
 // awaitsPass reports whether a follower rests with a tombstone that is below its MTRO, and that the

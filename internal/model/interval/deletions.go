@@ -18,7 +18,7 @@ type Deletion struct {
 	// Pass is the compaction that set the Horizon, delete.retention.ms later.
 	Written, Pass, Horizon, Removed Moment
 
-	marker, postponed bool
+	marker, postponed, coordinated bool
 }
 
 // Note follows the record through the next event of its trace.
@@ -57,10 +57,28 @@ func (h history) deletions(name Name) (all []Deletion) {
 	}
 	for moment, e := range h.events() {
 		for i := range all {
+			h.noteCoordinatedPass(&all[i], moment, e)
 			all[i].Note(moment, e)
 		}
 	}
 	return all
+}
+
+// noteCoordinatedPass asks the cleaner whether a pass has started the record's timer. Coordinated
+// compaction keeps that with the segment, and so writes no delete horizon.
+func (h history) noteCoordinatedPass(d *Deletion, moment Moment, e *event.Event) {
+	if e.Kind != event.CleanDone || d.Written.Step == 0 || d.Horizon.Step > 0 ||
+		d.Removed.Step > 0 || d.TP != (api.TP{Topic: e.Topic, Partition: e.Part}) {
+		return
+	}
+	r := h.trace.World(moment.Step).Broker(e.Node).Replica(e.Topic, e.Part)
+	if r == nil || r.Cleaning().Coordinated == nil {
+		return
+	}
+	if expiry, started := r.Cleaning().Expiry(r.Log, d.Offset, d.marker); started {
+		d.Pass = Moment{At: api.FromMS(expiry - r.Log.Config.DeleteRetentionMs), Step: moment.Step}
+		d.Horizon, d.coordinated = Moment{At: api.FromMS(expiry), Step: moment.Step}, true
+	}
 }
 
 func (h history) tombstones(name Name) (all []Interval) {
@@ -73,7 +91,7 @@ func (h history) tombstones(name Name) (all []Interval) {
 func (h history) horizons(name Name) (all []Interval) {
 	for _, d := range h.deletions(name) {
 		v := Interval{From: d.Written, Timer: d.Pass, To: d.Horizon, Marker: d.marker,
-			Postponed: d.postponed}
+			Postponed: d.postponed, Coordinated: d.coordinated, Removed: d.Removed}
 		if d.Horizon.Step == 0 {
 			v.Cancelled = d.Removed // a later record has replaced it
 		} else {

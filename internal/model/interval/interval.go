@@ -44,6 +44,9 @@ type Interval struct {
 	Timer Moment
 	// Postponed says that compaction had passed the record before, without starting its timer.
 	Postponed bool
+	// Coordinated says that the record waits for all replicas after its end, until it is Removed.
+	Coordinated bool
+	Removed     Moment
 	// Stalled says that an offline broker's process is only suspended, and Marker that the record
 	// is a transaction marker and not a tombstone.
 	Stalled, Marker bool

@@ -77,9 +77,11 @@ func (p *painter) partsWithWaitOutside(parts []Part, track draw.Box) bool {
 	y := key.Mid().Y
 	p.Line(draw.Edge(ink, 1), draw.P(key.X, track.Y), draw.P(key.X, y), draw.P(key.Right(), y))
 	p.write(lines, row, p.words.In(ink))
-	if !p.parts(parts[1:], track) {
+	if !p.parts(parts[1:2], track) {
 		p.Rect(after, draw.Fill(p.T.Paper))
 		p.write(outside, after, p.words.In(ink))
+	} else {
+		p.parts(parts[2:], track)
 	}
 	return true
 }
@@ -87,7 +89,7 @@ func (p *painter) partsWithWaitOutside(parts []Part, track draw.Box) bool {
 // drawHint invites a drag above the handle, where a limit's lane is free there.
 func (p *painter) drawHint(track draw.Box) {
 	lane := &p.Lanes[0]
-	if !p.waitOutside || !p.beside || len(lane.Parts) == 0 || !p.Slider.Ready || p.Slider.Ahead {
+	if !p.waitOutside || !p.beside || len(lane.Parts) != 2 || !p.Slider.Ready || p.Slider.Ahead {
 		return
 	}
 	words := p.words.In(p.T.Wait.Edge)

@@ -137,6 +137,11 @@ func (r *Race) waitLabel(v *interval.Interval) string {
 	return label
 }
 
+// heldLabel describes the time for which an expired record stays for the slowest replica.
+func (r *Race) heldLabel() string {
+	return r.Texts.Say(r.Lang, "strip.then-waits") + "\n" + r.Texts.Say(r.Lang, "strip.for-replicas")
+}
+
 // inSequence writes two parts as one label.
 func (r *Race) inSequence(parts []Part) []string {
 	then := r.Texts.Say(r.Lang, "strip.then", "setting", oneLine(parts[1].Label))

@@ -253,7 +253,16 @@ func (r *Race) limitLane(i int, a axis) Lane {
 	timer := a.at(v.Timer.At)
 	lane.Bars = []Bar{{from, timer, Allowed}, {timer, lane.Limit, Configured}}
 	lane.Parts = []Part{{lane.Bars[0], r.waitLabel(v)}, {lane.Bars[1], r.settingLabel(v)}}
-	lane.Details = r.inSequence(lane.Parts)
+	if lane.Details = r.inSequence(lane.Parts); v.Coordinated {
+		kept := r.Now
+		if v.Removed.Known(r.Step) {
+			kept = v.Removed.At
+		}
+		lane.Bars = append(lane.Bars, Bar{lane.Limit, a.at(max(kept, v.To.At)), Allowed})
+		lane.Parts = append(lane.Parts, Part{lane.Bars[2], r.heldLabel()})
+		lane.Details = []string{r.length(v.Timer.At, v.To.At) + ",\n" + oneLine(r.heldLabel())}
+		lane.Limit = 0 // nobody can be too late
+	}
 	return lane
 }
 
@@ -298,7 +307,7 @@ func (r *Race) miss(end api.Time, a axis) (bar Bar, missed bool) {
 	v, earliest := &r.Intervals[0], api.Never
 	for i := 1; i < len(r.Intervals); i++ {
 		switch limit := &r.Intervals[i]; {
-		case !r.showsEnd(limit), limit.To.At >= earliest:
+		case !r.showsEnd(limit), limit.Coordinated, limit.To.At >= earliest:
 		case limit.Kind.IsDeadline() && end > limit.To.At && limit.To.At > v.From.At:
 			bar, earliest = Bar{a.at(limit.To.At), a.at(end), Overhang}, limit.To.At
 		case limit.Kind.IsAwaited() && v.To.Known(r.Step) && end < limit.To.At:
