@@ -80,12 +80,12 @@ func run(o desktop.Options, fullscreen bool) error {
 	shell := &ebit.Shell{Session: ui, Input: true}
 	shell.Before = func() { ui.Open(dropped()...) }
 	shell.After = func(bool) {
-		quests.follow(ui.Session())
 		ui.Resized(ebiten.WindowSize())
 		if t := ui.Title(); t != title {
 			title = t
 			ebiten.SetWindowTitle(t)
 		}
+		quests.follow(ui.Session()) // after Title, which contains a panic in the status
 	}
 	if err := ebiten.RunGame(interruptible{Shell: shell, ctx: ctx, ui: ui}); err != nil {
 		return fmt.Errorf("cannot open a window: %w (for a browser, use highwater serve or "+

@@ -133,20 +133,29 @@ func New(system System, o Options) (*App, error) {
 	a.settings, unreadable = a.store.load()
 	s := &a.settings
 	s.TextSize, s.Site = cmp.Or(o.TextSize, s.TextSize, 100), cmp.Or(o.Site, s.Site, defaultSite)
-	a.session, err = app.New(app.Options{Lessons: a.sources, Texts: assets.Texts, Chrome: app.Full,
-		Start: course.DefaultLesson, DeferParsing: true,
-		Lang: cmp.Or(o.Lang, s.Lang, o.SystemLang), Theme: cmp.Or(o.Theme, s.Theme, "light"),
-		Motion: cmp.Or(o.Motion, s.Motion, "full")})
-	if err != nil {
+	s.Lang, s.Theme = cmp.Or(o.Lang, s.Lang, o.SystemLang), cmp.Or(o.Theme, s.Theme, "light")
+	s.Motion = cmp.Or(o.Motion, s.Motion, "full")
+	if a.session, err = a.newSession(); err != nil {
 		return nil, err
 	}
-	a.session.DeferSlider(true) // each value costs a run, and the lesson may never be shown
 	if unreadable != nil {
 		system.Log(unreadable.Error())
 		a.notify(a.say("desktop.settings-damaged"))
 	}
 	a.showStart()
 	return a, a.openRequested(o)
+}
+
+// newSession returns a lesson player with the look of the settings.
+func (a *App) newSession() (*app.Session, error) {
+	s := &a.settings
+	session, err := app.New(app.Options{Lessons: a.sources, Texts: assets.Texts, Chrome: app.Full,
+		Start: course.DefaultLesson, DeferParsing: true, Lang: s.Lang, Theme: s.Theme,
+		Motion: s.Motion})
+	if err == nil {
+		session.DeferSlider(true) // each value costs a run, and the lesson may never be shown
+	}
+	return session, err
 }
 
 // Session returns the lesson player.
@@ -176,6 +185,7 @@ func (a *App) Resized(width, height int) {
 
 // Title is the window's title: the open dialog or panel, the content, and the app.
 func (a *App) Title() string {
+	defer a.guardLesson()
 	var parts []string
 	if a.dialog != nil {
 		parts = append(parts, a.dialog.title)
@@ -198,6 +208,7 @@ func (a *App) Title() string {
 // Idle reports whether nothing on screen moves. A lesson or a figure does not play while it is
 // hidden.
 func (a *App) Idle() bool {
+	defer a.guardLesson()
 	switch {
 	case a.isCovered():
 		return true
@@ -218,6 +229,7 @@ const pollInterval = 500 * time.Millisecond
 
 // Tick advances playback and applies the results of background work.
 func (a *App) Tick(elapsed time.Duration) {
+	defer a.guardLesson()
 	if a.screen == lessonScreen && !a.Idle() {
 		a.session.Tick(elapsed)
 		a.session.Study(studyPieces)

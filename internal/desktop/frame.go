@@ -53,6 +53,19 @@ func (a *App) arrange(w, h float32) layout {
 
 // Frame draws the window. It returns the same pointer until the picture changes.
 func (a *App) Frame(w, h float32) *draw.Frame {
+	if f := a.guardedFrame(w, h); f != nil {
+		return f
+	}
+	return a.compose(w, h)
+}
+
+// guardedFrame is nil if the lesson player has just stopped.
+func (a *App) guardedFrame(w, h float32) *draw.Frame {
+	defer a.guardLesson()
+	return a.compose(w, h)
+}
+
+func (a *App) compose(w, h float32) *draw.Frame {
 	l := a.arrange(w, h)
 	a.session.HideHeader(true)
 	a.session.Present(a.toolbarHides())

@@ -29,6 +29,7 @@ func (a *App) consoleFocused() bool {
 
 // Type takes the characters that the keyboard layout produced.
 func (a *App) Type(text string) {
+	defer a.guardLesson()
 	a.dirty = true
 	switch f := a.focusedField(); {
 	case a.blank:
@@ -58,6 +59,7 @@ var tabSteps = map[string]int{"Tab": 1, "Shift+Tab": -1}
 
 // Key takes a physical key with its modifiers, such as "Control+Shift+KeyO".
 func (a *App) Key(chord string) bool {
+	defer a.guardLesson()
 	defer a.guardInput()
 	if p := a.shownPage(); p != nil && a.dialog == nil {
 		p.hand.operated = p.hand.focus.id

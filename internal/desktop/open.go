@@ -40,6 +40,7 @@ func (a *App) openHistory(text string) error {
 // Open opens links, articles, lesson files, a file of configs, and Kafka directories, files or
 // archives. Errors appear in the window.
 func (a *App) Open(targets ...string) {
+	defer a.guardLesson()
 	var kafkaFiles []string
 	var problems error
 	for _, target := range targets {

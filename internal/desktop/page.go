@@ -1,6 +1,7 @@
 package desktop
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -249,9 +250,14 @@ func (a *App) rereadPage() {
 	fresh.place.goTo(old.place.block, old.place.within)
 	fresh.unfolded = old.unfolded
 	fresh.sharedTries = old.sharedTries
+	isTranslation := fresh.lang != old.lang && fresh.stamp == old.stamp
+	if isTranslation {
+		fresh.adoptAnswers(old)
+	}
 	for i := range min(len(old.figures), len(fresh.figures)) {
 		fresh.figures[i].height = old.figures[i].height
-		if fresh.lang != old.lang && fresh.stamp == old.stamp { // they are the same figures
+		if isTranslation { // they are the same figures
+			fresh.figures[i].earlier = cmp.Or(old.figures[i].player, old.figures[i].earlier)
 			fresh.figures[i].moment = old.figures[i].moment
 			fresh.figures[i].inTalk = old.figures[i].inTalk
 		}

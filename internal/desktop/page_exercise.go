@@ -37,6 +37,23 @@ func (p *page) quizOf(question *article.Question) *quiz {
 	return p.quizzes[question]
 }
 
+// adoptAnswers takes those of the same page in another language.
+func (p *page) adoptAnswers(old *page) {
+	own, earlier := p.questions(), old.questions()
+	for i := range min(len(own), len(earlier)) {
+		p.quizOf(own[i]).Adopt(old.quizOf(earlier[i]))
+	}
+}
+
+func (p *page) questions() (list []*article.Question) {
+	eachBlock(p.blocks, func(b *article.Block) {
+		if b.Question != nil {
+			list = append(list, b.Question)
+		}
+	})
+	return list
+}
+
 func (c pageColumn) question(question *article.Question) {
 	q := c.page.quizOf(question)
 	c.onCard(c.kit.T.Panel, func(card pageColumn) {

@@ -7,8 +7,8 @@ import (
 	"highwater/internal/publish/article"
 )
 
-// fault is a panic that a figure has caused. It stops that figure, and leaves the window open. Its
-// stack always goes to the terminal.
+// fault is a panic that a figure or a lesson has caused. It stops only that, and leaves the window
+// open. Its stack always goes to the terminal.
 type fault struct {
 	cause any
 	stack []byte

@@ -30,6 +30,8 @@ type pageFigure struct {
 	startsAfresh bool
 	// hasOpenedSteps is as of the last frame.
 	hasOpenedSteps bool
+	// earlier is its player in the other language, until the new one has taken over. It may be nil.
+	earlier *figure.Player
 }
 
 func (f *pageFigure) isOpen() bool { return f.player != nil || f.problem != nil }

@@ -171,3 +171,36 @@ func TestAPanicWhileAFigureOpensOffersAFreshStart(t *testing.T) {
 	assert.Empty(t, u.moves())
 	assert.Empty(t, u.settings.Games)
 }
+
+func TestAnswersAndStepsOutliveAChangeOfLanguage(t *testing.T) {
+	u := openChapter(t, "en/articles/replication/")
+	quiz := func() *quiz { return u.book.page.quizOf(u.book.page.questions()[0]) }
+	quiz().Toggle(1)
+	u.player(0).ToggleSteps()
+	u.player(0).Step(3)
+	u.click("Русский")
+	assert.True(t, quiz().Shown[1])
+	assert.Regexp(t, "[а-я]", quiz().Text)
+	assert.True(t, u.player(0).HasOpenedSteps())
+	assert.Equal(t, "ru step-3", u.player(0).Report.Lang+" "+u.player(0).Report.Stop)
+}
+
+func TestAPanicInTheLessonPlayerLeavesTheWindowOpen(t *testing.T) {
+	for name, provoke := range map[string]func(*user){
+		"a frame": func(u *user) { u.Frame(1440, 900) },
+		"a tick":  func(u *user) { u.Tick(time.Second) },
+		"a key":   func(u *user) { u.Key("ArrowRight") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := launch(t, Options{Args: []string{defaultSite + "en/#lesson=compaction&at=pass"}})
+			u.save()
+			*u.session = app.Session{}
+			provoke(u)
+			require.Contains(t, u.os.terminal, "panic:")
+			u.os.terminal = ""
+			assert.Contains(t, u.text(), u.say("desktop.stopped"))
+			u.click(u.say("embed.died-go-on"))
+			assert.Equal(t, "pass", u.session.Status().Stop)
+		})
+	}
+}

@@ -77,6 +77,11 @@ func (a *App) placeFigure(o *figureOpening, err error) {
 		delete(a.settings.Games, p.gameName(o.player))
 	}
 	f.player, f.moment, f.startsAfresh = o.player, momentOf(o.player), false
+	if earlier := f.earlier; earlier != nil {
+		f.earlier = nil
+		f.player.TakeOver(earlier)
+		f.hasOpenedSteps = f.player.HasOpenedSteps()
+	}
 	f.saved = o.levels[o.player.Report.Lesson]
 	p.tieTerms(o.index, o.player.Live)
 	if a.isTalking() && f.moment.isOwn && f == a.operatedFigure() {

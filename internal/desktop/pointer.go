@@ -19,6 +19,7 @@ const reportCommand = "panel report"
 
 // Pointer takes a mouse or touch event. It returns the command that the content ran, if any.
 func (a *App) Pointer(x, y float32, kind app.PointerKind) string {
+	defer a.guardLesson()
 	defer a.guardInput()
 	if a.blank || a.layout.zoom == 0 {
 		if kind == app.PointerUp {
@@ -100,6 +101,7 @@ func (a *App) pointAtContent(at draw.Pt, kind app.PointerKind) string {
 
 // Wheel scrolls the list under the pointer, or passes the event to the content.
 func (a *App) Wheel(x, y, dx, dy float32, zoom bool) bool {
+	defer a.guardLesson()
 	const listSpeed = 2
 	at, area := draw.P(x/a.layout.zoom, y/a.layout.zoom), a.layout.content
 	for _, s := range slices.Backward(a.controls.scrollers) {
@@ -120,6 +122,7 @@ func (a *App) Wheel(x, y, dx, dy float32, zoom bool) bool {
 
 // Cursor returns the pointer's shape, as CSS names it.
 func (a *App) Cursor() string {
+	defer a.guardLesson()
 	if a.blank {
 		return "none"
 	}

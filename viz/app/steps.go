@@ -139,6 +139,25 @@ func (s *Session) openLinkedSteps(keys map[string]string, report reportFunc) {
 	}
 }
 
+// ContinueSteps opens the step that another session of the same figure shows, with its value, its
+// record and its "What if". It does nothing if that one shows no steps.
+func (s *Session) ContinueSteps(other *Session) (err error) {
+	if other.steps == nil {
+		return nil
+	}
+	defer s.changed()
+	err = s.Do(stepper.OnLine)
+	for _, value := range other.controlInSteps().Values {
+		if value.On && err == nil {
+			err = s.Do(value.Line)
+		}
+	}
+	s.openLinkedSteps(map[string]string{"follow": other.steps.Followed(),
+		"whatif": strings.Join(other.steps.Faults(), ","), "steps": other.steps.Place()},
+		func(key string, args ...any) { err = errors.Join(err, s.refuse(key, args...)) })
+	return err
+}
+
 // stepKeys is the end of a link to a step.
 func (s *snapshot) stepKeys() (keys string) {
 	if follow := s.steps.Followed(); follow != "" {
