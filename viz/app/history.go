@@ -8,6 +8,7 @@ import (
 	"highwater/core/trace"
 	"highwater/internal/base/packed"
 	"highwater/internal/course/lessonfile"
+	"highwater/viz/i18n"
 	"highwater/viz/internal/stepper"
 )
 
@@ -39,7 +40,7 @@ func (s *Session) addLinkedHistory(keys map[string]string) error {
 			return nil
 		}
 	}
-	text := []byte(s.examples()[0].Text)
+	text := []byte(s.examples(s.lang)[0].Text)
 	if isGiven {
 		var err error
 		if text, err = packed.Unpack(link, trace.LinkBytesMax, lesson.BytesMax); err != nil {
@@ -73,8 +74,20 @@ func (s *Session) openLinkedHistory(keys map[string]string, report reportFunc) {
 	}
 }
 
-func (s *snapshot) examples() []lessonfile.Example {
-	return lessonfile.Examples(func(name string) string { return s.say("history.example-" + name) })
+func (s *snapshot) examples(lang i18n.Lang) []lessonfile.Example {
+	return lessonfile.Examples(func(name string) string {
+		return s.texts.Say(lang, "history.example-"+name)
+	})
+}
+
+// historyCredit calls any history a reader's, unless it is an example to the letter.
+func (s *snapshot) historyCredit() string {
+	for _, example := range slices.Concat(s.examples(i18n.EN), s.examples(i18n.RU)) {
+		if strings.TrimSpace(example.Text) == strings.TrimSpace(s.run().Lesson.History.Text) {
+			return s.say("history.example")
+		}
+	}
+	return s.say("history.own")
 }
 
 // commandAt is the command that has made a step of the history, or nil. The steps of a "What if"
@@ -95,7 +108,7 @@ func (s *Session) reportHistory() *lessonfile.Editor {
 	if h == nil || played == nil {
 		return nil
 	}
-	editor := &lessonfile.Editor{Text: h.Text, Examples: s.examples()}
+	editor := &lessonfile.Editor{Text: h.Text, Credit: s.historyCredit(), Examples: s.examples(s.lang)}
 	if s.steps != nil {
 		if b := s.commandAt(s.steps.Source()); b != nil {
 			editor.Line = h.Line(b.At)

@@ -33,6 +33,6 @@ func (s *Session) HistoryMarkdown(address string) string {
 	}
 	fmt.Fprintf(&b, "\n[%s](%s) %s\n", s.say("history.open"),
 		strings.NewReplacer("(", "%28", ")", "%29").Replace(address)+now.link(),
-		s.say("page.history-own"))
+		s.historyCredit())
 	return b.String()
 }

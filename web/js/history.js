@@ -11,7 +11,8 @@ import { ownKeys } from "./share-parts.js";
 
 /**
  * @typedef {{line: number, text: string}} Note
- * @typedef {{text: string, line: number, notes: Note[], examples: {title: string, text: string}[]}} History
+ * @typedef {{text: string, credit: string, line: number, notes: Note[],
+ *   examples: {title: string, text: string}[]}} History
  */
 
 const editor = new LineEditor();
@@ -65,6 +66,7 @@ export function showHistory({ history, turn }) {
     errors = [];
     if (isEdited()) editor.input.value = history.text;
   }
+  setText(byID("history-credit"), history.credit);
   showRemarks(history.text);
   editor.input.setAttribute("aria-label", t("history-lines"));
   part(byID("history-examples"), history.examples, () => [el("option", { value: "" }, t("history-examples")),

@@ -31,6 +31,8 @@ func Load(name string, src []byte) (*lesson.Lesson, error) {
 // Editor is what a console shows of the history on screen. All its texts are plain.
 type Editor struct {
 	Text string `json:"text"`
+	// Credit says who has written it, and where its steps come from.
+	Credit string `json:"credit"`
 	// Line is the one from which the present step comes, counted from 1, or 0.
 	Line int `json:"line"`
 	// Notes are the failed expectations and the answers of show.
