@@ -26,6 +26,13 @@ func firstSolution(t *testing.T, name string) gameplay.Script {
 	return script
 }
 
+func buttonOf(press gameplay.Press) string {
+	if press.Object != "" {
+		return moveButton(press.Move + " on=" + press.Object)
+	}
+	return fmt.Sprintf(`.moves [value^="move %s"]`, press.Move)
+}
+
 // pressAndListen returns what a screen reader is told of a press.
 func (p *tab) pressAndListen(selector string) string {
 	p.partBox(selector)
@@ -43,11 +50,7 @@ func TestADareIsWonWithoutMotionInFullViewAndItsEndingIsAnnounced(t *testing.T) 
 		assertValue(p, false, isWhole)
 		var said string
 		for _, press := range firstSolution(t, name) {
-			button := fmt.Sprintf(`.moves [value^="move %s"]`, press.Move)
-			if press.Object != "" {
-				button = moveButton(press.Move + " on=" + press.Object)
-			}
-			said = p.pressAndListen(button)
+			said = p.pressAndListen(buttonOf(press))
 			assertValue(p, true, isWhole+" && "+figureRests)
 		}
 		for eval[bool](p, fmt.Sprintf(`!!part("f", %q)`, machineButton("forward"))) {
@@ -58,4 +61,35 @@ func TestADareIsWonWithoutMotionInFullViewAndItsEndingIsAnnounced(t *testing.T) 
 		p.pressAndListen(".previous")
 		assert.Contains(t, p.pressAndListen(".next"), ": 1.", "the harm")
 	}
+}
+
+func TestTheFrontPageLeadsThroughTheBugItsFixAndWhy(t *testing.T) {
+	const (
+		game  = `document.querySelector('highwater-figure[lesson="machine-deleted-key"]')`
+		label = `part("f", "[role=img]").ariaLabel`
+		verbs = `[...f.shadowRoot.querySelectorAll(".overlay button:not([hidden])")]
+			.map((button) => button.value.startsWith("move ") ? "m" : "-").join("")`
+	)
+	p := newTab(t, setup{w: 1366, h: 650, before: figureProbes, media: reducedMotion()})
+	p.visit(siteURL + "en/")
+	p.visit(eval[string](p, `document.getElementById("cause").href`))
+	p.await("the game", game)
+	p.do(game + `.id = "f"; f.scrollIntoView({ block: "center", behavior: "instant" })`)
+	p.await("its picture", "f.ready")
+	var said string
+	for _, press := range firstSolution(t, "machine-deleted-key") {
+		said = p.pressAndListen(buttonOf(press))
+		assert.Regexp(t, "^-*m+-*$", eval[string](p, verbs), "Tab has the moves together")
+	}
+	assert.Regexp(t, `^Done\. `, said)
+	assert.Contains(t, p.pressAndListen(machineButton("why")), "alice is back")
+	assert.Regexp(t, "billing[^.]*alice 100", eval[string](p, label))
+	p.pressPart(".opener")
+
+	said = p.pressAndListen(`.moves [aria-label^="Redpanda"]`)
+	assert.Regexp(t, "^Redpanda's rule: Deleted keys back: 0", said)
+	assert.Contains(t, p.pressAndListen(machineButton("why")), "alice stays deleted")
+	assert.NotRegexp(t, "billing[^.]*alice 100", eval[string](p, label))
+	assert.NotContains(t, p.pressAndListen(`.moves [value="steps to=0"]`), "stays deleted")
+	p.do("localStorage.clear()")
 }

@@ -37,6 +37,15 @@ func (s *Session) asksWhy(l line.Line) bool {
 	return l.Verb == "machine" && l.Value("action") == "why" && s.run().HasCards()
 }
 
+// answerWhy opens the steps at their end, whose picture is the game's own, or else closes them.
+func (s *Session) answerWhy() error {
+	err := s.stepThrough(line.Line{})
+	if s.steps != nil {
+		s.steps.GoToEnd()
+	}
+	return err
+}
+
 // gameAccount is the line of a game, and the lesson's reason for it.
 func (s *Session) gameAccount(lang i18n.Lang) (line, because string) {
 	board := s.machine.View(s.texts, lang).Panel.Board

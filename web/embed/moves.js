@@ -20,8 +20,9 @@ function holdsMiddleOf([left, top, width, height], inner) {
 }
 
 /**
- * Sorts from top to bottom, and each row from left to right.
- * @template {{box: Box}} T
+ * Sorts from top to bottom, and each row from left to right. The moves on the cluster stay together,
+ * whatever stands beside them.
+ * @template {Target} T
  * @param {T[]} targets
  */
 function inReadingOrder(targets) {
@@ -31,8 +32,14 @@ function inReadingOrder(targets) {
     if (row && !isBelow(target.box, row[0].box)) row.push(target);
     else rows.push([target]);
   }
-  return rows.flatMap((row) => row.sort((a, b) => a.box[0] - b.box[0]));
+  const sorted = rows.flatMap((row) => row.sort((a, b) => a.box[0] - b.box[0]));
+  const others = sorted.filter((target) => !actsOnCluster(target));
+  others.splice(sorted.findIndex(actsOnCluster), 0, ...sorted.filter(actsOnCluster));
+  return others;
 }
+
+/** @param {Target} target */
+const actsOnCluster = ({ move }) => move.line.startsWith("move ");
 
 /**
  * @param {Box} box
@@ -139,7 +146,8 @@ export class Moves {
     const buttons = new Map(moves.map((move) =>
       [move.line, { move, box: move.targets[move.targets.length - 1] }]));
     this.margins.show(new Map([...buttons].filter(([, { move }]) => !move.unavailable)));
-    const later = new Map([...buttons].filter(([, { box }]) => timeBar && isBelow(box, timeBar)));
+    const later = new Map([...buttons].filter(([, target]) =>
+      timeBar && isBelow(target.box, timeBar) && !actsOnCluster(target)));
     this.buttons.show(new Map([...buttons].filter(([line]) => !later.has(line))));
     this.later.show(later);
     this.grips.show(available);

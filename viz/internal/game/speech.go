@@ -15,7 +15,7 @@ func (w writer) speech(b *machine.Board) *bare.Speech {
 	}
 	for _, dare := range b.Dares {
 		if dare.Done || dare.Next {
-			addSentence(s, dare.Say, dare.Done)
+			addSentence(s, dare.Say, dare.Done && w.isWonHere())
 		}
 	}
 	if b.Title != "" {
@@ -39,6 +39,11 @@ func (w writer) speech(b *machine.Board) *bare.Speech {
 		addSentence(s, w.say("embed.midway", "button", w.say("embed.go-on")), false)
 	}
 	return s
+}
+
+// isWonHere is false in a replay with the fix, which has a result of its own.
+func (w writer) isWonHere() bool {
+	return w.hasWonCurrent() && w.worlds[w.shown].course.Met(w.dares[w.current].ID) != nil
 }
 
 func addLevel(s *bare.Speech, l *machine.Level) {

@@ -80,7 +80,11 @@ func TestATalkAndTheButtonsGoThroughTheSameStops(t *testing.T) {
 		for range r.game().worlds { // a solution or an attack, and then its replay
 			stops := r.walkShow()
 			ending := r.board()
-			assert.NotEmpty(t, r.view().Report.Speech.Results)
+			results := r.view().Report.Speech.Results
+			require.NotEmpty(t, results)
+			if r.game().shown > 0 {
+				assert.NotContains(t, results[0], "Done.", "the fix is announced as the win")
+			}
 			for i := len(stops) - 1; i >= 0; i-- {
 				require.Equal(t, stops[i], r.game().now)
 				r.must("machine back")

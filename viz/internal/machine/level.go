@@ -38,7 +38,7 @@ type Level struct {
 	Promises []Promise
 	// Dials have their values, each with the dial's title as its Setting.
 	Dials []invite.Moves
-	// Main is a button, and the others are links.
+	// Main and GiveUp are buttons, and the others are links.
 	Main, Other, GiveUp, Help, Clear invite.Move
 	Price                            Price
 	Ruling                           Ruling

@@ -58,7 +58,7 @@ func (l *Level) controlsHeight(t *theme.Theme, width float32, isColumn bool) flo
 }
 
 func (l *Level) drawControls(k ui.Kit, room draw.Box, isColumn bool, air float32) {
-	const mainShare = 0.56
+	const mainShare = 0.54
 	places := l.placeDials(k.T, room, air)
 	for i, place := range places {
 		drawDial(k, l.Dials[i], place)
@@ -82,7 +82,9 @@ func (l *Level) drawControls(k ui.Kit, room draw.Box, isColumn bool, air float32
 	if l.Main.Line != "" {
 		l.Main.Draw(k, main)
 	}
-	drawLink(k, &l.GiveUp, giveUp)
+	if l.GiveUp.Line != "" {
+		l.GiveUp.Draw(k, giveUp.Pad(0, max(giveUp.H-invite.Height, 0)/2))
+	}
 	if l.hasMenu {
 		return
 	}

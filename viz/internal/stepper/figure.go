@@ -9,7 +9,6 @@ import (
 	"highwater/internal/ui/bare"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/stepview"
-	"highwater/viz/internal/words/turns"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -69,16 +68,19 @@ func (s *Stepper) Continue(other *Stepper, lang i18n.Lang) {
 	})
 }
 
-// addAccount gives the start a game's reason. Without a record to ask about, it also has its line.
-func (s *Stepper) addAccount(start *turns.Words, lang i18n.Lang) {
-	if s.Account == nil || s.IsReading() || s.steps.Follow != "" {
+// addAccount gives the last press a game's line and its reason. Only there is the picture the one
+// that they are about.
+func (s *Stepper) addAccount(p *press, lang i18n.Lang) {
+	if !s.tellsGame() || p != s.presses[s.Count()] {
 		return
 	}
 	if line, because := s.Account(lang); because != "" {
-		if start.Explanation = because; s.told.Followed == nil || s.told.Question.WithRest {
-			start.Headline = line
-		}
+		p.words.Heading, p.words.Headline, p.words.Explanation = "", line, because
 	}
+}
+
+func (s *Stepper) tellsGame() bool {
+	return s.Account != nil && !s.IsReading() && s.steps.Follow == ""
 }
 
 // IsAtFirstStart reports whether it is before the first turn of its first question.

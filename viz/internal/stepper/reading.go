@@ -17,6 +17,8 @@ type reading struct {
 	stop    func()
 	told    *turns.Told // set at the end
 	percent int
+	// leadsToEnd says that the reader waits for the last press.
+	leadsToEnd bool
 }
 
 // read tells the range at once, or begins to.
@@ -55,6 +57,13 @@ func (s *Stepper) readAll() {
 	}
 }
 
+// GoToEnd jumps to the last press, as soon as that has been read.
+func (s *Stepper) GoToEnd() {
+	if s.GoTo(s.Count()); s.reading != nil {
+		s.reading.leadsToEnd = true
+	}
+}
+
 // Check returns an error if the followed record has turned out not to be in the history.
 func (s *Stepper) Check(lang i18n.Lang) error {
 	if s.reading != nil {
@@ -80,6 +89,9 @@ func (s *Stepper) take(told *turns.Told) {
 	start.After, start.World = told.Start, told.Start
 	for _, t := range told.Turns {
 		s.presses = append(s.presses, &press{Turn: t})
+	}
+	if s.reading != nil && s.reading.leadsToEnd {
+		s.GoTo(s.Count())
 	}
 	s.told, s.reading = told, nil
 	s.written = s.appended()

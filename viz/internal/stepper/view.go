@@ -67,13 +67,13 @@ func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
 	if p.lang = lang; p == s.presses[0] {
 		p.words = turns.Words{Label: s.texts.Say(lang, "steps.start-label")}
 		p.words.Headline, p.words.Explanation = s.opening(lang)
-		s.addAccount(&p.words, lang)
 	} else {
 		p.words = s.told.Words(p.Turn)
 		if p.words.Heading != "" && !s.asksAboutRecord() { // it need not be true yet
 			p.words.Heading = s.texts.Say(lang, "steps.part") + " · " + p.words.Heading
 		}
 	}
+	s.addAccount(p, lang)
 	return &p.words
 }
 
@@ -193,6 +193,8 @@ func (w writer) addLinks(v *stepview.View, words *turns.Words) {
 	}
 	if asked := w.wayBack(); asked > 0 {
 		v.Return = ui.Say{Line: lineTo(asked), Name: w.in.Say("steps.return", "n", asked)}
+	} else if w.tellsGame() && w.isAtEnd() && w.at > 0 {
+		v.Return = ui.Say{Line: lineTo(0), Name: w.in.Say("steps.walk")}
 	}
 	for i := 0; i < len(words.WhatIf) && len(w.Faults()) < faultsMax; i++ {
 		v.WhatIf = append(v.WhatIf,
