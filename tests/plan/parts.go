@@ -43,6 +43,17 @@ type selection struct {
 
 // smallParts are cut out of the main ones, for changes that cannot reach the rest.
 var smallParts = map[string][]selection{
+	// The gate uses the product once in each way. tests/run adds the quick suite and the linters.
+	"gate": {
+		{dir: browserTests, tests: "APhoneStepsThroughASceneInItsChapter|TheFrontPageLeadsThrough|" +
+			"AHistoryIsPastedEdited|ArticleInAHugoPageBundle"},
+		{dir: browserTests, files: "released_test", tests: "Kept|Counted|Save|LinksToSteps"},
+		{dir: "web"},
+		{dir: "viz/ebit", tests: "ASceneAndAMachineInAWindow|DesktopWindow"},
+		{dir: "tests/kafka", tests: "KafkaHasTheAccidents"},
+		{dir: "cmd/highwater", tests: "ReleasedLinks|ReleasedFlags|ReleasedLessonFiles"},
+		{dir: "internal/desktop", files: "released"},
+	},
 	"lesson": {
 		{dir: "tests", tests: "EveryLesson|EveryBook", byName: true},
 		{dir: "tests", tests: "GoldenPictures"},
