@@ -178,7 +178,7 @@ func playbackVerbs() []Verb {
 		session("steps", "Shows one message or decision at a time. It can also go to a step by "+
 			"its number, try one of its faults, or follow a record.",
 			optional(must2(choice("action", "on", "off", "next", "back", "why", "unfold", "fields",
-				"list", "faults", "fold", "records", "more"))),
+				"list", "faults", "fold", "records", "more", "terms"))),
 			Spec{Name: "to", Kind: IsText}, number("if", 1, 9), number("cause", 1, 2),
 			Spec{Name: "follow", Kind: IsText}, number("record", 0, 9)),
 		session("next", "Goes to the next stop."),

@@ -165,8 +165,12 @@ func (v figureView) drawMenuButton(b draw.Box) {
 }
 
 func (v figureView) menuItems() (items []action) {
-	if v.Level() != nil {
-		items = v.levelItems()
+	for _, move := range v.Report.Offer.Menu {
+		items = append(items, action{label: move.Name, run: func() { v.Move(move) }})
+	}
+	if v.Level() != nil && !v.IsInline {
+		items = append(items, action{label: v.say("embed.share-design"),
+			run: func() { v.copyAddress(v.TourLink()) }})
 	}
 	if !v.IsInline {
 		items = append(items, action{label: v.say("embed.full-screen"), run: v.openLesson})

@@ -20,6 +20,8 @@ const (
 	wideFigure, narrowFigure = 720, 360
 	// leastScale keeps its smallest text legible.
 	leastScale, mostNarrowScale = 0.85, 1.25
+	// leastSteppedScale keeps a step's picture, words and buttons in a low window together.
+	leastSteppedScale = 0.78
 	// lowScale keeps its labels at 12 points in a low window, as in web/css/chapter.css.
 	lowScale      = 0.925
 	awaitedHeight = 440
@@ -115,7 +117,11 @@ func (v figureView) placePicture(under float32) draw.Box {
 	} else if v.view.H < largeHeight { // so that it fits with the words that lead to it
 		scale = min(scale, lowScale)
 	}
-	scale = min(scale, max((v.view.H-under-v.px)/v.Frame.H, lowScale))
+	least := float32(lowScale)
+	if v.ShowsSteps() {
+		least = leastSteppedScale
+	}
+	scale = min(scale, max((v.view.H-under-v.px)/v.Frame.H, least))
 	row := v.row(float32(int(v.Frame.H * scale)))
 	return row.Pad(float32(int(v.width-v.Frame.W*scale)/2), 0)
 }

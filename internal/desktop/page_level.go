@@ -26,18 +26,6 @@ func (a *App) saveLevel(p *page, f *pageFigure) {
 	p.sharedTries = nil
 }
 
-// levelItems are the actions that a level keeps in its menu.
-func (v figureView) levelItems() (items []action) {
-	for _, move := range v.Report.Offer.Menu {
-		items = append(items, action{label: move.Name, run: func() { v.Move(move) }})
-	}
-	if !v.IsInline {
-		items = append(items, action{label: v.say("embed.share-design"),
-			run: func() { v.copyAddress(v.TourLink()) }})
-	}
-	return items
-}
-
 // drawTaught links a level's accident to the section that teaches it.
 func (v figureView) drawTaught() {
 	if v.Level() == nil || v.Level().Scene == "" {

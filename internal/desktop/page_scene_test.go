@@ -93,11 +93,11 @@ func TestStepByStepOpensInItsAsideAndFullScreenLeadsBackToTheSameFigure(t *testi
 	assert.Equal(t, pageScreen, u.screen)
 	assert.Equal(t, float32(2), p.Position())
 	before := u.text()
-	u.click("Full screen")
+	u.click(id+"/menu", "Full screen")
 	assert.Equal(t, p.Report.Caption, u.session.Status().Caption)
 	u.press("F5", "Escape")
 	assert.Equal(t, before, u.text())
-	u.click("Full screen", "Leave", "Close")
+	u.click(id+"/menu", "Full screen", "Leave", "Close")
 	assert.Equal(t, figure, p.Report)
 
 	before = u.text()

@@ -1,8 +1,6 @@
 package desktop
 
 import (
-	"math"
-
 	"highwater/viz/draw"
 	"highwater/viz/ui"
 )
@@ -52,12 +50,6 @@ func (v figureView) drawStepControls(row draw.Box) {
 	}
 	back, row := row.CutLeft(backWidth, controlsGap)
 	next, row := row.CutLeft(nextWidth, controlsGap)
-	var full draw.Box
-	fullScreen := v.say("embed.full-screen")
-	width := v.widthOfLink(fullScreen)
-	if !v.IsInline && !v.isTalking() && row.W >= width+countWidth {
-		full, row = row.CutRight(width, 0)
-	}
 	count, bar := row.CutRight(countWidth, 0)
 	button(back, "previous-step",
 		action{label: v.say("embed.back"), run: func() { v.Step(-1) }, off: !v.CanStep(-1)})
@@ -66,12 +58,9 @@ func (v figureView) drawStepControls(row draw.Box) {
 		v.drawTimeline(bar)
 	}
 	if v.visible(count) {
-		shown := int(math.Ceil(float64(v.Position())))
+		shown := int(v.ShownStep())
 		v.kit.TextIn(count, v.say("embed.step-of", "n", shown, "of", last),
 			v.kit.T.Words(controlsText).At(draw.Middle))
-	}
-	if !full.Empty() {
-		v.drawLink(full, "full-screen", fullScreen, v.openLesson)
 	}
 }
 

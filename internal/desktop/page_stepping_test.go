@@ -19,7 +19,7 @@ func TestAFigureIsSteppedByItsButtonsAndKeysAndOpensItsStepInTheLesson(t *testin
 	u.click("@page/figure/0/previous-step")
 	caption := u.player(0).Report.Caption
 	assert.Contains(t, u.text(), "2 of ")
-	u.click("Full screen")
+	u.click("More", "Full screen")
 	require.NotNil(t, u.session.Status().Turn)
 	assert.Equal(t, caption, u.session.Status().Caption)
 }

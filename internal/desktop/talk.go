@@ -213,6 +213,7 @@ const (
 	slideProse, slideQuote       = 23, 30
 	slideExercise, exerciseShare = 17, 0.4
 	landscapeFigure              = 800
+	steppedSlideFigure           = 960
 	slideTextWidth               = 820
 )
 
@@ -318,8 +319,8 @@ func (a *App) drawFigureSlide(p *page, index int, area draw.Box) {
 	if v.Game() != nil && area.W > area.H {
 		look.Width, look.Landscape = landscapeFigure, true
 	}
-	if v.ShowsSteps() && area.W > area.H { // its diagram and its words stand beside its picture
-		look.Width = max(float32(int(area.W)), wideFigure)
+	if v.ShowsSteps() && area.W > area.H { // its words stand beside its picture
+		look.Width = steppedSlideFigure
 	}
 	v.SetLook(look)
 	scale := min(area.W/v.Frame.W, area.H/v.Frame.H)
@@ -327,7 +328,9 @@ func (a *App) drawFigureSlide(p *page, index int, area draw.Box) {
 	v.pageColumn = pageColumn{column: &column{App: a, view: a.layout.window}, page: p}
 	v.drawPicture()
 	if v.ShowsSteps() {
-		v.drawStepControls(stepRow)
+		menu, rest := stepRow.CutRight(controlsHeight, 0)
+		v.drawStepControls(rest)
+		v.drawMenuButton(menu)
 	} else if v.IsMachine {
 		key, _ := v.TakeBackKey()
 		width := a.kit.T.Words(controlsText).Width(a.say(key)) + controlsHeight

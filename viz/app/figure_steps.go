@@ -92,12 +92,12 @@ func (s *snapshot) showsOnlyDiagram() bool {
 	return s.figure.IsBare() && s.stepping.isImage && s.steps.ShowsList()
 }
 
-// frameSteps adapts a turn to a figure or an image. Neither can define a term.
+// frameSteps adapts a turn to a figure or an image.
 func (s *snapshot) frameSteps(in *view.Input) {
 	if !in.Bare && !s.stepping.isImage {
 		return
 	}
-	if in.Steps.Terms = nil; s.stepping.isImage {
+	if in.Steps.Said = s.stepping.first.Longest(s.lang); s.stepping.isImage {
 		s.steps.FitForImage(in.Steps, s.lang)
 	} else {
 		in.Steps.Figure.Control = s.controlInSteps()
@@ -145,9 +145,7 @@ func (s *Session) playSteps(l line.Line) (isPlayback bool, err error) {
 	case "pause":
 		s.steps.Settle()
 	case "prev", "back":
-		if !s.steps.IsReading() {
-			s.steps = s.steps.Previous()
-		}
+		s.steps = s.steps.Back(s.display.reduced())
 	case "begin":
 		s.steps.GoTo(0)
 	case "end":
@@ -192,8 +190,11 @@ func (s *Session) reportSteps(report *bare.Report) {
 	report.Offer = bare.Offer{Moves: s.output.moves, Steps: s.steps.Report(s.HasOpenedSteps())}
 	if s.idle() && len(s.output.frame().Groups) > 0 {
 		report.Offer.Picture = describeGroups(s.output.frame(), true)
-		facts := s.turnInput(describedSize).Steps.Report().Facts
-		report.Offer.Facts = plain(strings.Join(facts, "; "))
+		turn := s.turnInput(describedSize).Steps
+		report.Offer.Facts = plain(strings.Join(turn.Report().Facts, "; "))
+		for _, action := range stepview.Menu(turn) {
+			report.Offer.Menu = append(report.Offer.Menu, bare.Move{Line: action.Line, Name: action.Name})
+		}
 	}
 }
 

@@ -29,7 +29,7 @@ func pressInSteps(t *testing.T, s *Session, prefix string) {
 	for _, stop := range s.FigureReport().Stops {
 		perform(t, s, "seek stop="+stop.ID)
 		_, report := drawnReport(s, 1040)
-		for _, m := range report.Offer.Moves {
+		for _, m := range slices.Concat(report.Offer.Moves, report.Offer.Menu) {
 			if strings.HasPrefix(m.Line, prefix) && !m.Chosen {
 				perform(t, s, m.Line)
 				return

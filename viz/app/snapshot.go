@@ -79,7 +79,7 @@ func (s *snapshot) run() *player.Run { return s.playhead.Run }
 
 func (s *snapshot) idle() bool {
 	if s.steps != nil {
-		return s.steps.Progress() >= 1 && !s.steps.IsReading()
+		return !s.steps.IsMoving() && !s.steps.IsReading()
 	}
 	return s.held() || !s.playhead.Moving()
 }

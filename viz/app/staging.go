@@ -17,7 +17,8 @@ type staging struct {
 	ends    [2]draw.Frame // before and after a change of layout
 	endsFor stagedMoment
 	pairing *morph.Pairing // of those ends
-	turn    *stepview.View // of the later end, in "Step by step"
+	middle  draw.Frame     // between the ends of a press in "Step by step"
+	press   *stepview.Motion
 }
 
 type stagedMoment struct {

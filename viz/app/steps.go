@@ -58,9 +58,7 @@ func (s *Session) stepThrough(l line.Line) error {
 	case "next":
 		s.steps.Next(s.display.reduced())
 	case "back":
-		if !s.steps.IsReading() {
-			s.steps = s.steps.Previous()
-		}
+		s.steps = s.steps.Back(s.display.reduced())
 	case "why":
 		s.steps.Why(int(l.Number("cause", 1)))
 	case "fold":

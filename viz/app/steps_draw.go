@@ -6,10 +6,10 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/machine"
-	"highwater/viz/internal/morph"
+	"highwater/viz/internal/stepper"
+	"highwater/viz/internal/stepview"
 	"highwater/viz/internal/topology"
 	"highwater/viz/scene"
-	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
@@ -39,6 +39,7 @@ func (s *snapshot) turnInput(size draw.Pt) *view.Input {
 		}
 		in.Screen = grid
 	}
+	in.Strip = now.strip(in)
 	now.addScene(in)
 	s.fitForSteps(in)
 	s.fitForTurn(in)
@@ -69,7 +70,7 @@ func (s *snapshot) fitForTurn(in *view.Input) {
 // the same at every press, so a scene's layout can be kept.
 func (s *snapshot) fitForSteps(in *view.Input) {
 	s.steps.Widen(&in.Cue)
-	in.Strip, in.Callouts, in.Moves, in.Panel = nil, nil, nil, &view.Panel{}
+	in.Callouts, in.Moves, in.Panel = nil, nil, &view.Panel{}
 	if in.Cue.Question, in.InSteps = false, true; in.Machine != nil {
 		kept := &machine.Panel{}
 		if in.Machine.Board == nil { // or else the board stands in their place
@@ -79,23 +80,39 @@ func (s *snapshot) fitForSteps(in *view.Input) {
 	}
 }
 
-// buildTurn draws a turn. After "Next step", the picture eases into it while its message travels.
+// buildTurn draws a turn, at rest or on the way from a neighbouring one.
 func (st *staging) buildTurn(f *draw.Frame, now *snapshot, size draw.Pt) {
-	const eased = 0.5 // of the flight's time
-	share := now.steps.Progress()
-	if share >= 1 {
+	if !now.steps.IsMoving() {
 		now.build(f, shot{size: size})
 		return
 	}
 	if key := (stagedMoment{run: now.run(), size: size}); st.endsFor != key {
-		earlier := *now
-		earlier.steps = now.steps.Previous()
-		earlier.build(&st.ends[0], shot{size: size})
-		st.turn = now.build(&st.ends[1], shot{size: size}).Steps
-		st.endsFor, st.pairing = key, morph.Pair(&st.ends[0], &st.ends[1])
+		st.endsFor, st.press = key, st.stagePress(now, size)
 	}
-	st.pairing.Blend(f, theme.Out(theme.Phase(share, 0, eased)))
-	st.turn.DrawFlight(f, now.display.colours(), theme.InOut(share))
+	st.press.Draw(f, now.display.colours(), now.steps.Share())
+}
+
+// stagePress draws the pictures of a motion, each with the words of the press that it leads to.
+func (st *staging) stagePress(now *snapshot, size draw.Pt) *stepview.Motion {
+	way, stills := now.steps.Way(), map[*stepper.Stepper]stepview.Still{}
+	order := []*stepper.Stepper{way.To, way.From, way.Middle}
+	if way.IsReversed {
+		order[0], order[1] = way.From, way.To
+	}
+	for i, frame := range []*draw.Frame{&st.ends[0], &st.ends[1], &st.middle} {
+		if _, isDrawn := stills[order[i]]; isDrawn {
+			continue
+		}
+		end := *now
+		end.steps = order[i]
+		in := end.frameInput(shot{size: size})
+		if in.Steps.IsMoving = true; i > 0 {
+			stepview.Behind(in.Steps, stills[order[0]].View)
+		}
+		scene.Build(frame, in)
+		stills[order[i]] = stepview.Still{Frame: frame, View: in.Steps}
+	}
+	return stepview.NewMotion(stills[way.From], stills[way.Middle], stills[way.To], way.Pace)
 }
 
 // reportTurn describes the turn, and not the moment at which the playhead waits.

@@ -17,7 +17,7 @@ import (
 // strip is the time strip of the moment on display, or nil.
 func (s *snapshot) strip(in *view.Input) *timestrip.Strip {
 	r := s.run()
-	if in.Machine != nil {
+	if in.Machine != nil || s.showsSteps() && (r.Live() || r.Forked) {
 		return nil
 	}
 	if r.Live() && s.compared() != player.Variants {
@@ -31,7 +31,10 @@ func (s *snapshot) strip(in *view.Input) *timestrip.Strip {
 		Step: s.playhead.Told(), Now: in.Clock(), End: r.TimeAfter(r.StopStep(stop)),
 		Texts: s.texts, Lang: s.lang,
 		Harmless: in.Outcome.Tone == subject.Good, Undecided: s.questionOpen()}
-	if p != nil {
+	if s.showsSteps() { // they have the lanes as far as they have told, and a control of their own
+		race.Step, race.Now, race.Undecided = in.Step.N, in.After.Now, false
+		race.Harmless = r.OutcomeAt(r.Plan.Beat(r.StopStep(stop)), s.lang).Tone == subject.Good
+	} else if p != nil {
 		s.addSlider(&race, p, stop)
 		if race.Slider != nil && len(race.Intervals) == 0 && in.Cue.Parts.Names("mtro") {
 			race.Slider.OnBar = s.layouts.slider.onBar

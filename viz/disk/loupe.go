@@ -7,6 +7,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/stepview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -58,6 +59,9 @@ func (s *shot) lensOf(w *cluster.World, l *log.Log) (v lens, ok bool) {
 			v.next = first
 			i--
 		}
+	}
+	if turn := s.in.Steps; turn != nil && turn.Overflow != nil && s.about(turn.Overflow) {
+		i, v.next, v.coming = l.SegmentIndex(turn.Overflow.To), stepview.TestedBatch(turn), 0
 	}
 	v.seg = &l.Segments[i]
 	n := len(v.seg.Batches)

@@ -112,13 +112,21 @@ func (s *shot) refusedBatch(area draw.Box) {
 	tape, isDrawn := s.tapes[e.To]
 	end, limit := tape.X+float32(float32(e.A)*s.scale), tape.X+float32(float32(e.C)*s.scale)
 	b := draw.B(end, tape.Bottom()+below, float32(e.B)*s.scale, tape.H)
-	if b.X = min(end, area.Right()-b.W); !isDrawn || !area.Holds(b, 1) {
+	opened, hasRolled := s.tapes[e.From]
+	if b.X = min(end, area.Right()-b.W); hasRolled && opened.Bottom()+below+b.H <= area.Bottom() {
+		b.Y = opened.Bottom() + below // it makes way for the new file
+	} else if hasRolled {
+		b.Y = opened.Y
+	}
+	if !isDrawn || !area.Holds(b, 1) {
 		return
 	}
 	batch, x := turn.Tested[0], (end+limit)/2
 	batch.ID, batch.Names = "refused", subject.PartPrefix+"size-limit"
 	batch.Draw(s.Kit, b)
-	turn.HasDrawnTested(s.Kit)
+	if turn.HasDrawnTested(s.Kit); hasRolled {
+		return
+	}
 	logview.Refusal(s.Kit, draw.P(x, b.Y), draw.P(x, tape.Bottom()+2*tapePadding), s.T.Wait.Edge)
 }
 

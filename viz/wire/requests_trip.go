@@ -148,6 +148,9 @@ func (d *diagram) drawTrip(i int) {
 	group := draw.Group{ID: fmt.Sprint("request ", t.index), Role: draw.RoleMessage,
 		Say: d.tellTrip(t, &p), Box: around(tip, draw.P(tokenSize, tokenSize))}
 	d.Group(group, func() {
+		if p.back > 0 && !(t.writes() && d.exceedsLimit(t)) || d.in.Steps.Tells(t.Response) {
+			defer d.drawResponse(i, &p)
+		}
 		if d.carries(t.Request, t.Message, from, to, tip, lost) {
 			return
 		}
@@ -159,9 +162,6 @@ func (d *diagram) drawTrip(i int) {
 		} else if p.handled == 0 && p.back == 0 {
 			d.arrows = append(d.arrows, [2]draw.Pt{from, to})
 			d.messageTarget(t.Message, group.Box)
-		}
-		if p.back > 0 && !(t.writes() && d.exceedsLimit(t)) {
-			d.drawResponse(i, &p)
 		}
 	})
 	beside := between(from, to, d.midNetwork(t, false))

@@ -15,13 +15,13 @@ func (d *diagram) declareWires() {
 	for _, id := range d.parts {
 		from, to := draw.P(x, d.sender.whole.Bottom()), draw.P(x, d.leader(id).whole.Y)
 		d.takes(stepview.Wire{From: d.clientName(), To: d.leaderOf(id).ID.String(),
-			Partition: d.fullName(id), Way: []draw.Pt{from, to}})
+			Partition: d.fullName(id), Way: []draw.Pt{from, to}}, nil)
 	}
 }
 
 // takes declares a wire. If the steps draw their message on it, it keeps the labels off that.
-func (d *diagram) takes(wire stepview.Wire) bool {
-	if !d.in.Steps.Takes(d.Kit, wire) || wire.IsDrawn {
+func (d *diagram) takes(wire stepview.Wire, isMeant func(stepview.Message) bool) bool {
+	if !stepview.TakesOnly(d.in.Steps, d.Kit, wire, isMeant) {
 		return false
 	}
 	d.arrows = append(d.arrows, [2]draw.Pt(wire.Way))
@@ -29,7 +29,7 @@ func (d *diagram) takes(wire stepview.Wire) bool {
 	return true
 }
 
-// carries gives the steps the arrow of a trip's message, if the turn is about that. It reports
+// carries gives the steps the arrow of a trip's message, if they tell that. It reports
 // whether the steps draw it. A lost message keeps the diagram's own cross and label.
 func (d *diagram) carries(t *requestlog.Request, message int64, from, to, tip draw.Pt,
 	isLost bool) bool {
@@ -44,7 +44,7 @@ func (d *diagram) carries(t *requestlog.Request, message int64, from, to, tip dr
 	if isLost {
 		wire.Way[1], wire.IsDrawn = tip, true
 	}
-	return d.takes(wire)
+	return d.takes(wire, func(m stepview.Message) bool { return m.ID == message })
 }
 
 func (s *scene) fullName(id partID) string {

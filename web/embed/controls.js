@@ -27,6 +27,7 @@ import { ValueControl } from "./value.js";
  * @property {number} position in stops
  * @property {string} title of the last stop reached
  * @property {string[] | null} steps their headlines, if the figure shows steps
+ * @property {number} shownStep the one to which the last press leads
  * @property {string | null} line null if the figure has no such row
  * @property {boolean} pointsToQuestion the line says that one waits below
  * @property {boolean} offersSteps they can be opened or closed
@@ -53,7 +54,7 @@ import { ValueControl } from "./value.js";
 /** For how long a button tells what it has done, in milliseconds. */
 const noticeTime = 3000;
 
-/** Here the row has no room for the link to the section that teaches an accident, or for "Full screen". */
+/** Here the row has no room for the link to the section that teaches an accident. */
 const narrow = matchMedia("(max-width: 639px)");
 
 export class Controls {
@@ -65,8 +66,6 @@ export class Controls {
   #share = create("button", { type: "button", className: "share" });
   /** The key of its text while it tells what it has done. */ #shareKey = "";
   #taught = create("a", { className: "taught", hidden: true });
-  /** "Full screen" stands here, beside steps that leave room for it. */
-  #offer = create("span", { className: "offer" });
   #row = create("div", { className: "row" });
   /** It holds play and the slider over a bar that the picture draws. */
   #timeBar = create("div", { className: "time" });
@@ -103,7 +102,7 @@ export class Controls {
     this.#line.part.add("line");
     const { previous, next, counter, list, opener } = this.#stepping;
     row.append(this.#play, previous, next, this.timeline.element, counter, this.#share,
-      this.#offer, this.#takeBack, opener, this.#menu.element);
+      this.#takeBack, opener, this.#menu.element);
     keepKeysFromSlides(row);
     keepKeysFromSlides(this.#timeBar);
     this.element.append(this.#line, this.value.row, row, list, this.#refusal, this.#announced);
@@ -141,7 +140,7 @@ export class Controls {
     this.value.show(failed ? undefined : state.parameter, state);
     this.#showAhead(state);
     const typing = { key: "type-value", choose: () => this.value.startTyping() };
-    this.#menu.show(language, { href: failed ? "" : state.href, place: state.steps && !narrow.matches ? this.#offer : null },
+    this.#menu.show(language, failed ? "" : state.href,
       [...this.value.takesTyping ? [typing] : [], ...state.items]);
   }
 

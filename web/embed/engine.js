@@ -73,6 +73,7 @@
  * @property {(move: Move) => void} move plays its consequence, up to the next decision
  * @property {() => void} pause
  * @property {() => void} next plays up to the next stop. If it is playing, it jumps there and goes on
+ * @property {() => void} previous plays a step backwards
  * @property {(position: number) => void} seek
  * @property {(line: string, toOutcome: boolean, from?: From) => void} choose
  * @property {(share: number, toOutcome: boolean) => void} [slide] which only the simulator can

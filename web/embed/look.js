@@ -28,7 +28,7 @@ export function lookOf({ theme, element, still, box }, probes) {
  * @param {{width: number, height: number, isSteps: boolean}} picture its height is 0 if it is the still's
  */
 export function shapeStill({ style }, { width, height, isSteps }) {
-  const [leastScale, barsHeight] = [0.85, 84]; // the buttons, and a page's own bar
+  const [leastScale, barsHeight] = [0.82, 84]; // the buttons, and a page's own bar
   const fitting = `max(${leastScale * width}px, (100svh - ${barsHeight}px) * ${width / height})`;
   Object.assign(style, { aspectRatio: height ? `${width} / ${height}` : "", objectFit: height ? "contain" : "",
     maxWidth: isSteps ? `min(100%, ${fitting})` : "100%" });

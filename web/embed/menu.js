@@ -98,16 +98,13 @@ export class Menu {
 
   /**
    * @param {string} language
-   * @param {{href: string, place: HTMLElement | null}} lesson its address is empty if it has no page.
-   *   Without a place in sight, its link stands in the menu.
+   * @param {string} href of the lesson; empty if it has no page
    * @param {Item[]} items
    */
-  show(language, { href, place }, items) {
+  show(language, href, items) {
     this.#language = language;
     this.#items = items;
-    this.element.hidden = (!href || !!place) && !items.length;
-    const holder = place ?? this.#list;
-    if (this.#link.parentNode !== holder) holder.prepend(this.#link);
+    this.element.hidden = !href && !items.length;
     setAttributes(this.#button, { "aria-label": word(language, "more") });
     setText(this.#link, word(language, "full-screen"));
     setAttributes(this.#link, { href: href || null, hidden: href ? null : "" });

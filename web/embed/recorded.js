@@ -308,6 +308,12 @@ export class Recorded {
     this.#withMotion(() => this.#run(this.#stops[this.#stopIndex + 1]?.frame ?? this.#frame, 0));
   }
 
+  previous() {
+    this.#playing = { until: this.#stops[this.#stopIndex - 1]?.frame ?? 0, rest: 0, time: NaN, reported: -Infinity };
+    this.#requestTurn(this.#playing);
+    this.#report();
+  }
+
   pause() {
     this.#pauses++;
     this.#playing = null;
@@ -358,8 +364,10 @@ export class Recorded {
     const elapsed = Math.min(time - playing.time || 0, turnMost);
     playing.time = time;
     playing.rest -= elapsed;
-    const arrived = playing.rest <= 0 && this.#advance(elapsed);
-    if (this.#frame >= playing.until) return this.pause();
+    const isReversed = playing.until < this.#frame;
+    if (isReversed) this.#frame = Math.max(this.#frame - elapsed * (this.#take?.rate ?? 0), playing.until);
+    const arrived = !isReversed && playing.rest <= 0 && this.#advance(elapsed);
+    if (isReversed ? this.#frame <= playing.until : this.#frame >= playing.until) return this.pause();
     if (arrived) playing.rest = this.#restAt(this.#stopIndex);
     this.#requestTurn(playing);
     this.#draw();

@@ -55,6 +55,7 @@ export class Rules {
   /** @type {string[]} the commands of the reader's moves in a task */ moves = [];
   /** The reader has used it. */ #touched = false;
   #trail = new StepTrail();
+  /** The step under way plays backwards. */ #isReturning = false;
   /** @type {(() => void) | null} what waits for the steps to close */ #afterSteps = null;
   /** It left the viewport while playing. */ #interrupted = false;
   /** It pauses at the next decision. Only the play button can go through. */ #waits = true;
@@ -120,6 +121,13 @@ export class Rules {
   /** Whether its stops are the steps of a conversation. */
   get showsSteps() { return this.#traits.isStepped || !!this.status?.offer?.steps; }
 
+  /** The reader's step. A press counts at once, while the picture is still on its way. */
+  get shownStep() {
+    if (!this.status?.playing) return Math.round(this.position);
+    return this.#isReturning ? Math.max(Math.ceil(this.position) - 1, 0)
+      : Math.min(Math.floor(this.position) + 1, this.#lastPosition);
+  }
+
   /** Whether it shows steps that can be closed. */
   get hasOpenedSteps() { return !!this.#trail.figure; }
 
@@ -129,17 +137,17 @@ export class Rules {
   /** @returns {import("./engine.js").Resume | null} */
   get resume() {
     const { choice, moves, figureStatus: report } = this;
-    return report && { choice, moves, report, steps: this.showsSteps ? this.#trail.linesTo(this.position) : [] };
+    return report && { choice, moves, report, steps: this.showsSteps ? this.#trail.linesTo(this.shownStep) : [] };
   }
 
   toggleSteps() { this.#stepThrough(this.hasOpenedSteps ? closeLine : openLine); }
 
   /** A link belongs to the step at which it was pressed, though the reader may go on while it waits. */
   #stepThrough(/** @type {string} */ line) {
-    const { position, showsSteps } = this;
+    const { shownStep, showsSteps } = this;
     this.#figure.whenAble(line, () => {
-      if (showsSteps && Math.ceil(position) !== Math.ceil(this.position)) this.#seek(Math.ceil(position));
-      if (showsSteps && line !== closeLine) this.#trail.add(position, line);
+      if (showsSteps && shownStep !== this.shownStep) this.#seek(shownStep);
+      if (showsSteps && line !== closeLine) this.#trail.add(shownStep, line);
       this.#engine?.stepThrough(line);
     });
   }
@@ -543,27 +551,28 @@ export class Rules {
       else this.scrub(by > 0 ? 1 : 0);
       return true;
     }
-    if (by === -1 && this.position === 0 && this.status?.offer?.steps?.isBranch) {
+    if (by === -1 && this.shownStep === 0 && this.status?.offer?.steps?.isBranch) {
       this.#stepThrough("steps back");
       return true;
     }
     const round = by > 0 ? Math.floor : Math.ceil;
-    const target = () => Math.min(Math.max(round(this.position) + by, 0), this.#lastPosition);
-    if (target() === this.position) return false;
-    this.act(() => by === 1 && this.showsSteps ? this.#playStep() : this.#seek(target()));
+    const origin = () => this.showsSteps ? this.shownStep : round(this.position);
+    const target = () => Math.min(Math.max(origin() + by, 0), this.#lastPosition);
+    if (target() === this.position && target() === origin()) return false;
+    const plays = this.showsSteps && !this.#traits.reduced && Math.abs(by) === 1;
+    this.act(() => plays ? this.#playStep(target()) : this.#seek(target()));
     return true;
   }
 
   /** Every press counts: it first finishes a step that is under way. */
-  #playStep() {
-    if (this.status?.playing) this.#seek(Math.floor(this.position) + 1);
-    if (!this.status || this.position >= this.#lastPosition) return;
-    if (this.#traits.reduced) {
-      this.#seek(this.position + 1);
-      return;
-    }
+  #playStep(/** @type {number} */ target) {
+    const from = this.shownStep;
+    if (this.status?.playing) this.#seek(from);
+    if (!this.status || target === from) return;
+    this.#isReturning = target < from;
     this.status.playing = true; // the next press may come before the next report
-    this.#engine?.next();
+    if (target > from) this.#engine?.next();
+    else this.#engine?.previous();
   }
 
   /**

@@ -163,6 +163,8 @@ export class Simulated {
 
   next() { this.run("next"); }
 
+  previous() { this.run("prev"); }
+
   /** @param {number} position */
   seek(position) { this.run(positionLine(this.#range, position)); }
 

@@ -5,7 +5,7 @@
 
 export const [openLine, closeLine] = ["steps on", "steps off"];
 
-const lineTo = (/** @type {number} */ position) => `steps to=${Math.ceil(position)}`;
+const lineTo = (/** @type {number} */ position) => `steps to=${position}`;
 
 export class StepTrail {
   /** @type {Report | null} the figure under the steps, if the reader has opened them */ figure = null;

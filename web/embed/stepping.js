@@ -24,11 +24,12 @@ export class Stepping {
   }
 
   /** @param {import("./controls.js").State} state */
-  show({ language, steps, position, count, failed, endless, game, offersSteps, isBranch }) {
+  show({ language, steps, position, count, failed, endless, game, offersSteps, isBranch, shownStep }) {
+    const shown = steps ? shownStep : position;
     this.opener.hidden = failed || !offersSteps;
     this.opener.classList.toggle("urged", !!game?.hasAccident);
     setText(this.opener, word(language, steps ? "close-steps" : "lesson"));
-    const isAtStart = game ? !game.hasStopBehind : position <= 0 && !isBranch;
+    const isAtStart = game ? !game.hasStopBehind : shown <= 0 && !isBranch;
     const isAtEnd = game ? !game.hasStopAhead : position >= count - 1;
     const hasStops = game ? !isAtStart || !isAtEnd : !endless && count > 1 || isBranch;
     /** @type {(button: HTMLElement, key: string, isOff: boolean) => void} */
@@ -46,7 +47,6 @@ export class Stepping {
     this.next.classList.toggle("again", !!steps && isAtEnd);
     this.counter.hidden = this.list.hidden = !steps || this.next.hidden;
     if (!steps) return;
-    const shown = Math.ceil(position);
     setText(this.counter, word(language, "step-of", { n: shown, of: count - 1 }));
     this.#showList(steps.slice(0, shown + 1), word(language, "steps-list"));
   }

@@ -119,8 +119,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .row .back.urged { border-radius: 20px; box-shadow: inset 0 0 0 1.5px; }
 .back[aria-disabled] { opacity: .35; text-decoration: none; cursor: default; }
 .menu { position: relative; display: flex; margin-left: auto; }
-.offer:empty { display: none; }
-.offer > a, .row .opener { display: block; padding: 0 4px; color: inherit; line-height: 40px; white-space: nowrap;
+.row .opener { display: block; padding: 0 4px; color: inherit; line-height: 40px; white-space: nowrap;
   text-decoration: underline; text-underline-offset: 3px; }
 .row .opener { margin-left: auto; touch-action: manipulation; }
 .row .opener.urged { text-decoration-thickness: 2px; }

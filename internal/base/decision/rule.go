@@ -31,6 +31,8 @@ type Rule string
 const (
 	SegmentBytes        Rule = "segment-bytes"
 	SegmentMS           Rule = "segment-ms"
+	CompactionLag       Rule = "compaction-lag"
+	SegmentJitter       Rule = "segment-jitter"
 	SegmentBase         Rule = "segment-base"
 	IndexEntry          Rule = "index-entry"
 	RetentionMS         Rule = "retention-ms"

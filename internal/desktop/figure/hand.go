@@ -142,8 +142,8 @@ func (p *Player) Step(by int) {
 	}
 	if p.act(); p.leavesBranch(by) {
 		p.run("steps back")
-	} else if by == 1 && p.ShowsSteps() && !p.look.Reduced {
-		p.playStep()
+	} else if max(by, -by) == 1 && p.ShowsSteps() && !p.look.Reduced {
+		p.playStep(by)
 	} else {
 		p.seek(p.stopBy(by))
 	}
@@ -154,23 +154,40 @@ func (p *Player) CanStep(by int) bool {
 	if game := p.Game(); game != nil {
 		return by < 0 && game.HasStopBehind || by > 0 && game.HasStopAhead
 	}
-	return p.stopBy(by) != p.Position() || p.leavesBranch(by)
+	return p.stopBy(by) != p.Position() || p.leavesBranch(by) ||
+		p.ShowsSteps() && p.stopBy(by) != p.ShownStep()
 }
 
 func (p *Player) stopBy(by int) float32 {
-	return min(max(wholeFrom(p.Position(), by), 0), p.lastPosition())
+	from := p.Position()
+	if p.ShowsSteps() {
+		from = p.ShownStep()
+	}
+	return min(max(wholeFrom(from, by), 0), p.lastPosition())
 }
 
-// playStep first finishes a step that is under way, so that every press counts.
-func (p *Player) playStep() {
-	from := p.Position()
+// playStep lets every press count: it first finishes a step that is under way.
+func (p *Player) playStep(by int) {
+	from, target := p.ShownStep(), p.stopBy(by)
 	if p.Report.Playing {
-		from = p.stopBy(1)
 		p.seek(from)
 	}
-	if from < p.lastPosition() {
+	if p.isReturning = target < from; target > from {
 		p.run("next")
+	} else if target < from {
+		p.run("prev")
 	}
+}
+
+// ShownStep is the reader's step. A press counts at once, while the picture is still on its way.
+func (p *Player) ShownStep() float32 {
+	switch {
+	case !p.Report.Playing:
+		return p.Position()
+	case p.isReturning:
+		return max(wholeFrom(p.Position(), -1), 0)
+	}
+	return min(wholeFrom(p.Position(), 1), p.lastPosition())
 }
 
 // wholeFrom returns the nearest whole position in a direction.

@@ -69,6 +69,8 @@ type Player struct {
 	opened bool
 	// contrasted is set once a talk has shown the other outcome.
 	contrasted bool
+	// isReturning is set if the step under way plays backwards.
+	isReturning bool
 	// own is the last report of the figure itself, and not of steps that were opened in it.
 	own   bare.Report
 	found found

@@ -40,7 +40,7 @@ func (p *Player) Escape() bool {
 // leavesBranch reports whether a press of "Back" returns from a "What if".
 func (p *Player) leavesBranch(by int) bool {
 	steps := p.Report.Offer.Steps
-	return by == -1 && steps != nil && steps.IsBranch && p.Position() == 0
+	return by == -1 && steps != nil && steps.IsBranch && p.ShownStep() == 0
 }
 
 // advanceSteps is Advance in steps. Those that the speaker has opened close after the last.

@@ -183,7 +183,9 @@ func TestARequestLeavesBeforeItsSenderCrashes(t *testing.T) {
 		"produce shop orders records=(a=1)", "send shop orders records=(b=2)", "wait 10ms",
 		"crash shop", "wait 1s").Timeline()
 	c := whole(tl, Question{Record: &Choice{Text: "b", Offset: -1}})
-	departure, crash, arrival := c.Turns[0], c.Turns[1], c.Turns[2]
+	departure, crash, arrival := c.Turns[0], c.Turns[1], c.Turns[0].Arrival
+	assert.Equal(t, Append, c.Turns[2].Name)
+	assert.Contains(t, c.Turns[2].Folded, arrival, "the arrival is the first part of that press")
 	assert.Equal(t, []Leg{Departure, Arrival}, []Leg{departure.Leg, arrival.Leg})
 	assert.Equal(t, departure.Address, arrival.Left)
 	assert.EqualValues(t, 1, crash.Number("pending"))

@@ -90,6 +90,9 @@ func nameOf(e *event.Event) Name {
 func (r *reader) ofEvent(h *trace.Happening, index int, name Name, w *world.World) *Turn {
 	e := &h.Events[index]
 	t := &Turn{Kind: Decision, From: e.Node, Event: *e, Test: testOf(e)}
+	if t.Test.Rule == decision.SegmentMS {
+		t.Test.Rule = ageRule(t, w)
+	}
 	t.ref.Event = index
 	if t.call(name); t.has(acts) {
 		t.Kind = Action

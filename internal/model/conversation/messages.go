@@ -68,7 +68,7 @@ func (t *Turn) noteFate(left *flight, now api.Time) {
 	}
 	if left.world != nil {
 		d := *t
-		d.Address, d.At, d.Leg, d.Lit = left.address, m.Sent, Departure, nil
+		d.Address, d.At, d.Leg, d.Lit, d.Arrival = left.address, m.Sent, Departure, nil, t
 		d.Before, d.After, d.World, t.departure = left.world, left.world, left.world, &d
 		if t.Name == FetchedMirror {
 			if r := replicaOf(left.world, m.To, t.Partition()); r != nil && r.Mirror != nil &&

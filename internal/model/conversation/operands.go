@@ -3,6 +3,7 @@ package conversation
 import (
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/core/world"
 	"highwater/internal/base/decision"
 )
 
@@ -67,4 +68,15 @@ func testOfVerdict(e *event.Event) decision.Test {
 		return decision.Test{Rule: rule, Value: e.A, Limit: e.B} // a lesson may drop the limit
 	}
 	return decision.Test{}
+}
+
+// ageRule names the setting that has limited the age of a rolled segment.
+func ageRule(t *Turn, w *world.World) decision.Rule {
+	switch config := replicaOf(w, t.From, t.Partition()).Log.Config; t.Test.Limit {
+	case config.SegmentMs:
+		return decision.SegmentMS
+	case config.MaxSegmentMs():
+		return decision.CompactionLag
+	}
+	return decision.SegmentJitter
 }

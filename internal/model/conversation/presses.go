@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -33,8 +34,13 @@ type folder struct {
 func (ch *chooser) presses(c *Conversation, results []*Turn, tellsRest bool) []*Turn {
 	all := slices.Concat(ch.withDepartures(), results)
 	f, from := folder{chooser: ch, tellsRest: tellsRest, world: c.Start, at: c.Start.Now}, 0
+	departures := map[Address]Address{} // of the arrivals without a press
 	for i, t := range all {
 		if !ch.told[t] && t.Kind != Result {
+			continue
+		}
+		if t.Faults = faults(ch.timeline, t); t.onlyArrives() { // links have its "What if"
+			departures[t.Address] = t.Left
 			continue
 		}
 		next := i + 1
@@ -50,7 +56,9 @@ func (ch *chooser) presses(c *Conversation, results []*Turn, tellsRest bool) []*
 			t.Left != (Address{}) && t.Name != Lost {
 			t.Causes = []Address{t.Left}
 		}
-		t.Faults = faults(ch.timeline, t)
+		for i, cause := range t.Causes {
+			t.Causes[i] = cmp.Or(departures[cause], cause)
+		}
 		f.press(t)
 	}
 	explained := map[pattern]int{}
@@ -63,6 +71,13 @@ func (ch *chooser) presses(c *Conversation, results []*Turn, tellsRest bool) []*
 		}
 	}
 	return f.presses
+}
+
+// onlyArrives reports whether all has been said of a request as it left. Its arrival is then the
+// first part of the next press.
+func (t *Turn) onlyArrives() bool {
+	return t.Leg == Arrival && !t.Wire.Answer && t.Left != (Address{}) &&
+		!called(Lost, Announce, AnnounceLate)(t)
 }
 
 // withDepartures tells a message in two legs if something else is told on its way. A response

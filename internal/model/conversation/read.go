@@ -173,7 +173,7 @@ func (r *reader) place(h *trace.Happening, turns []*Turn, after *world.World) {
 		if r.at.Extra++; !t.has(extra) {
 			r.at.Cut, r.at.Extra = r.at.Cut+1, 0
 		}
-		t.Address, t.At, t.Before, t.World = r.at, h.At, r.kept, after
+		t.Address, t.At, t.Before, t.Prior, t.World = r.at, h.At, r.kept, r.kept, after
 		switch last := i == len(turns)-1; {
 		case r.kept == after:
 		case !last && t.Name == Roll:

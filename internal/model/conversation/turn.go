@@ -96,6 +96,8 @@ type Turn struct {
 	Leg     Leg
 	// Left is the press at which an Arrival has departed, or zero if none shows that.
 	Left Address
+	// Arrival is the same message at the end of its way, if this is its Departure.
+	Arrival *Turn
 	// Event has the partition and the numbers for the words. Its Kind is None unless the core
 	// emitted it.
 	Event event.Event
@@ -119,6 +121,8 @@ type Turn struct {
 	// Before and After are the worlds of its picture, and World is that after its own happening.
 	// They are only to be read.
 	Before, After, World *world.World
+	// Prior is the world just before it, after all that is folded.
+	Prior *world.World
 
 	links
 	role    role

@@ -29,7 +29,7 @@ type Report struct {
 // Offer is what the last frame lets the reader do.
 type Offer struct {
 	Moves []Move `json:"moves,omitempty"`
-	// Menu has the actions of a level that the picture leaves out. They have no Targets.
+	// Menu has the rarer actions of a level or a step. They have no Targets.
 	Menu []Move `json:"menu,omitempty"`
 	// Machine is nil unless the figure is one.
 	Machine *Machine `json:"machine,omitempty"`

@@ -18,10 +18,31 @@ type Pairing struct {
 	partners []int
 }
 
+// Entrance is a group of the later picture that slides to its place, instead of fading in there.
+type Entrance struct {
+	Group int
+	From  draw.Pt
+	// Replaces is the group that shows the same thing in the earlier picture, or 0.
+	Replaces int
+}
+
 // Pair matches two pictures.
-func Pair(from, to *draw.Frame) *Pairing {
+func Pair(from, to *draw.Frame, entrances ...Entrance) *Pairing {
 	b := blend{from: sideOf(from), to: sideOf(to)}
+	for _, e := range entrances {
+		if b.to.slide(e.Group, e.From); e.Replaces > 0 {
+			b.from.slide(e.Replaces, to.Groups[e.Group].Box.Mid())
+		}
+	}
 	return &Pairing{from: b.from, to: b.to, partners: b.partners()}
+}
+
+// slide notes where a group is at the other end of the blend, with the groups inside it.
+func (s *side) slide(group int, other draw.Pt) {
+	middle := s.Groups[group].Box.Mid()
+	for i := group; i == group || i < len(s.Groups) && int(s.Groups[i].Parent) >= group; i++ {
+		s.slides[uint16(i)] = draw.P(other.X-middle.X, other.Y-middle.Y)
+	}
 }
 
 // Blend is the function of that name for the two pictures.
@@ -72,6 +93,7 @@ type side struct {
 	*draw.Frame
 	names  []groupName
 	groups map[groupName]int
+	slides map[uint16]draw.Pt // the whole way of each sliding group
 }
 
 // groupName tells apart the groups that have one path, such as those of two runs.
@@ -82,7 +104,7 @@ type groupName struct {
 }
 
 func sideOf(f *draw.Frame) side {
-	s := side{Frame: f, groups: map[groupName]int{}}
+	s := side{Frame: f, groups: map[groupName]int{}, slides: map[uint16]draw.Pt{}}
 	for i, g := range f.Groups {
 		name := groupName{path: f.Path(i), role: g.Role}
 		for s.groups[name] > 0 {
@@ -134,6 +156,9 @@ func (b *blend) partners() []int {
 	}
 	partners := slices.Repeat([]int{-1}, len(b.to.Ops))
 	for j := range partners {
+		if _, slides := b.to.slides[b.to.Ops[j].Group]; slides {
+			continue
+		}
 		if name := b.to.nameOf(&b.to.Ops[j], &b.from); len(waiting[name]) > 0 {
 			partners[j] = waiting[name][0]
 			waiting[name] = waiting[name][1:]
@@ -177,13 +202,26 @@ func mix(x, y draw.RGBA, t float32) draw.RGBA {
 // alone adds an op that only one picture has, when the blend is a share away from that picture.
 // It is gone halfway, so that old and new words never stand on each other.
 func (b *blend) alone(own, other *side, i int, away float32) {
-	opacity := 1 - 2*away
+	const handOver = 0.08 // the share of the blend in which a sliding thing appears
+	op, opacity := own.Ops[i], 1-2*away
+	way, slides := own.slides[op.Group]
+	if !slides {
+		here, there := own.boxes(&op, other)
+		way = draw.P(there.X-here.X, there.Y-here.Y)
+	} else if away > 0 {
+		if op.Layer, op.Clip = draw.Over, 0; own == &b.to {
+			opacity = min((1-away)/handOver, 1)
+		} else {
+			op.Layer, opacity = draw.UI, min(2-away/handOver, 1)
+		}
+	}
 	if opacity <= 0 {
 		return
 	}
-	op := own.Ops[i]
-	here, there := own.boxes(&op, other)
-	shift := draw.P(draw.Lerp(0, there.X-here.X, away), draw.Lerp(0, there.Y-here.Y, away))
+	shift, clip := draw.P(draw.Lerp(0, way.X, away), draw.Lerp(0, way.Y, away)), own.Boxes[op.Clip]
+	if !slides {
+		clip = clip.Shift(shift.X, shift.Y)
+	}
 	op.Group = uint16(b.to.groups[own.names[op.Group]])
 	op.X, op.Y = op.X+shift.X, op.Y+shift.Y
 	op.Fill, op.Edge = op.Fill.Fade(opacity), op.Edge.Fade(opacity)
@@ -191,7 +229,7 @@ func (b *blend) alone(own, other *side, i int, away float32) {
 	for _, p := range own.Points(&own.Ops[i]) {
 		b.out.Pts = append(b.out.Pts, draw.P(p.X+shift.X, p.Y+shift.Y))
 	}
-	b.add(op, own.Boxes[op.Clip].Shift(shift.X, shift.Y))
+	b.add(op, clip)
 }
 
 func (b *blend) add(op draw.Op, clip draw.Box) {

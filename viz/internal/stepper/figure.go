@@ -30,11 +30,20 @@ func (s *Stepper) Stops(lang i18n.Lang) (stops []bare.Stop) {
 	return stops
 }
 
-// Position is the beat among the Stops.
-func (s *Stepper) Position() float32 { return float32(s.at-1) + s.progress }
-
-// Settle ends the way from the previous press.
-func (s *Stepper) Settle() { s.progress = 1 }
+// Longest returns the words of the few presses that need the most room.
+func (s *Stepper) Longest(lang i18n.Lang) []stepview.Sentences {
+	const kept = 2
+	if s.longest[lang] == nil {
+		var all []stepview.Sentences
+		for _, p := range s.presses[:min(len(s.presses), wordedMax)] {
+			all = append(all, s.sentencesOf(p, lang))
+		}
+		length := func(s stepview.Sentences) int { return len(s.Heading + s.Headline + s.Detail) }
+		slices.SortStableFunc(all, func(a, b stepview.Sentences) int { return length(b) - length(a) })
+		s.longest[lang] = all[:min(len(all), kept)]
+	}
+	return s.longest[lang]
+}
 
 // ShowsList reports whether the reader has opened the diagram.
 func (s *Stepper) ShowsList() bool { return s.sheet == stepview.List }
@@ -75,7 +84,7 @@ func (s *Stepper) addAccount(p *press, lang i18n.Lang) {
 		return
 	}
 	if line, because := s.Account(lang); because != "" {
-		p.words.Heading, p.words.Headline, p.words.Explanation = "", line, because
+		p.words.Headline, p.words.Explanation = line, because
 	}
 }
 
@@ -103,12 +112,13 @@ func (s *Stepper) Exchange(in *view.Input) *stepview.Exchange {
 	v := whole.View(in)
 	whole.FitForImage(v, in.Lang)
 	if whole.current().Kind == conversation.Result {
-		return &stepview.Exchange{Rows: v.Rows[1:v.At], Result: v.Headline}
+		return &stepview.Exchange{Rows: v.Rows[1:v.At],
+			Result: whole.wordsOf(whole.current(), in.Lang).Headline}
 	}
 	return &stepview.Exchange{Rows: v.Rows[1:]}
 }
 
-// FitForImage takes all that invites a press out of the stepper's view. The heading gets the
+// FitForImage takes all that invites a press out of the stepper's view. The headline gets the
 // step's number, because an image has no bar.
 func (s *Stepper) FitForImage(v *stepview.View, lang i18n.Lang) {
 	for i, p := range s.presses[:s.at+1] {
@@ -119,9 +129,5 @@ func (s *Stepper) FitForImage(v *stepview.View, lang i18n.Lang) {
 	}
 	v.Return, v.Unfold, v.Fold = ui.Say{}, ui.Say{}, ui.Say{}
 	v.Why, v.WhatIf, v.Follow, v.Pressable = nil, nil, nil, nil
-	if v.Figure.IsImage = true; v.Heading == "" {
-		v.Heading = v.Position
-	} else {
-		v.Heading = v.Position + " · " + v.Heading
-	}
+	v.Figure.IsImage, v.Terms, v.Headline = true, nil, v.Position+" · "+v.Headline
 }

@@ -1,6 +1,7 @@
 package stepper
 
 import (
+	"highwater/core/why"
 	"highwater/internal/base/decision"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
@@ -56,7 +57,7 @@ func (w writer) addGauges(v *stepview.View, p *press) {
 		light(decides, part+".index")
 	case p.Name == conversation.Commit:
 		v.Commit = &p.Event
-	case rule == decision.SegmentBytes:
+	case p.Event.Why == why.SegmentFull:
 		v.Overflow = &p.Event
 	case rule == decision.Session:
 		light(w.node(p, p.Event.Node), "")

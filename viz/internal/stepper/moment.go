@@ -16,6 +16,9 @@ import (
 // also draw from the history up to that step, and must not run ahead of the words.
 func (s *Stepper) State() *player.State {
 	p, step := s.current(), s.toldStep()
+	if s.isBeforeArrival {
+		return s.Head.Run.StateOf(step, p.Prior)
+	}
 	if p.state == nil || p.state.Step != step {
 		p.state = s.Head.Run.StateOf(step, p.After)
 	}
@@ -57,6 +60,9 @@ func (s *Stepper) Outcomes(owner string, lang i18n.Lang) []subject.Outcome {
 }
 
 func (s *Stepper) toldStep() int {
+	if s.isBeforeArrival {
+		return s.current().Address.Step - 1
+	}
 	if s.isAtEnd() || s.current().Kind == conversation.Result {
 		return s.steps.Last
 	}

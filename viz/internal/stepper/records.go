@@ -70,8 +70,8 @@ func (s *Stepper) arrival() *press {
 		if p.Message != nil && p.Leg != conversation.Departure {
 			return p
 		}
-		if n := len(p.Folded) - 1; p.Name == conversation.RollDue && n >= 0 && p.Address.Cut == 2 &&
-			p.Folded[n].Message != nil { // the scene leaves the producer out, but not its batch
+		if n := len(p.Folded) - 1; n >= 0 && p.Folded[n].Message != nil &&
+			p.Folded[n].Address.SharesHappening(at) { // its arrival has no press
 			return &press{Turn: p.Folded[n]}
 		}
 	}
@@ -137,7 +137,8 @@ func (w writer) addMarks(v *stepview.View, p *press) {
 		}
 		v.Marks = append(v.Marks, mark)
 	}
-	if sent := w.arrival(); sent != nil && p.Test.Rule != "" && !sent.Message.Response {
+	if sent := w.arrival(); sent != nil && (p.Test.Rule != "" || p.Name == conversation.Roll) &&
+		!sent.Message.Response {
 		v.Tested = w.cells(sent)
 		if b := sent.numberedBatch(); b != nil {
 			for _, id := range []api.NodeID{sent.From, sent.To} {
@@ -151,7 +152,7 @@ func (w writer) addMarks(v *stepview.View, p *press) {
 // fillersMax is how many more records a scene's picture can name.
 const fillersMax = 4
 
-// appended lists the records that the turns write or copy.
+// appended lists the records that the presses are said to write or copy.
 func (s *Stepper) appended() (list []conversation.Record) {
 	add := func(t *conversation.Turn) {
 		e := &t.Event
@@ -165,7 +166,7 @@ func (s *Stepper) appended() (list []conversation.Record) {
 		}
 	}
 	for _, p := range s.presses {
-		for i := range p.Folded {
+		for i := 0; i < len(p.Folded) && p.Kind == conversation.Fold; i++ {
 			add(p.Folded[i])
 		}
 		add(p.Turn)

@@ -32,7 +32,7 @@ func (s *Stepper) Sentences(lang i18n.Lang) (list []Sentence) {
 		at := s.RestingAt(i)
 		text := at.Caption(lang)
 		if words := s.wordsOf(at.current(), lang); words.Formula != "" {
-			text += " (" + words.Legend + ": " + words.Formula + ")"
+			text += " (" + words.Formula + ")"
 		}
 		list = append(list, Sentence{Text: text, Source: at.Source()})
 	}

@@ -35,8 +35,10 @@ type Stepper struct {
 	// asked are the presses that the reader has left by "Why?", the latest last.
 	asked []*press
 	sheet stepview.Sheet
-	// progress is the share of the way from the previous press that has been shown.
-	progress float32
+	motion
+	// isBeforeArrival marks the Middle of a Way.
+	isBeforeArrival bool
+	longest         map[i18n.Lang][]stepview.Sentences
 }
 
 // press is a turn, with what has been worked out for it.
@@ -66,7 +68,7 @@ func open(texts *i18n.Texts, head player.Playhead, steps turns.Range) *Stepper {
 	start := &conversation.Turn{Address: conversation.Address{Step: steps.Last}, After: w, World: w,
 		Event: event.Event{Topic: -1}}
 	s := &Stepper{Head: head, texts: texts, steps: steps, presses: []*press{{Turn: start}},
-		progress: 1}
+		motion: motion{progress: 1}, longest: map[i18n.Lang][]stepview.Sentences{}}
 	s.read()
 	return s
 }
@@ -87,38 +89,6 @@ func (s *Stepper) GoTo(index int) {
 	if s.sheet != stepview.List {
 		s.sheet = stepview.NoSheet
 	}
-}
-
-// Next goes on by one press, in view of the reader unless it jumps.
-func (s *Stepper) Next(jumps bool) {
-	if s.isAtEnd() {
-		return
-	}
-	if s.GoTo(s.at + 1); !jumps {
-		s.progress = 0
-	}
-}
-
-// Previous returns a copy that rests one press earlier. Before a "What if" that is the Parent.
-func (s *Stepper) Previous() *Stepper {
-	if s.at == 0 && s.Parent != nil {
-		return s.Parent
-	}
-	earlier := *s
-	earlier.GoTo(s.at - 1)
-	return &earlier
-}
-
-// Progress is below 1 while the picture is on its way from the previous press.
-func (s *Stepper) Progress() float32 { return s.progress }
-
-// Advance lets time pass, and reports whether the picture has moved.
-func (s *Stepper) Advance(seconds float32) bool {
-	const duration = 0.9
-	moves := s.progress < 1 || s.IsReading()
-	s.readOn()
-	s.progress = min(s.progress+seconds/duration, 1)
-	return moves
 }
 
 // Toggle opens or closes a sheet, if the turn has anything for it.

@@ -57,7 +57,7 @@ func TestAWhatIfPlaysTheRestOfItsSceneAndStartsTheBrokerAgain(t *testing.T) {
 		}
 	}
 	assert.Regexp(t, `^kill b1;.*slow b3 by=0s;.*start b1;`, strings.Join(commands, ";"))
-	assert.Same(t, s, branch.Previous())
+	assert.Same(t, s, branch.Back(true))
 
 	again, err := atScene(t, "high-watermark/slow-follower").WithFault(branch.Faults()[0])
 	require.NoError(t, err)

@@ -30,10 +30,9 @@ type writer struct {
 // View is what stands around the picture of the turn, in that picture's language and colours.
 func (s *Stepper) View(in *view.Input) *stepview.View {
 	w, p := writer{Stepper: s, in: in, nodes: map[api.NodeID]stepview.Node{}}, s.current()
-	words := s.wordsOf(p, in.Lang)
-	v := &stepview.View{At: s.at, Sheet: s.sheet, Say: in.Say, Headline: words.Headline,
-		Detail: strings.TrimSpace(words.Explanation + " " + words.Origin),
-		Test:   markup.Plain(words.Formula), Legend: words.Legend, Heading: words.Heading}
+	words, said := s.wordsOf(p, in.Lang), s.sentencesOf(p, in.Lang)
+	v := &stepview.View{At: s.at, Sheet: s.sheet, Say: in.Say, Headline: said.Headline,
+		Detail: said.Detail, Heading: said.Heading, Test: words.Formula}
 	for i := range s.presses {
 		v.Rows = append(v.Rows, w.row(i))
 	}
@@ -42,13 +41,20 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 		v.Card.Badge = words.Badge
 	}
 	v.IsResult = p.Kind == conversation.Result
-	v.Mapped, v.Ahead, v.IsMoving = s.mapped(), s.ahead(), s.progress < 1
+	v.Mapped, v.Ahead = s.mapped(), s.ahead()
 	w.addMarks(v, p)
 	w.addGauges(v, p)
+	w.addTraffic(v, p)
 	w.addLinks(v, words)
 	w.addRecords(v)
 	w.addBar(v)
 	return v
+}
+
+func (s *Stepper) sentencesOf(p *press, lang i18n.Lang) stepview.Sentences {
+	words := s.wordsOf(p, lang)
+	return stepview.Sentences{Heading: words.Reached, Headline: words.Headline,
+		Detail: strings.TrimSpace(words.Explanation + " " + words.Origin)}
 }
 
 // Caption is what is said of the turn, with markup.
@@ -69,16 +75,9 @@ func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
 		p.words.Headline, p.words.Explanation = s.opening(lang)
 	} else {
 		p.words = s.told.Words(p.Turn)
-		if p.words.Heading != "" && !s.asksAboutRecord() { // it need not be true yet
-			p.words.Heading = s.texts.Say(lang, "steps.part") + " · " + p.words.Heading
-		}
 	}
 	s.addAccount(p, lang)
 	return &p.words
-}
-
-func (s *Stepper) asksAboutRecord() bool {
-	return s.told.Followed != nil && !s.told.Question.WithRest
 }
 
 // opening is what is said before the first turn.
@@ -97,8 +96,8 @@ func (s *Stepper) opening(lang i18n.Lang) (headline, explanation string) {
 		return say("steps.none")
 	case s.Parent != nil:
 		return say("steps.branch")
-	case s.asksAboutRecord():
-		return s.told.Heading(s.presses[0].Turn), s.texts.Say(lang, "steps.follow-says")
+	case s.told.Heading() != "":
+		return s.told.Heading(), s.texts.Say(lang, "steps.follow-says")
 	}
 	headline, explanation = say("steps.start")
 	r := s.Head.Run
@@ -124,15 +123,13 @@ func (w writer) row(i int) stepview.Row {
 		if p.Message.Response {
 			r.Shape, r.Rejects = stepview.Response, p.Field("errorCode") != ""
 		}
-		if r.Flight > 0 && len(p.Batches()) == 1 {
-			for _, cell := range w.cells(p) {
-				r.Colour = cell.Tint.Edge
-			}
+		if r.Flight > 0 {
+			r.Colour = w.tintOf(p).Edge
 		}
 	case p.From != 0:
 		r.Shape = stepview.Note
 	}
-	if i > w.at || i < w.at-wordedMax {
+	if i > w.at && !w.ShowsList() || i > w.at+wordedMax || i < w.at-wordedMax {
 		return r
 	}
 	words := w.wordsOf(p, w.in.Lang)

@@ -26,14 +26,29 @@ type diagram struct {
 // Diagram draws a conversation up to its current row: as many of the latest rows as a box holds.
 // If that is not all of them, the first stands for the others, under the label earlier.
 func Diagram(k ui.Kit, b draw.Box, rows []Row, current int, earlier string) {
+	drawUpTo(k, b, rows, current, current, earlier)
+}
+
+// drawAround draws the rows before and after the current one, which are all if the box holds them.
+func (v *View) drawAround(k ui.Kit, b draw.Box) {
+	rows, held := v.Rows, max(int((b.H-headRow)/rowHeight), 1)
+	last := min(max(v.At+held/3, held-1), len(rows)-1)
+	if v.At < last && last < len(rows)-1 {
+		rows = slices.Clone(rows)
+		rows[last] = Row{ID: "later", Label: v.Say("steps.later"), Press: rows[last].Press}
+	}
+	drawUpTo(k, b, rows, v.At, last, v.earlier())
+}
+
+func drawUpTo(k ui.Kit, b draw.Box, rows []Row, current, last int, earlier string) {
 	head, body := b.CutTop(headRow, 0)
-	first := max(current+1-max(int(body.H/rowHeight), 1), 0)
+	first := max(last+1-max(int(body.H/rowHeight), 1), 0)
 	d := diagram{Kit: k, box: b, nodes: nodesOf(rows)}
 	if most := int(b.W / columnLeast); len(d.nodes) > most {
-		for first < current && len(nodesOf(rows[first:current+1])) > most {
+		for first < current && len(nodesOf(rows[first:last+1])) > most {
 			first++
 		}
-		shown := nodesOf(rows[first : current+1])
+		shown := nodesOf(rows[first : last+1])
 		d.nodes = slices.DeleteFunc(d.nodes,
 			func(n Node) bool { return !slices.Contains(shown, n) })
 	}
@@ -44,44 +59,49 @@ func Diagram(k ui.Kit, b draw.Box, rows []Row, current int, earlier string) {
 		rows = slices.Clone(rows)
 		rows[first] = Row{ID: "earlier", Label: earlier, Press: rows[first].Press}
 	}
-	d.rows(body, rows, first, current, true)
+	d.rows(body, rows, first, last, current)
 }
 
-// rows draws rows first to last, over the arrows that slant across them.
-func (d diagram) rows(body draw.Box, rows []Row, first, last int, lightsLast bool) {
+// rows draws rows first to last, over the arrows that slant across them. lit may be -1.
+func (d diagram) rows(body draw.Box, rows []Row, first, last, lit int) {
 	placeOf := func(i int) draw.Box {
 		return draw.B(body.X, body.Y+float32((i-first)*rowHeight), body.W, rowHeight)
 	}
-	if lightsLast {
-		named(d.Kit, "light "+rows[last].ID, placeOf(last),
-			func() { d.Rect(placeOf(last), draw.Fill(d.T.Flight.Fill).Round(radius/2)) })
+	if lit >= 0 {
+		named(d.Kit, "light "+rows[lit].ID, placeOf(lit),
+			func() { d.Rect(placeOf(lit), draw.Fill(d.T.Flight.Fill).Round(radius/2)) })
 	}
 	crossed := map[int]float32{} // the middle of an arrow that slants across a row
-	for i := first; i < len(rows); i++ {
-		r := rows[i]
-		left := i - r.Flight
-		if r.Flight == 0 || left > last || !slices.Contains(d.nodes, r.From) ||
+	for index, r := range rows {
+		left, i := index-r.Flight, index
+		if r.Departs {
+			left, i = index, index+r.Flight
+		}
+		if r.Flight == 0 || i < first || left > last || !slices.Contains(d.nodes, r.From) ||
 			!slices.Contains(d.nodes, r.To) {
 			continue
 		}
 		ink := cmp.Or(r.Colour, d.T.Mute)
 		r.Lost = r.Lost && i <= last
-		if r.Lost || r.Rejects || r.Colour.A == 0 && lightsLast && (i == last || left == last) {
+		if r.Lost || r.Rejects || r.Colour.A == 0 && (i == lit || left == lit) {
 			ink = r.ink(d.T)
 		}
 		from := draw.P(d.x(r.From), max(placeOf(left).Mid().Y, body.Y)) // always at its sender
-		to := draw.P(d.end(&rows[i]), placeOf(i).Mid().Y)
+		to := draw.P(d.end(&rows[index]), placeOf(i).Mid().Y)
+		if r.Departs { // that row is about what follows
+			to.Y = placeOf(i).Y + gap/2
+		}
 		for j := max(left, first); j <= min(i, last); j++ {
 			crossed[j] = (from.X + to.X) / 2
 		}
-		named(d.Kit, "flight "+strconv.Itoa(i), body, func() {
+		named(d.Kit, "flight "+strconv.Itoa(index), body, func() {
 			d.slant(&r, ink, from, to, placeOf(last).Bottom())
 		})
 	}
 	for i := first; i <= last; i++ {
 		d.slantsAt = crossed[i]
 		named(d.Kit, "row "+rows[i].ID, placeOf(i),
-			func() { d.row(&rows[i], placeOf(i), lightsLast && i == last) })
+			func() { d.row(&rows[i], placeOf(i), i == lit) })
 	}
 }
 

@@ -26,18 +26,18 @@ type Exchange struct {
 
 // The sizes of a figure, in points.
 const (
-	figureDiagramFrom, figureDiagramWidth = 640, 304
-	// From this width on, a picture is low enough to have the words under it.
-	figureBroadFrom, broadDiagramShare = 960, 0.32
-	figurePictureLeast                 = 100
-	// The room for the words: under a narrow picture, under the diagram, and under a broad picture.
-	figureWordsNarrow, figureWordsBeside, figureWordsBroad = 140 + laneHeight, 180, 80 + laneHeight
-	figureDiagramLeast                                     = headRow + 4*rowHeight + gap
+	// From the first width on, the control shares the row of the links. From the second, the words
+	// stand beside the picture, as a game's line does.
+	figureWideFrom, figureBroadFrom = 640, 800
+	broadWordsShare, controlShare   = 0.33, 0.56
+	figurePictureLeast              = 160
+	figureWordsLeast                = 80
+	// Longer words get smaller type.
+	wideWordsMost, narrowWordsMost = 104, 176
+	figureDiagramLeast             = headRow + 4*rowHeight + gap
 	// A whole exchange can make a narrow figure higher than a phone. A step then keeps to so much
 	// of its lower end, where the buttons are.
 	figureStepMost = 620
-	// From this height on, the fields stand with the words, so that a high picture needs no more.
-	figureHighFrom = 480
 )
 
 // DrawFigure is Draw for a figure in a text. Each part has the same place at every
@@ -45,69 +45,70 @@ const (
 func (v *View) DrawFigure(k ui.Kit, area draw.Box, picture func(draw.Box)) (lacking float32) {
 	if e := v.Figure.Exchange; e != nil {
 		isAlone := v.Figure.IsImage && v.Sheet == List // so it can be of any height
-		return e.draw(k, area.Inset(gap), area.W >= figureDiagramFrom && !isAlone)
+		return e.draw(k, area.Inset(gap), area.W >= figureWideFrom && !isAlone)
 	}
-	var control draw.Box
-	if len(v.Figure.Control.Values) > 0 {
-		control, area = area.CutTop(controlHeight, gap/2)
-	}
-	p, least := arrangeFigure(area, v.Figure.ExchangeRows)
+	p, control, least := v.arrangeFigure(k.T, area)
 	if area.H < least {
 		return least - area.H
 	}
-	v.Figure.Control.draw(k, control.Pad(gutter, 0))
+	v.Figure.Control.draw(k, control)
 	v.drawIn(k, area, p, picture)
 	return 0
 }
 
-// DrawImage is DrawFigure for an image that cannot grow, so that the picture gets all the height
-// that it can. One that is too low for the diagram has the layout of Draw.
+// DrawImage is DrawFigure for an image that cannot grow. One that is too low for that has the
+// layout of Draw.
 func DrawImage(v *View, k ui.Kit, area draw.Box, picture func(draw.Box)) {
-	room := area.Inset(gap)
-	room.H += linkHeight // it has no links
-	p, least := arrangeFigure(room, 0)
-	if room.H < least {
+	p, _, least := v.arrangeFigure(k.T, area.Inset(gap))
+	if area.H < least+2*gap {
 		p = arrange(area)
-	} else if !p.lane.Empty() {
-		p.picture.H, p.lane = p.picture.H+laneHeight, draw.Box{}
-		p.words, p.diagram = p.diagram.Join(p.words).CutBottom(figureWordsBeside+cardHeight, gap)
-		p.words = p.words.Pad(gutter, 0)
 	}
 	v.drawIn(k, area, p, picture)
 }
 
-// arrangeFigure puts the words and their links last, next to the buttons under a figure. The plan
-// holds only in an area of at least the height that it returns.
-func arrangeFigure(area draw.Box, exchangeRows int) (p plan, least float32) {
-	least = figurePictureLeast + gap + linkHeight
-	p.links, area = area.CutBottom(linkHeight, 0)
+// arrangeFigure leaves the picture the width of its scene. The plan holds only in an area of at
+// least the height that it returns.
+func (v *View) arrangeFigure(t *theme.Theme, area draw.Box) (p plan, control draw.Box, least float32) {
+	p.px, p.hasMenu, least = theme.Lead, true, figurePictureLeast
+	cutRow := func(height float32) (row draw.Box) {
+		row, area = area.CutBottom(height, 0)
+		least += height
+		return row.Pad(margin, 0)
+	}
+	if !v.Figure.IsImage {
+		p.links = cutRow(linkHeight)
+	}
+	if len(v.Figure.Control.Values) > 0 && area.W < figureWideFrom {
+		control, p.links = p.links, cutRow(linkHeight)
+	} else if len(v.Figure.Control.Values) > 0 {
+		control, p.links = p.links.CutRight(float32(int(area.W*controlShare)), gap)
+	}
 	switch {
 	case area.W >= figureBroadFrom:
-		p.diagram, area = area.CutRight(float32(int(area.W*broadDiagramShare)), gap)
-		p.words, area = area.CutBottom(figureWordsBroad, gap)
-		p.sheet, least = p.diagram, least+figureWordsBroad
-	case area.W >= figureDiagramFrom: // under the picture, the words would not fit a laptop
-		p.diagram, area = area.CutRight(figureDiagramWidth, gap/2)
-		p.sheet, least = area, figureDiagramLeast+gap+figureWordsBeside+linkHeight
-		if area.H >= figureHighFrom {
-			p.words, p.diagram = p.diagram.CutBottom(figureWordsBeside+laneHeight, gap)
-			break
-		}
-		p.words, p.diagram = p.diagram.CutBottom(figureWordsBeside, gap)
-		p.lane, area = area.CutBottom(laneHeight, 0)
-		p.lane = centred(p.lane.Pad(margin, 0), cardWidth)
+		p.words, area = area.CutRight(float32(int(area.W*broadWordsShare)), gap)
+		p.words, p.px = p.words.Pad(gap, margin), theme.Head
+		least += wordsBeside - figurePictureLeast
+	case area.W >= figureWideFrom:
+		p.words = cutRow(min(v.roomForWords(t, area.W-2*margin), wideWordsMost))
 	default:
-		if spare := float32(exchangeRows*rowHeight - figureStepMost); spare >= figureDiagramLeast {
+		p.words = cutRow(min(v.roomForWords(t, area.W-2*margin), narrowWordsMost))
+		spare := float32(v.Figure.ExchangeRows*rowHeight - figureStepMost)
+		if spare >= figureDiagramLeast {
 			least += spare + gap
 			p.diagram, area = area.CutTop(spare, gap)
 		}
-		p.words, area = area.CutBottom(figureWordsNarrow, gap)
-		p.sheet, least = area, least+figureWordsNarrow
 	}
-	p.picture, p.words, p.links = area.Pad(gutter, 0), p.words.Pad(gutter, 0),
-		p.links.Pad(gutter, 0)
-	p.diagram, p.sheet = p.diagram.Pad(1, 0), p.sheet.Pad(1, 0)
-	return p, least
+	area.H -= gap
+	p.picture, p.sheet, p.diagram = area, area.Pad(gap, 1), p.diagram.Pad(1, 0)
+	return p, control, least
+}
+
+func (v *View) roomForWords(t *theme.Theme, width float32) float32 {
+	height := float32(figureWordsLeast)
+	for _, s := range v.Said {
+		height = max(height, heightOfAll(s.paragraphs(t, theme.Lead, ""), width)+endsRow)
+	}
+	return height
 }
 
 // draw lights no row. If it may split, a diagram that is too high goes on in a second column.
@@ -135,7 +136,7 @@ func (e *Exchange) draw(k ui.Kit, b draw.Box, maySplit bool) (lacking float32) {
 		for _, n := range d.nodes {
 			d.lifeline(n, head)
 		}
-		d.rows(body, e.Rows, first, min(first+perColumn, len(e.Rows))-1, false)
+		d.rows(body, e.Rows, first, min(first+perColumn, len(e.Rows))-1, -1)
 		for i := groups; first > 0 && i < len(k.Groups); i++ {
 			k.Groups[i].ID += " continued"
 		}

@@ -9,7 +9,7 @@ import (
 	"highwater/viz/ui"
 )
 
-// Control is a scene's control above its steps. Each value is another conversation, so it is always
+// Control is a scene's control under its steps. Each value is another conversation, so it is always
 // a row of buttons, also where the scene has a handle.
 type Control struct {
 	Label string
@@ -25,15 +25,15 @@ type Value struct {
 
 // The sizes of a control, in points, and the most that its label takes of a crowded row.
 const (
-	controlHeight, valuePadding, valueGap = 34, 10, 4
-	controlLabelShare                     = 0.42
+	valuePadding, valueGap = 8, 4
+	controlLabelShare      = 0.42
 )
 
 func (c Control) draw(k ui.Kit, row draw.Box) {
 	if len(c.Values) == 0 {
 		return
 	}
-	words := k.T.Words(theme.Body)
+	words, row := k.T.Words(theme.Body), row.Pad(0, lineWidth)
 	widthOf := func(v Value) float32 {
 		return words.Bold().Width(v.Name) + 2*valuePadding + valueGap
 	}
@@ -51,6 +51,9 @@ func (c Control) draw(k ui.Kit, row draw.Box) {
 		if width > rest.W { // such long names speak for themselves
 			rest = row
 		} else {
+			if spare := rest.W - width; row.X > k.W/3 { // beside the links, it keeps to the right
+				label, rest = label.Shift(spare, 0), rest.Shift(spare, 0)
+			}
 			writeWithin(k, label, c.Label, words.In(k.T.Mute))
 		}
 		squeeze := min(rest.W/width, 1)

@@ -34,12 +34,9 @@ func buttonOf(s ui.Say) Button { return Button{Label: s.Name, Line: s.Line, Off:
 func (v *View) Report() *Report {
 	r := &Report{At: v.At, Last: len(v.Rows) - 1, Position: v.Position, Back: buttonOf(v.Back),
 		Next: buttonOf(v.Next), Leave: buttonOf(v.Leave), Facts: v.facts()}
-	links := slices.Concat(v.Why, []ui.Say{v.Return}, v.further())
+	links := slices.Concat(v.Why, []ui.Say{v.Return}, v.WhatIf, []ui.Say{v.Fold}, Menu(v))
 	if v.Sheet == Records {
 		links = append(links, v.Follow...)
-	}
-	if v.Card != nil && len(v.Card.All) > 0 {
-		links = append(links, ui.Say{Line: Fields.Line(), Name: v.Say("steps.fields")})
 	}
 	for _, link := range links {
 		if link.Line != "" {
@@ -56,7 +53,10 @@ func (v *View) Report() *Report {
 
 func (v *View) facts() (facts []string) {
 	if v.Test != "" {
-		facts = append(facts, v.Test+" ("+v.Legend+")")
+		facts = append(facts, v.Test)
+	}
+	if v.Sheet == Definitions {
+		facts = append(facts, v.definitions()...)
 	}
 	if v.Card == nil {
 		return facts

@@ -25,6 +25,7 @@ type scene struct {
 // thing is a group with the node and the log that it is, or is in. Either may be nil.
 type thing struct {
 	draw.Group
+	index     int
 	node, log *thing
 	// filled is the right edge of the last record in a log. partitions are those of a node's logs.
 	filled     float32
@@ -36,7 +37,7 @@ func sceneOf(groups []draw.Group, first int) scene {
 	s, things := scene{named: map[string][]*thing{}}, make([]thing, len(groups))
 	for i := first; i < len(groups); i++ {
 		t, parent := &things[i], &things[groups[i].Parent]
-		if *t = (thing{Group: groups[i], node: parent.node, log: parent.log}); t.Nodes != "" {
+		if *t = (thing{Group: groups[i], index: i, node: parent.node, log: parent.log}); t.Nodes != "" {
 			t.node, s.nodes = t, append(s.nodes, t)
 		}
 		if t.Partition != "" && t.node != nil {
@@ -143,7 +144,7 @@ func (v *View) light(k ui.Kit, s scene) {
 			drawEnd(k, m, s.marked(m)[0])
 		}
 	}
-	if boxes == nil && ends == nil && struck == nil && v.token.way == nil {
+	if boxes == nil && ends == nil && struck == nil && !v.isOwnMessageOnWire() {
 		for _, n := range []Node{v.row().From, v.row().To} {
 			boxes = append(boxes, s.boxesOf(Mark{Node: n, Partition: v.Partition})...)
 		}
@@ -173,4 +174,9 @@ func strike(k ui.Kit, record draw.Box) {
 		k.Rect(record, ink.Round(radius))
 		k.Line(ink, draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Y))
 	})
+}
+
+func (v *View) isOwnMessageOnWire() bool {
+	_, hasWire := v.declared.wires[v.row().Message]
+	return hasWire
 }

@@ -1,6 +1,9 @@
 package stepview
 
 import (
+	"slices"
+	"strings"
+
 	"highwater/internal/base/markup"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -10,7 +13,10 @@ import (
 // drawSheet draws what the reader has opened, under a title that closes it.
 func (v *View) drawSheet(k ui.Kit, b draw.Box) {
 	const titleRow, iconSize = 40, 14
-	ground(k, b)
+	if ground(k, b); v.Sheet == List { // its link closes it
+		v.drawAround(k, b.Inset(gap/2))
+		return
+	}
 	title, body := b.Pad(margin, 0).CutTop(titleRow, 0)
 	body.H -= gap
 	named(k, string(v.Sheet), b, func() {
@@ -27,16 +33,53 @@ func (v *View) drawSheet(k ui.Kit, b draw.Box) {
 			drawButtons(k, body, v.Follow)
 		case More:
 			name = v.Say("steps.more")
-			drawButtons(k, body, append(v.further(), v.sheetLink(List, true)))
-		default:
-			name = v.Say("steps.list")
-			Diagram(k, body.Pad(-gap, 0), v.Rows, v.At, v.Say("steps.earlier"))
+			drawButtons(k, body, Menu(v))
+		case Definitions:
+			name = v.Say("steps.terms")
+			drawDefinitions(k, body, v.definitions())
 		}
 		icon, words := title.CutRight(iconSize, gap)
 		k.TextIn(words, name, k.T.Words(theme.Lead).Bold())
 		k.Icon(ui.Cross, icon.Mid(), iconSize, k.T.Ink)
 		press(k, title.Pad(-margin, 0), ui.Say{Line: v.Sheet.Line(), Name: v.Say("ui.close")})
 	})
+}
+
+// definitions explains each underlined term of the turn, in markup.
+func (v *View) definitions() (list []string) {
+	text := markup.Plain(strings.Join([]string{v.Headline, v.Detail, v.numbers(), v.Heading}, " "))
+	for _, m := range v.Terms.Find(text) {
+		entry := "*" + markup.Plain(m.Entry.Name) + "*: " + m.Entry.Definition
+		if !m.Entry.Basic && !slices.Contains(list, entry) {
+			list = append(list, entry)
+		}
+	}
+	return list
+}
+
+// drawDefinitions lists as many as fit, in smaller type if that is not all.
+func drawDefinitions(k ui.Kit, b draw.Box, list []string) {
+	words, gaps := k.T.Words(theme.Lead), float32(len(list)*gap)
+	for words.Px > theme.Tiny && heightOf(strings.Join(list, "\n"), words, b.W)+gaps > b.H {
+		words.Px--
+	}
+	for _, text := range list {
+		if height := heightOf(text, words, b.W); height <= b.H {
+			paragraph(k, b, text, words)
+			_, b = b.CutTop(height, gap)
+		}
+	}
+}
+
+func (f Field) width(t *theme.Theme, px float32) float32 {
+	return t.Data(px).Width(f.Name) + gap + t.Words(px).Bold().Width(f.Value) + 1
+}
+
+func (f Field) draw(k ui.Kit, b draw.Box, px float32) {
+	value := k.T.Words(px).Bold()
+	name, _ := b.CutLeft(max(b.W-value.Width(f.Value)-gap-1, b.W/2)+1, 0)
+	_, b = b.CutLeft(k.TextIn(name, f.Name, k.T.Data(px).In(k.T.Mute)), gap)
+	k.TextIn(b, f.Value, value)
 }
 
 // drawFields puts each field's meaning under it, unless there is room only for the values.

@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/event"
@@ -42,7 +43,8 @@ type Row struct {
 	// Message is the ID of its message, and Request that of the request which it is or answers.
 	Message, Request int64
 	// Departs marks a message that is still on its way after this row. The row of its arrival has
-	// in Flight how many rows earlier it has left.
+	// in Flight how many rows earlier it has left. If no row is about its arrival, Flight is set
+	// here, and counts the rows up to that.
 	Departs bool
 	Flight  int
 	// Colour is that of the record in such an arrival, or zero.
@@ -99,8 +101,10 @@ const (
 	List    Sheet = "list"
 	Faults  Sheet = "faults"
 	Records Sheet = "records"
-	// More has the links for which there is no room under the words.
+	// More has the rarer actions, on a page without a figure's menu.
 	More Sheet = "more"
+	// Definitions explains the underlined terms.
+	Definitions Sheet = "terms"
 )
 
 // Line opens or closes the sheet.
@@ -114,12 +118,15 @@ type View struct {
 	// IsResult is set if the turn sums up the others.
 	IsResult bool
 
+	// Heading is the sentence of a stop that has come true with this turn, or empty.
 	Heading, Headline, Detail string
 	Card                      *Card
-	// Test has this run's numbers, and Legend says what they are.
-	Test, Legend string
-	Tested       []logview.Cell
-	Marks        []Mark
+	// Test is a comparison with this run's numbers, in markup.
+	Test string
+	// Deprecated: Test names its own numbers.
+	Legend string
+	Tested []logview.Cell
+	Marks  []Mark
 	// Partition is the turn's, or empty.
 	Partition string
 	// Terms are underlined in the words, since a tap on one gives its definition.
@@ -146,15 +153,23 @@ type View struct {
 	Ahead []*event.Event
 
 	Figure Figure
-	// Deprecated: the room for a figure's words no longer depends on Said.
+	// Said are the longest words of any turn, for which a figure keeps room.
 	Said []Sentences
 
-	// IsMoving leaves the message to DrawFlight.
+	// IsMoving leaves the messages to DrawFlight.
 	IsMoving bool
+
+	traffic Traffic
+	front   *View   // see Behind
+	motion  *Motion // that leads here
 
 	// These are filled by drawing.
 	declared declared
-	token    token
+	drawn    scene
+	tokens   []token
+	// spare is the height that the picture leaves free, and endsHeight what the messages without a
+	// wire take from the words.
+	spare, endsHeight float32
 }
 
 func (v *View) row() *Row { return &v.Rows[v.At] }
@@ -167,32 +182,33 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 
 // drawIn leaves out the picture or the diagram while a sheet has its place.
 func (v *View) drawIn(k ui.Kit, area draw.Box, p plan, picture func(draw.Box)) {
+	front := cmp.Or(v.front, v)
 	opened := v.Sheet != NoSheet && (v.Sheet != List || p.diagram.Empty())
-	if opened && p.sheet != p.diagram {
-		p.dropLane()
-	} else {
-		v.drawPicture(k, area, p.picture, picture)
-		p.closeUp(v.declared.spareUnder(p.picture))
+	v.tokens, v.spare, v.endsHeight = nil, 0, 0
+	if !opened || p.sheet == p.diagram {
+		v.drawPicture(k, area, p, picture)
 	}
 	if opened {
-		v.drawSheet(k, p.sheet)
+		front.drawSheet(k, p.sheet)
 	}
 	if !p.diagram.Empty() && (!opened || p.sheet != p.diagram) {
 		ground(k, p.diagram)
-		Diagram(k, p.diagram.Inset(gap), v.Rows, v.At, v.earlier())
+		Diagram(k, p.diagram.Inset(gap), front.Rows, front.At, front.earlier())
 	}
-	v.drawWords(k, p)
+	p.closeUp(front.spare)
+	front.drawWords(k, p)
+	front.drawLinks(k, p)
 }
 
 // drawPicture lets the screen draw in a box of an area, and shows the turn on what it declares.
-func (v *View) drawPicture(k ui.Kit, area, b draw.Box, picture func(draw.Box)) {
-	hits, groups := len(k.Hits), len(k.Groups)
-	v.declared, v.token = declared{frame: k.Frame}, token{}
-	picture(b)
+func (v *View) drawPicture(k ui.Kit, area draw.Box, p plan, picture func(draw.Box)) {
+	ops, hits, groups := len(k.Ops), len(k.Hits), len(k.Groups)
+	v.declared = declared{frame: k.Frame, wires: map[int64]takenWire{}}
+	picture(p.picture)
 	k.Hits = k.Hits[:hits]
-	drawn := sceneOf(k.Groups, groups)
+	v.drawn, v.spare = sceneOf(k.Groups, groups), v.declared.spareUnder(p.picture)
 	for _, record := range v.Pressable {
-		for _, b := range drawn.boxesOf(record.Mark) {
+		for _, b := range v.drawn.boxesOf(record.Mark) {
 			if min(b.W, b.H) >= draw.TargetMin &&
 				!slices.ContainsFunc(k.Hits[hits:], func(h draw.Hit) bool { return h.Box == b }) {
 				record.Say.Tip = record.Say.Name
@@ -200,11 +216,13 @@ func (v *View) drawPicture(k ui.Kit, area, b draw.Box, picture func(draw.Box)) {
 			}
 		}
 	}
-	if wire := v.declared.wire; wire.Way != nil {
-		wire.Way = v.declared.points(v.declared.way)
-		v.drawMessage(k, wire, b.Pad(-gutter, 0).Meet(area))
+	v.light(k, v.drawn)
+	p.closeUp(v.spare)
+	v.placeTokens(k.T, obstaclesIn(k.Ops[ops:], k.Groups[groups:]),
+		p.picture.Pad(-gutter, 0).Meet(area), p.words)
+	if !v.IsMoving {
+		v.drawTokens(k)
 	}
-	v.light(k, drawn)
 }
 
 // ink is the colour of a message.

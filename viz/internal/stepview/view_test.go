@@ -26,6 +26,9 @@ func viewOf(rows ...Row) *View {
 	if v.row().isMessage() {
 		v.Card = &Card{Title: "Produce request"}
 		v.Card.Add(Field{Name: "acks", Value: "1"}, true)
+		r := v.row()
+		v.traffic.Messages = []Message{{ID: r.Message, From: r.From, To: r.To, Stage: Travelling,
+			IsResponse: r.Shape == Response, Partition: "orders-0", Labels: []string{"alice paid", "paid"}}}
 	}
 	return v
 }
@@ -100,19 +103,60 @@ func TestAMessageRestsOnItsWireAsThePictureIsMagnified(t *testing.T) {
 	assert.Empty(t, boxes(f, "ends"))
 }
 
-func TestAResponseTravelsBackAndIsNotAlsoAtRest(t *testing.T) {
-	v := viewOf(Row{Shape: Response, From: b1, To: shop})
+func stillOf(v *View, screen func(ui.Kit)) Still {
 	v.IsMoving = true
-	f := drawn(v, func(k ui.Kit) { v.Takes(k, toBroker) })
-	assert.Empty(t, boxes(f, "message"))
-	envelope := len(f.Ops)
-	v.DrawFlight(f, newKit().T, 0)
-	assert.Equal(t, toBroker.Way[1], f.Ops[envelope].Box().Mid())
+	return Still{View: v, Frame: drawn(v, func(k ui.Kit) {
+		v.Takes(k, toBroker)
+		screen(k)
+	})}
+}
+
+func (m *Motion) at(share float32) *draw.Frame {
+	f := new(draw.Frame)
+	m.Draw(f, theme.Light(), share)
+	return f
+}
+
+func TestAResponseTravelsBackAndOnlyThenItsClientChanges(t *testing.T) {
+	v := viewOf(Row{Shape: Response, From: b1, To: shop})
+	v.traffic.Messages[0].Stage = Arrived
+	from := stillOf(viewOf(Row{}), func(ui.Kit) {})
+	to := stillOf(v, func(k ui.Kit) { k.TextIn(cell(2, 2), "done", k.T.Words(theme.Body)) })
+	assert.Empty(t, boxes(to.Frame, "message"))
+	m := NewMotion(from, from, to, Pace{Passage: 1, Effect: 1})
+	assert.InDelta(t, toBroker.Way[1].X, boxes(m.at(0.01), "message")[0].Mid().X, 1)
+	assert.InDelta(t, toBroker.Way[0].X, boxes(m.at(0.5), "message")[0].Mid().X, 1)
+	assert.NotContains(t, m.at(0.5).String(), "done")
+	assert.Contains(t, m.at(1).String(), "done")
+}
+
+func TestAnAcceptedRecordMovesFromItsMessageIntoTheLog(t *testing.T) {
+	v, place := viewOf(Row{Shape: Note, From: b1}), cell(3, 3)
+	SetTraffic(v, Traffic{Carrier: request().Message, Accepted: []Mark{{Node: b1, Name: "offset:0"}}})
+	from := stillOf(viewOf(request()), func(ui.Kit) {})
+	to := stillOf(v, func(k ui.Kit) {
+		k.Group(draw.Group{Nodes: "b1"}, func() {
+			k.Group(draw.Group{Role: draw.RoleRecord, Names: "offset:0", Box: place},
+				func() { k.Rect(place, draw.Fill(k.T.Ink)) })
+		})
+	})
+	record := func(f *draw.Frame) (middles []draw.Pt) {
+		for _, op := range f.Ops {
+			if op.W == place.W && op.H == place.H {
+				middles = append(middles, op.Box().Mid())
+			}
+		}
+		return middles
+	}
+	m := NewMotion(from, from, to, Pace{Approach: 1, Effect: 1})
+	assert.Empty(t, record(m.at(0.5)), "its request has only just arrived")
+	assert.Less(t, distance(toBroker.Way[1], record(m.at(0.51))[0]), float32(1))
+	assert.Equal(t, []draw.Pt{place.Mid()}, record(m.at(1)))
+	assert.Empty(t, boxes(m.at(1), "message"))
 }
 
 func TestAMessageWithoutAWireStandsWithTheWords(t *testing.T) {
 	v := viewOf(request())
-	v.Partition = "orders-0"
 	f := drawn(v, func(k ui.Kit) {
 		assert.False(t, v.Takes(k, Wire{From: "shop", To: "b2", Way: toBroker.Way}))
 		assert.False(t, v.Takes(k, Wire{From: "shop", To: "b1", Way: toBroker.Way,
@@ -123,23 +167,24 @@ func TestAMessageWithoutAWireStandsWithTheWords(t *testing.T) {
 	assert.True(t, boxes(f, "words")[0].Holds(boxes(f, "message")[0], 0))
 }
 
-func TestFieldsStandOnTheWireIfTheyFit(t *testing.T) {
-	for room, cards := range map[draw.Pt]int{{}: 1, {X: 150, Y: 24}: 1, {X: 150, Y: 50}: 0} {
-		v, wire := viewOf(request()), toBroker
-		wire.Room = room
-		f := drawn(v, func(k ui.Kit) { v.Takes(k, wire) })
-		assert.Len(t, boxes(f, "card"), cards, room)
-		assert.Equal(t, 1, strings.Count(f.String(), "acks"), room)
-	}
+func TestAMessageSaysWhatItCarriesAndItsFieldsStandOnce(t *testing.T) {
+	v := viewOf(request())
+	f := drawn(v, func(k ui.Kit) { v.Takes(k, toBroker) })
+	assert.Contains(t, f.String(), "alice paid")
+	assert.Equal(t, 1, strings.Count(f.String(), "acks"))
 }
 
-func TestAScreenDrawsOnlyMessagesThatWereSeenToLeave(t *testing.T) {
-	left := request()
-	left.Departs = true
-	v := viewOf(Row{}, left, Row{}, request(), Row{})
-	for at, isHidden := range []bool{true, true, false, true, true} {
-		v.At = at
-		assert.Equal(t, isHidden, v.Hides(left.Message), at)
+func TestFiveMessagesShareAWireInTheirOrderAndAnUnsentOneIsNotThere(t *testing.T) {
+	v := viewOf(Row{})
+	for id := range int64(6) {
+		v.traffic.Messages = append(v.traffic.Messages,
+			Message{ID: id + 1, From: shop, To: b1, Stage: Travelling})
+	}
+	v.traffic.Messages[5].Stage = Unsent
+	all := boxes(drawn(v, func(k ui.Kit) { v.Takes(k, toBroker) }), "message")
+	require.Len(t, all, 5)
+	for i := range all[1:] {
+		assert.Less(t, all[i+1].Right(), all[i].X)
 	}
 }
 

@@ -15,9 +15,9 @@ type Wire struct {
 	Way      []draw.Pt
 	// Partition, unless it is empty, is the only one whose messages take it.
 	Partition string
-	// Room is the size that is free around its middle. It may be zero.
+	// Deprecated: a message finds its own room.
 	Room draw.Pt
-	// IsDrawn says that the screen itself shows the message at rest, at the end of the Way.
+	// IsDrawn says that the screen itself shows a lost message, at the end of the Way.
 	IsDrawn bool
 }
 
@@ -25,10 +25,18 @@ type Wire struct {
 // moved and magnified with the picture.
 type declared struct {
 	frame *draw.Frame
-	// wire is that of the turn's message, and way its points from the sender on.
-	wire      Wire
-	way, foot span
-	hasTested bool
+	// wires are those that the messages take, by their IDs. latest is the index of the message that
+	// has taken one last.
+	wires  map[int64]takenWire
+	latest int
+	foot   span
+}
+
+// takenWire is the way of one message, from its sender on. isOwn marks one that was declared for
+// that message alone, which no general wire replaces.
+type takenWire struct {
+	way            span
+	isDrawn, isOwn bool
 }
 
 // span is some of a frame's points.
@@ -44,36 +52,51 @@ func (d *declared) points(s span) []draw.Pt { return d.frame.Pts[s.from:s.to] }
 // isDrawing is false without steps, and for a picture that is only being measured.
 func (v *View) isDrawing(k ui.Kit) bool { return v != nil && v.declared.frame == k.Frame }
 
-// Takes declares a wire, and reports whether the turn's message can take it. The screen then leaves
-// out its own arrow there. Of several such wires, the last one counts. The View may be nil.
-func (v *View) Takes(k ui.Kit, w Wire) bool {
-	if !v.isDrawing(k) || !v.row().isMessage() || differ(w.Partition, v.Partition) {
+// Takes declares a wire, and reports whether any message is on it. The screen then leaves out its
+// own arrow there. Of several wires that suit a message, the last one counts. The View may be nil.
+func (v *View) Takes(k ui.Kit, w Wire) bool { return TakesOnly(v, k, w, nil) }
+
+// TakesOnly is Takes for a wire of certain messages. It is also true for one that has yet to leave.
+func TakesOnly(v *View, k ui.Kit, w Wire, isMeant func(Message) bool) (isTaken bool) {
+	if !v.isDrawing(k) || draw.Length(w.Way, false) == 0 {
 		return false
 	}
-	r := v.row()
-	forth, back := r.From.isIn(w.From) && r.To.isIn(w.To), r.From.isIn(w.To) && r.To.isIn(w.From)
-	if forth == back || draw.Length(w.Way, false) == 0 {
-		return false
+	d, isOwn := &v.declared, isMeant != nil
+	for i, m := range v.traffic.Messages {
+		if isOwn && !isMeant(m) || !isOwn && (m.Stage == Unsent || d.wires[m.ID].isOwn) {
+			continue
+		}
+		forth, back := m.From.isIn(w.From) && m.To.isIn(w.To), m.From.isIn(w.To) && m.To.isIn(w.From)
+		if forth == back || differ(w.Partition, m.Partition) {
+			continue
+		}
+		taken := takenWire{way: d.add(w.Way...), isDrawn: w.IsDrawn && m.Stage == Lost, isOwn: isOwn}
+		if back {
+			slices.Reverse(d.points(taken.way))
+		}
+		d.wires[m.ID], d.latest, isTaken = taken, i, !taken.isDrawn
 	}
-	d := &v.declared
-	if d.wire, d.way = w, d.add(w.Way...); back {
-		slices.Reverse(d.points(d.way))
-	}
-	return true
+	return isTaken
 }
 
-// HasWire reports whether the turn's message has taken one.
-func (v *View) HasWire() bool { return v.declared.wire.Way != nil }
+// HasWire reports whether every message that has left has taken one.
+func (v *View) HasWire() bool {
+	return !v.has(func(m Message) bool {
+		_, hasWire := v.declared.wires[m.ID]
+		return m.Stage != Unsent && !hasWire
+	})
+}
 
-// Envelope is where the message rests on the wire that it has just taken, if that has no Room.
+// Envelope is the room to keep free for the message that has just taken a wire.
 func (v *View) Envelope() draw.Box {
-	at := pointAt(v.declared.points(v.declared.way), v.row().restsAt())
-	return draw.B(at.X, at.Y, 0, 0).Pad(-envelopeWidth/2, -envelopeHeight/2.0).Inset(-lineWidth)
+	m, share := v.traffic.Messages[v.declared.latest], v.traffic.restingShare(v.declared.latest)
+	at := pointAt(v.declared.points(v.declared.wires[m.ID].way), share)
+	return draw.B(at.X, at.Y, 0, 0).Pad(-envelopeWidth, -pillHeight/2)
 }
 
-// Tells reports whether the turn is about the message with an ID. The View may be nil.
+// Tells reports whether the steps draw a message, now or later. The View may be nil.
 func (v *View) Tells(message int64) bool {
-	return v != nil && message != 0 && v.row().Message == message
+	return v.has(func(m Message) bool { return m.ID == message })
 }
 
 // HasTold reports whether this turn or an earlier one is about a message.
@@ -83,26 +106,18 @@ func (v *View) HasTold(message int64) bool {
 }
 
 // TellsRequest is Tells for a request or its response, by the ID that its client has given it.
-func (v *View) TellsRequest(id int64) bool { return v != nil && v.row().Request == id }
-
-// Hides reports whether a screen leaves out a message in flight. It draws only those whose
-// departure an earlier turn has told. The View may be nil.
-func (v *View) Hides(message int64) bool {
-	if v == nil {
-		return false
-	}
-	for i, r := range slices.Backward(v.Rows[:v.At+1]) {
-		if r.Message == message {
-			return i == v.At || !r.Departs
-		}
-	}
-	return true
+func (v *View) TellsRequest(id int64) bool {
+	return v.has(func(m Message) bool { return m.Request == id })
 }
 
-// HasDrawnTested declares that the picture has the Tested batch, so that the test goes without it.
+// Hides reports whether a screen leaves out a message in flight. It does in any steps, which draw
+// the told ones themselves. The View may be nil.
+func (v *View) Hides(int64) bool { return v != nil }
+
+// HasDrawnTested declares that the latest group is the Tested batch, which later enters its log.
 func (v *View) HasDrawnTested(k ui.Kit) {
 	if v.isDrawing(k) {
-		v.declared.hasTested = true
+		k.Groups[len(k.Groups)-1].Names += " " + waitingBatch
 	}
 }
 

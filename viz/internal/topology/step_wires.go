@@ -8,7 +8,6 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/internal/planner"
 	"highwater/viz/internal/stepview"
 )
 
@@ -40,7 +39,7 @@ func (f *flow) declareWires() {
 				if f.withRequests {
 					y += batchesRow
 				}
-				f.declareAttempt(name, draw.P(x, y), draw.P(x, l.host.Box.Y), 0)
+				f.declareAttempt(name, draw.P(x, y), draw.P(x, l.host.Box.Y), nil)
 			case f.bypassesLogs():
 				title, _ := l.host.Box.CutTop(titleReach, 0)
 				f.carries(name, l, f.Route(card, title))
@@ -68,23 +67,18 @@ func (f *flow) toldOffset(l *shownLog) int64 {
 	return l.log.EndOffset
 }
 
-// isTold gives the steps the way of an attempt, if the turn is about that, and reports whether so.
+// isTold gives the steps the way of an attempt, if they tell that, and reports whether so.
 func (f *flow) isTold(a *world.Attempt, batch, door draw.Pt) bool {
-	p, turn := f.requester(), f.in.Steps
-	if !turn.TellsRequest(int64(a.Batch.Request)) {
-		return false
-	}
-	var width float32
-	if len(f.World.Attempts(p)) == 1 {
-		width = 2 * min(door.X-f.Body.X, f.Body.Right()-door.X)
-	}
-	return f.declareAttempt(p.Client.Name, batch, door, width)
+	request := int64(a.Batch.Request)
+	return f.in.Steps.TellsRequest(request) && f.declareAttempt(f.requester().Client.Name, batch,
+		door, func(m stepview.Message) bool { return m.Request == request })
 }
 
-// declareAttempt is for the way from a batch to its leader, with some free width around it.
-func (f *flow) declareAttempt(producer string, batch, door draw.Pt, width float32) bool {
-	return f.in.Steps.Takes(f.Kit, stepview.Wire{From: producer, To: f.logs[0].id.String(),
-		Way: []draw.Pt{batch, door}, Room: draw.P(width, door.Y-batch.Y-2*planner.Arrowhead)})
+// declareAttempt is for the way from a batch to its leader. isMeant may be nil.
+func (f *flow) declareAttempt(producer string, batch, door draw.Pt,
+	isMeant func(stepview.Message) bool) bool {
+	wire := stepview.Wire{From: producer, To: f.logs[0].id.String(), Way: []draw.Pt{batch, door}}
+	return stepview.TakesOnly(f.in.Steps, f.Kit, wire, isMeant)
 }
 
 // declareLinks gives the steps the way between any two nodes of the grid.

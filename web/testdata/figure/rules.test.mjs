@@ -39,6 +39,7 @@ function open(traits, run) {
     stepThrough: run,
     pause: () => run("pause"),
     next: () => run("next"),
+    previous: () => run("prev"),
   };
   const rules = new Rules({
     traits: () => ({ isScene: traits.scene, isMachine: traits.machine, isTask: traits.task,

@@ -95,11 +95,15 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 	{rule: "a log above its size limit shows the test",
 		commands: "cluster; topic t internal.segment.bytes=200 retention.bytes=150; producer p; " +
 			"produce p t count=3 every=1s; wait 10m",
-		says: "against retention.bytes"},
+		says: "< retention.bytes 150"},
+	{rule: "a roll by age names the setting that set its limit",
+		commands: "cluster; topic t cleanup.policy=compact max.compaction.lag.ms=60000; " +
+			"producer p; produce p t records=(a=1); wait 2m; produce p t records=(a=2)",
+		says: "> max.compaction.lag.ms 1 min"},
 	{rule: "an abort is told with its reason", commands: inTransaction + "crash p; wait 2m",
 		follow: "a", says: "exceeded transaction.timeout.ms"},
 	{rule: "an open transaction hides its record", commands: inTransaction + "wait 1s",
-		follow: "a=1@0", says: "0 < 1 (the last stable offset"},
+		follow: "a=1@0", says: "last stable offset 0 < high watermark 1"},
 	{rule: "commands are told, and not the background traffic",
 		commands: oneBroker + "topic busy; producer noise; traffic noise busy every=500ms; " +
 			"wait 5s; produce p t records=(a=1); wait 5s",

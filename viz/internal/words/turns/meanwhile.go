@@ -23,6 +23,9 @@ func (c *Told) meanwhile(t *conversation.Turn) string {
 	for _, inner := range t.Folded {
 		switch {
 		case !inner.Shows() || scene != nil && !scene.Casts(inner):
+		case inner.Event.Kind == event.Appended && scene != nil && !scene.Subject.HasAll() &&
+			!slices.ContainsFunc(inner.Records.Named,
+				func(r conversation.Record) bool { return scene.Subject.HasRecord(r.Record) }):
 		case inner.Event.Kind == event.Appended && inner.Case != conversation.ByMaker &&
 			!inner.IsAbsorbed() && t.Kind != conversation.Message:
 			written.Named = append(written.Named, inner.Records.Named...)

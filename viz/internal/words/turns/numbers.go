@@ -26,7 +26,7 @@ func nearest(span, unit api.Span) api.Span { return (span + unit/2) / unit * uni
 // timeRules find a duration above a limit, or above zero.
 var timeRules = []decision.Rule{decision.SegmentMS, decision.RetentionMS, decision.LocalRetentionMS,
 	decision.Lagging, decision.HorizonAhead, decision.HorizonPassed, decision.RequestTimeout,
-	decision.ProducerIdle}
+	decision.ProducerIdle, decision.CompactionLag, decision.SegmentJitter}
 
 // legible rounds a test's duration as far as leaves it on its side of the limit.
 func legible(t decision.Test) int64 {
@@ -42,18 +42,23 @@ func legible(t decision.Test) int64 {
 	return t.Value
 }
 
-func (c *Told) test(t decision.Test) (formula, legend string) {
+// wordlessRules are those whose numbers would add nothing to the sentences of their turns.
+var wordlessRules = []decision.Rule{decision.Uncleanable, decision.Superseded, decision.Unclean}
+
+// test is a comparison in one line, in which each number stands beside its name.
+func (c *Told) test(t decision.Test) string {
+	if t.Rule == "" || slices.Contains(wordlessRules, t.Rule) {
+		return ""
+	}
 	var set []string
 	for _, m := range t.Set {
 		set = append(set, strconv.FormatInt(m.Value, 10))
 	}
-	key, value := "turn.test-"+string(t.Rule), legible(t)
-	args := []any{"set", strings.Join(set, ", "), "value", value, "limit", t.Limit, "added",
-		t.Added}
-	formula = c.say(key, args...)
-	if slices.Contains(timeRules, t.Rule) && value > t.Limit &&
-		i18n.Duration(c.Lang, value) == i18n.Duration(c.Lang, t.Limit) {
-		formula = c.say("turn.test-just-over", "limit", t.Limit, "excess", value-t.Limit)
+	value := legible(t)
+	span := i18n.Duration(c.Lang, value)
+	if value > t.Limit && span == i18n.Duration(c.Lang, t.Limit) {
+		span += " + " + i18n.Duration(c.Lang, value-t.Limit)
 	}
-	return formula, c.say(key+"-legend", args...)
+	return c.say("turn.test-"+string(t.Rule), "set", strings.Join(set, ", "), "value", value,
+		"span", span, "limit", t.Limit, "added", t.Added)
 }

@@ -28,15 +28,16 @@ func LessonLines(texts *i18n.Texts, lang i18n.Lang, r *player.Run, last int) (li
 	return lines
 }
 
-// Lines prints the presses as plain text, under their headings.
+// Lines prints the presses as plain text. A stop's sentence follows the press that makes it true.
 func (c *Told) Lines() (lines []string) {
-	heading := ""
+	if heading := c.Heading(); heading != "" {
+		lines = append(lines, "-- "+markup.Plain(heading))
+	}
 	for _, t := range c.Turns {
 		w := c.Words(t)
-		if w.Heading != heading && w.Heading != "" {
-			lines = append(lines, "-- "+markup.Plain(w.Heading))
+		if lines = append(lines, c.lines(t, &w)...); w.Reached != "" {
+			lines = append(lines, "-- "+markup.Plain(w.Reached))
 		}
-		heading, lines = w.Heading, append(lines, c.lines(t, &w)...)
 	}
 	if lines == nil {
 		return []string{c.say("turn.nothing")}
@@ -50,10 +51,7 @@ func (c *Told) lines(t *conversation.Turn, w *Words) []string {
 		details = append(details, markup.Plain(c.NodeName(t, t.From)+" → "+c.NodeName(t, t.To))+
 			": "+w.Title+c.decidingFields(t))
 	}
-	if w.Formula != "" {
-		details = append(details, markup.Plain(w.Formula+"  ("+w.Legend+")"))
-	}
-	details = append(details, w.Origin)
+	details = append(details, markup.Plain(w.Formula), w.Origin)
 	for _, cause := range t.Causes {
 		details = append(details, c.say("turn.cause", "address", cause.String()))
 	}

@@ -76,7 +76,7 @@ func checkWords(t *testing.T, told *turns.Told) {
 		assert.NotEmpty(t, w.Label, turn.Name)
 		assert.Regexp(t, `[.?]$`, w.Headline, turn.Name)
 		assert.NotRegexp(t, raw, strings.Join(append(w.WhatIf, w.Headline, w.Explanation, w.Label,
-			w.Formula, w.Legend, w.Origin, w.Folded), " "), "%s %s", turn.Address, turn.Name)
+			w.Formula, w.Reached, w.Origin, w.Folded), " "), "%s %s", turn.Address, turn.Name)
 		assert.True(t, holds(w.Formula), "%s: %s", turn.Address, w.Formula)
 		if turn.Message != nil {
 			for _, field := range turn.Fields() {
@@ -92,7 +92,7 @@ func checkWords(t *testing.T, told *turns.Told) {
 	}
 }
 
-var comparison = regexp.MustCompile(`^(\d+) ([<>≤≥=≠]) (\d+)$`)
+var comparison = regexp.MustCompile(`^\D+(\d+) ([<>≤≥=≠]) \D+(\d+)$`)
 
 // holds is false for a comparison of two plain numbers that is untrue.
 func holds(formula string) bool {

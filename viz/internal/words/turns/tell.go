@@ -3,6 +3,7 @@ package turns
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -128,20 +129,34 @@ func Name(r conversation.Record) string {
 	return "`" + r.Key + "`"
 }
 
-// Heading is the question about a record, or the sentence of the stop that a turn leads to.
-func (c *Told) Heading(t *conversation.Turn) string {
-	if r := c.Followed; r != nil && !c.Question.WithRest {
-		if Name(*r) == "" {
-			return c.say("turn.question-offset", "n", max(r.Offset, 0))
-		}
+// Heading is the question about a record, or empty if the conversation tells more than that.
+func (c *Told) Heading() string {
+	switch r := c.Followed; {
+	case r == nil || c.Question.WithRest:
+		return ""
+	case Name(*r) == "":
+		return c.say("turn.question-offset", "n", max(r.Offset, 0))
+	default:
 		return c.say("turn.question", "record", Name(*r))
 	}
-	for i, stop := range c.stops {
-		switch {
-		case t.Kind == conversation.Result, stop.Step < t.Address.Step:
-		case i == len(c.stops)-1 && stop.Watch != (lesson.Say{}): // its line is the result's
-			return stop.Watch.In(string(c.Lang))
-		default:
+}
+
+// reached is the sentence of the stop whose last press a turn is. It is empty if anything that the
+// reader could notice still lies between them, or if the result will say it.
+func (c *Told) reached(t *conversation.Turn) string {
+	at := slices.Index(c.Turns, t)
+	if at < 0 || at+1 == len(c.Turns) {
+		return ""
+	}
+	next := c.Turns[at+1]
+	for _, stop := range c.stops {
+		isAwaited := func(inner *conversation.Turn) bool {
+			return inner.Address.Step <= stop.Step &&
+				(inner.Shows() || inner.IsMove() || inner.To.IsClient() && inner.Records.Count > 0)
+		}
+		if t.Address.Step <= stop.Step && stop.Step < next.Address.Step && stop != c.closingStop &&
+			c.run.TimeAfter(stop.Step) < t.At.Add(api.Minute) &&
+			!slices.ContainsFunc(next.Folded, isAwaited) {
 			return stop.Line.In(string(c.Lang))
 		}
 	}

@@ -43,10 +43,13 @@ func TestEveryExplanationNamesADeclaredCondition(t *testing.T) {
 	}
 }
 
-func TestEveryRuleHasItsFormulaAndItsLegend(t *testing.T) {
+func TestEveryComparisonNamesItsNumbers(t *testing.T) {
+	wordless := []string{"uncleanable", "superseded", "unclean"}
 	for _, rule := range found(t, "internal/base/decision/rule.go", `Rule += "(.*)"`) {
-		assert.True(t, texts(t).Has("turn.test-"+rule) && texts(t).Has("turn.test-"+rule+"-legend"),
-			rule)
+		assert.NotEqual(t, slices.Contains(wordless, rule), texts(t).Has("turn.test-"+rule), rule)
+	}
+	for _, forms := range found(t, "assets/texts/turns.txt", `(?m)^turn\.test-.*\n((?:.+\n)+)`) {
+		assert.NotRegexp(t, `(?m)(^\w+:|[<>≤≥=≠]) \{`, forms, "a bare number")
 	}
 }
 

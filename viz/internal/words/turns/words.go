@@ -10,6 +10,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/base/markup"
 	"highwater/internal/model/conversation"
 	"highwater/internal/model/protocol"
 	"highwater/viz/cluster"
@@ -19,9 +20,11 @@ import (
 
 // Words are what is said of a turn, in the markup of lessons. Headline and Label are never empty.
 type Words struct {
-	Heading, Headline, Explanation string
-	// Formula and Legend are those of the turn's test.
-	Formula, Legend string
+	Headline, Explanation string
+	// Reached is the sentence of the stop that has come true with it, or empty.
+	Reached string
+	// Formula is its test.
+	Formula string
 	// Label is for a sequence diagram, and Title for the card of a message.
 	Label, Title string
 	// Origin says whose a message or a rule is, unless it is Kafka's.
@@ -36,8 +39,12 @@ type Words struct {
 // Words describes one of the turns, or one that is folded.
 func (c *Told) Words(t *conversation.Turn) Words {
 	args := c.args(t)
-	w := Words{Heading: c.Heading(t), Headline: c.textOf(t, "", args), Origin: c.origin(t),
+	w := Words{Reached: c.reached(t), Headline: c.textOf(t, "", args), Origin: c.origin(t),
 		Explanation: c.explanation(t, args), Label: c.textOf(t, "-label", args), Folded: c.holds(t)}
+	if t.Records.Count == 1 && len(t.Records.Named) == 1 && readable(t.Records.Named[0].Key) &&
+		readable(t.Records.Named[0].Value) {
+		w.Label = cmp.Or(c.textOf(t, "-record-label", args), w.Label)
+	}
 	if t.Repeats > 0 && t.Test.Rule == "" && c.hasSaid(t, w.Explanation) {
 		w.Explanation = ""
 	}
@@ -76,9 +83,7 @@ func (c *Told) Words(t *conversation.Turn) Words {
 		w.Headline = c.say(key, append(args, "text", w.Headline, "policy", policyOf(t),
 			"letter", cluster.Letter(t.From.Cluster()))...)
 	}
-	if t.Test.Rule != "" {
-		w.Formula, w.Legend = c.test(t.Test)
-	}
+	w.Formula = c.test(t.Test)
 	for _, f := range t.Faults {
 		w.WhatIf = append(w.WhatIf, c.say("turn.if-"+f.Name, "actor", c.ownName(t, f.Node)))
 	}
@@ -116,9 +121,8 @@ func (c *Told) message(t *conversation.Turn, w *Words, args []any) {
 	if key := "turn.badge-" + string(t.Message.Origin); c.texts.Has(key) {
 		w.Badge = c.say(key)
 	}
-	if t.Records.Count == 1 && len(t.Records.Named) == 1 && readable(t.Records.Named[0].Key) &&
-		readable(t.Records.Named[0].Value) {
-		w.Label = cmp.Or(c.textOf(t, "-record-label", args), w.Label)
+	if w.Label == "" && t.Message.Response { // its request has named the API
+		w.Label = markup.Escape(strings.TrimSpace(c.decidingFields(t)))
 	}
 	w.Label = cmp.Or(w.Label, w.Title)
 	load, isResponse := "", t.Message.Response
@@ -139,12 +143,8 @@ func (c *Told) message(t *conversation.Turn, w *Words, args []any) {
 		w.Headline = cmp.Or(c.textOf(t, "-departs", args), c.say("turn.departs"+load, args...))
 		w.Explanation = c.textOf(t, "-departs-because", args)
 	case t.Leg == conversation.Arrival && !isResponse && !isReceived:
-		flight := c.say("turn.arrives-after", "flight", api.Span(t.At-t.Wire.Sent).MS())
 		if w.Headline = c.say("turn.arrives"+load, args...); t.Left != (conversation.Address{}) {
 			w.Explanation = ""
-		}
-		if w.Explanation == "" && t.Wire.Sent.Add(api.Millisecond) <= t.At {
-			w.Explanation = flight
 		}
 	case w.Headline == "" && t.Leg == conversation.Arrival:
 		w.Headline = c.say("turn.arrives", args...)
