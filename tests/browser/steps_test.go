@@ -77,3 +77,29 @@ func BenchmarkAPressOfNextStep(b *testing.B) {
 	b.ReportMetric(times[len(times)/2], "median-ms")
 	b.ReportMetric(times[len(times)*19/20], "p95-ms")
 }
+
+// BenchmarkFiveInFlight measures the frames of the presses in which five requests leave and arrive.
+func BenchmarkFiveInFlight(b *testing.B) {
+	p := newTab(b, setup{pixels: true}).open("en/five-in-flight/#scene=memory&steps=start")
+	var gaps []float64
+	for press := 0; b.Loop(); press++ {
+		p.do(fmt.Sprintf(`highwater.say("steps to=%d")`, 1+press%3))
+		p.await("rest", "highwater.resting()")
+		gaps = append(gaps, eval[[]float64](p, `new Promise((done) => {
+			const times = [], note = (time) => {
+				times.push(time);
+				if (times.length < 3 || !highwater.resting()) requestAnimationFrame(note);
+				else done(times.slice(2).map((time, i) => time - times[i + 1]));
+			};
+			highwater.say("steps next");
+			requestAnimationFrame(note);
+		})`)...)
+	}
+	var total float64
+	for _, gap := range gaps {
+		total += gap
+	}
+	slices.Sort(gaps)
+	b.ReportMetric(1000*float64(len(gaps))/total, "frames/s")
+	b.ReportMetric(gaps[len(gaps)*19/20], "p95-frame-ms")
+}

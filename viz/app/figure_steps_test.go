@@ -44,7 +44,7 @@ func TestStepsInAFigureKeepOneHeightAndCloseToTheFigureAsItWas(t *testing.T) {
 	perform(t, s, "seek stop="+s.FigureReport().Stops[1].ID)
 	f, before := drawnReport(s, 360)
 	picture := f.String()
-	for _, link := range []string{"steps why", "steps if=", "steps records",
+	for _, link := range []string{"steps why", "steps faults", "steps list", "steps terms", "steps records",
 		"steps fields", "set "} {
 		perform(t, s, "steps on")
 		require.True(t, s.HasOpenedSteps())
@@ -52,6 +52,8 @@ func TestStepsInAFigureKeepOneHeightAndCloseToTheFigureAsItWas(t *testing.T) {
 		if pressInSteps(t, s, link); link == "steps records" {
 			perform(t, s, "steps record=1")
 			assert.Contains(t, s.Link(), "follow=")
+		} else if link == "steps faults" {
+			perform(t, s, "steps if=1")
 		}
 		assert.Equal(t, height, s.FigureHeight(360), link)
 		for range 2 {
@@ -156,8 +158,8 @@ func TestPreparedStepsAreThoseThatWouldHaveOpened(t *testing.T) {
 // A fault adds requests that the scene's own history does not have.
 func TestNoLineCrossesTheWordsOfAProducersWhatIf(t *testing.T) {
 	for _, c := range []struct{ lesson, scene, moves string }{
-		{lesson: "idempotence", scene: "order", moves: "steps to=12; steps if=1"},
-		{lesson: "five-in-flight", scene: "memory", moves: "steps to=17; steps if=2"},
+		{lesson: "idempotence", scene: "order", moves: "steps to=10; steps if=1"},
+		{lesson: "five-in-flight", scene: "memory", moves: "steps to=15; steps if=2"},
 		{lesson: "segments", scene: "roll", moves: "steps to=1; steps if=1"},
 	} {
 		s := figureOfScene(t, c.lesson, "lang=ru&scene="+c.scene)
@@ -172,9 +174,10 @@ func TestNoLineCrossesTheWordsOfAProducersWhatIf(t *testing.T) {
 	}
 }
 
-func TestALongErrorCodeStaysWholeOnItsCard(t *testing.T) {
+func TestALongErrorCodeStaysWhole(t *testing.T) {
 	s := figureOfScene(t, "idempotence", "scene=order")
-	perform(t, s, "steps to=10")
+	perform(t, s, "steps on")
+	stepUntil(t, s, "errorCode OUT_OF")
 	f, report := drawnReport(s, 720)
 	require.Contains(t, report.Offer.Facts, "OUT_OF_ORDER_SEQUENCE_NUMBER")
 	assert.Empty(t, labelsLike(f, `OUT_OF.*…`))

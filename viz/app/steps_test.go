@@ -153,7 +153,7 @@ func TestThePictureIsNotAheadOfTheWords(t *testing.T) {
 
 func TestStepsShowTheOffsetMapWhileItsPassIsUnderWay(t *testing.T) {
 	s := openSteps(t, "compaction&scene=last-value")
-	stepUntil(t, s, "0 < 4")
+	stepUntil(t, s, "0 < the key's latest 4")
 	assert.Contains(t, drawnTexts(s, 1440, 900), "alice → 4")
 	assert.NotContains(t, drawnTexts(s, 1440, 900), "carol → 5")
 }
@@ -162,7 +162,7 @@ func TestAMessageTravelsAndOpensItsFields(t *testing.T) {
 	s := openSteps(t, keyReturns)
 	stepUntil(t, s, "fetchOffset")
 	assert.Empty(t, s.turnInput(steppedSizes[0]).Steps.Card.Records, "a Fetch carries none")
-	perform(t, s, "steps back; steps next; 500ms")
+	perform(t, s, "steps back; 2s; steps next; 500ms")
 	early := s.Frame(1440, 900).String()
 	perform(t, s, "200ms")
 	assert.NotEqual(t, early, s.Frame(1440, 900).String())
@@ -256,7 +256,7 @@ func TestWhyOffersTheWayBack(t *testing.T) {
 func TestDisksFollowTheSteps(t *testing.T) {
 	s := openSteps(t, "price-of-safety&scene=full-disk")
 	do(t, s, "lang en")
-	stepUntil(t, s, "55 ≤ 55")
+	stepUntil(t, s, "55 ≤ MTRO 55")
 	assert.Len(t, labelsLike(s.Frame(1440, 900), `MTRO 55 · 20 tombstones`), 1)
 }
 

@@ -32,7 +32,7 @@ func checkWires(t *testing.T, s *Session) {
 			f := new(draw.Frame)
 			if v := s.build(f, shot{size: size}).Steps; v.Card != nil && !v.Rows[at].Lost {
 				messages++
-				assert.Len(t, stepParts(f, "message"), 1, s.Link())
+				assert.Contains(t, drawnMessages(f), v.Rows[at].Message, s.Link())
 				assert.Empty(t, stepParts(f, "ends"), s.Link())
 				assert.Empty(t, draw.Check(f), s.Link())
 			}

@@ -71,15 +71,19 @@ func (s *Stepper) companionsOf(index int) (list []*conversation.Turn) {
 		return t.Message != nil && !t.Wire.Answer && t.Wire.Request.Kind == api.Produce
 	}
 	p := s.presses[index]
-	if !isWrite(p.Turn) {
+	if !isWrite(p.Turn) || index == s.Count() {
 		return nil
 	}
+	until := p.At
+	if p.Leg == conversation.Departure && !s.Head.Run.Live() { // a picture has its whole step
+		until = min(s.Head.Run.TimeAfter(p.Address.Step), s.presses[index+1].At)
+	}
 	for _, later := range s.presses[index+1:] {
-		if isWrite(later.Turn) && later.From == p.From && later.Wire.Sent <= p.At && list == nil {
+		if isWrite(later.Turn) && later.From == p.From && later.Wire.Sent <= until && list == nil {
 			break // they leave with the last one that is told
 		}
 		for _, t := range later.Folded {
-			if isWrite(t) && later.hasFold() && t.From == p.From && t.Wire.Sent <= p.At &&
+			if isWrite(t) && later.hasFold() && t.From == p.From && t.Wire.Sent <= until &&
 				t.Name != conversation.Lost && t.Left == (conversation.Address{}) {
 				list = append(list, t)
 			}

@@ -45,7 +45,9 @@ func arrange(area draw.Box) (p plan) {
 		} else {
 			p.words, p.diagram = p.diagram.CutTop(wordsBeside, gap)
 		}
-		p.picture, p.sheet = main.Pad(0, gap), p.diagram
+		if p.picture, p.sheet = main.Pad(0, gap), p.diagram; area.H < tallFrom {
+			p.sheet = main.Inset(margin)
+		}
 	case area.W >= besideFrom && area.H < tallFrom:
 		p.words = side.Pad(0, gap/2)
 		p.picture, p.sheet = main.Pad(0, gap/2), main.Inset(gap)

@@ -43,7 +43,7 @@ func legible(t decision.Test) int64 {
 }
 
 // wordlessRules are those whose numbers would add nothing to the sentences of their turns.
-var wordlessRules = []decision.Rule{decision.Uncleanable, decision.Superseded, decision.Unclean}
+var wordlessRules = []decision.Rule{decision.Uncleanable, decision.Unclean}
 
 // test is a comparison in one line, in which each number stands beside its name.
 func (c *Told) test(t decision.Test) string {

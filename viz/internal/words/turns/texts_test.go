@@ -44,7 +44,7 @@ func TestEveryExplanationNamesADeclaredCondition(t *testing.T) {
 }
 
 func TestEveryComparisonNamesItsNumbers(t *testing.T) {
-	wordless := []string{"uncleanable", "superseded", "unclean"}
+	wordless := []string{"uncleanable", "unclean"}
 	for _, rule := range found(t, "internal/base/decision/rule.go", `Rule += "(.*)"`) {
 		assert.NotEqual(t, slices.Contains(wordless, rule), texts(t).Has("turn.test-"+rule), rule)
 	}
