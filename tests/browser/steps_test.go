@@ -86,13 +86,15 @@ func BenchmarkFiveInFlight(b *testing.B) {
 		p.do(fmt.Sprintf(`highwater.say("steps to=%d")`, 1+press%3))
 		p.await("rest", "highwater.resting()")
 		gaps = append(gaps, eval[[]float64](p, `new Promise((done) => {
-			const times = [], note = (time) => {
-				times.push(time);
-				if (times.length < 3 || !highwater.resting()) requestAnimationFrame(note);
-				else done(times.slice(2).map((time, i) => time - times[i + 1]));
-			};
+			const times = [], watch = new MutationObserver(() => times.push(performance.now()));
+			watch.observe(still, { subtree: true, childList: true, attributes: true });
 			highwater.say("steps next");
-			requestAnimationFrame(note);
+			const timer = setInterval(() => {
+				if (!highwater.resting()) return;
+				clearInterval(timer);
+				watch.disconnect();
+				done(times.slice(1).map((time, i) => time - times[i]));
+			}, 200);
 		})`)...)
 	}
 	var total float64
