@@ -188,3 +188,18 @@ func TestStepsFitALowLaptopAndAPhone(t *testing.T) {
 		assert.LessOrEqual(t, s.FigureHeight(phoneFigure)*leastScale, float32(844-bars))
 	})
 }
+
+// BenchmarkPress has the first frame of each press, and some frames of its motion.
+func BenchmarkPress(b *testing.B) {
+	s := openSteps(b, keyReturns)
+	for b.Loop() {
+		if turn := s.Status().Turn; turn.At == turn.Last {
+			require.NoError(b, s.Do("steps to=0"))
+		}
+		require.NoError(b, s.Do("steps next"))
+		for range 3 {
+			s.Frame(1440, 900)
+			s.Tick(time.Second / 10)
+		}
+	}
+}

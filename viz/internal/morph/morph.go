@@ -104,7 +104,8 @@ type groupName struct {
 }
 
 func sideOf(f *draw.Frame) side {
-	s := side{Frame: f, groups: map[groupName]int{}, slides: map[uint16]draw.Pt{}}
+	s := side{Frame: f, groups: make(map[groupName]int, len(f.Groups)),
+		slides: map[uint16]draw.Pt{}}
 	for i, g := range f.Groups {
 		name := groupName{path: f.Path(i), role: g.Role}
 		for s.groups[name] > 0 {
@@ -149,7 +150,7 @@ func (s *side) nameOf(op *draw.Op, other *side) opName {
 
 // partners returns, for each op of the later picture, its op in the earlier one or -1.
 func (b *blend) partners() []int {
-	waiting := map[opName][]int{}
+	waiting := make(map[opName][]int, len(b.from.Ops))
 	for i := range b.from.Ops {
 		name := b.from.nameOf(&b.from.Ops[i], &b.to)
 		waiting[name] = append(waiting[name], i)

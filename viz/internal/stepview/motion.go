@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"slices"
+	"sync"
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
@@ -55,9 +56,10 @@ type Still struct {
 // Motion is the way from one press to the next. At the shares 0 and 1 it has their resting
 // pictures, so it can be played in either direction.
 type Motion struct {
-	pace            Pace
-	from, to        *View
-	prelude, effect *morph.Pairing
+	pace     Pace
+	from, to *View
+	// Each pairs its pictures when it is first needed, so that a press is answered sooner.
+	prelude, effect func() *morph.Pairing
 }
 
 // waitingBatch is the name of a group in which a screen draws the Tested batch outside its log.
@@ -74,12 +76,11 @@ func Behind(v, front *View) {
 // NewMotion leads through a middle picture, which is one of the ends if its phase has no time.
 func NewMotion(from, middle, to Still, pace Pace) *Motion {
 	m := &Motion{pace: pace, from: from.View, to: to.View}
-	if to.View.motion = m; pace[Prelude] > 0 {
-		m.prelude = morph.Pair(from.Frame, middle.Frame)
-	}
-	if pace[Effect] > 0 {
-		m.effect = morph.Pair(middle.Frame, to.Frame, m.entrances(middle.View)...)
-	}
+	m.prelude = sync.OnceValue(func() *morph.Pairing { return morph.Pair(from.Frame, middle.Frame) })
+	m.effect = sync.OnceValue(func() *morph.Pairing {
+		return morph.Pair(middle.Frame, to.Frame, m.entrances(middle.View)...)
+	})
+	to.View.motion = m
 	return m
 }
 
@@ -123,10 +124,10 @@ func (v *View) tokenOf(id int64) *token {
 
 // Draw fills a frame with the picture at a share of the motion.
 func (m *Motion) Draw(f *draw.Frame, look *theme.Theme, share float32) {
-	if m.prelude != nil && (m.effect == nil || m.pace.since(Effect, share) <= 0) {
-		m.prelude.Blend(f, m.pace.progress(Prelude, share))
+	if m.pace[Prelude] > 0 && (m.pace[Effect] == 0 || m.pace.since(Effect, share) <= 0) {
+		m.prelude().Blend(f, m.pace.progress(Prelude, share))
 	} else {
-		m.effect.Blend(f, m.pace.progress(Effect, share))
+		m.effect().Blend(f, m.pace.progress(Effect, share))
 	}
 	m.to.DrawFlight(f, look, share)
 }
