@@ -19,12 +19,13 @@ func (a *App) guardLesson() {
 	a.ownLessons, a.pointer = map[string]*lessonFile{}, pointer{}
 	a.present(false)
 	a.showStart()
-	a.setDialog(&dialog{title: a.say("desktop.stopped"), submit: a.closeDialog, body: func(c *column) {
-		c.verbatim(a.say("embed.died"), c.kit.T.Words(theme.Lead))
-		c.y += controlsGap
-		c.buttons(action{label: a.say("embed.died-go-on"), run: a.resume, on: true,
-			off: a.settings.Place.Link == ""},
-			action{label: a.say("ui.close"), run: a.closeDialog},
-			action{label: a.say("front.copy"), run: func() { a.Copy(stopped.Error()) }})
-	}})
+	a.setDialog(&dialog{title: a.say("desktop.stopped"), submit: a.closeDialog,
+		body: func(c *column) {
+			c.verbatim(a.say("embed.died"), c.kit.T.Words(theme.Lead))
+			c.y += controlsGap
+			c.buttons(action{label: a.say("embed.died-go-on"), run: a.resume, on: true,
+				off: a.settings.Place.Link == ""},
+				action{label: a.say("ui.close"), run: a.closeDialog},
+				action{label: a.say("front.copy"), run: func() { a.Copy(stopped.Error()) }})
+		}})
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -57,9 +58,9 @@ func TestAGamesStepsKeepItsWidthAndItsSave(t *testing.T) {
 	u, machine := playedMachine(t)
 	before, width, saved := machine.Report, machine.Frame.W, fmt.Sprint(u.settings.Games)
 	u.tabToPage("Why?")
-	u.press("Enter", "ArrowRight")
+	u.press("Enter", "ArrowLeft")
 	require.True(t, machine.HasOpenedSteps())
-	assert.Equal(t, float32(1), machine.Position())
+	assert.Equal(t, float32(len(machine.Report.Stops)-2), machine.Position())
 	assert.Equal(t, width, machine.Frame.W)
 	assert.Equal(t, saved, fmt.Sprint(u.settings.Games))
 	u.press("Escape")
@@ -76,4 +77,18 @@ func TestOpenedStepsBringTheirButtonsIntoView(t *testing.T) {
 	u.dirty = true
 	u.press("Shift", "Shift")
 	assert.InDelta(t, p.scroller.Box.Bottom(), p.figures[i].box.Bottom(), 1)
+}
+
+func TestQuickPressesInAFigureAllCount(t *testing.T) {
+	u := openChapter(t, "en/articles/replication/")
+	p, look := u.player(0), u.figureLook(wideFigure)
+	look.Reduced = false
+	p.SetLook(look)
+	p.ToggleSteps()
+	for _, by := range []int{1, 1, 1, -1, -1, 1, 1, 1} {
+		p.Step(by)
+		p.Tick(time.Second / 20)
+		require.True(t, p.Report.Playing)
+	}
+	assert.Equal(t, float32(4), p.ShownStep())
 }

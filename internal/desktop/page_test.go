@@ -228,7 +228,7 @@ func TestANarrowWindowHasTheContentsBehindAButton(t *testing.T) {
 
 func TestTermsAndProceduresOpenInTheWindowAndOtherSitesDoNot(t *testing.T) {
 	u := openChapter(t, "en/articles/compaction-bug/#production-checklist")
-	u.click("rebuild its replicas")
+	u.click("Rebuild that broker's replicas")
 	assert.Contains(t, u.text(), "Tried on 4.2.0")
 	u.press("Escape")
 	assert.Equal(t, pageScreen, u.screen)

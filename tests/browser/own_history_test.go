@@ -83,7 +83,9 @@ func TestAHistoryIsPastedEditedSharedAndReopened(t *testing.T) {
 	phone := newTab(t, setup{w: 390, h: 844, scale: 1}).open(strings.TrimPrefix(link, siteURL))
 	phone.awaitText("#steps-said", said)
 	phone.assertText(markedUpTitle, "#title")
-	phone.assertVisible("[data-t=history-own]")
+	phone.assertVisible("#history-credit")
+	assert.Contains(t, eval[string](phone, `document.getElementById("history-credit").textContent`),
+		"A reader wrote")
 	assertValue(phone, markedUpLines+ending, historyLines)
 	assert.Contains(t, phone.text("#history-remarks"), ": <s>Roll</s> it.")
 	assertValue(phone, 0, `document.querySelectorAll("#planted, s").length`)

@@ -45,13 +45,14 @@ type selection struct {
 var smallParts = map[string][]selection{
 	// The gate uses the product once in each way. tests/run adds the quick suite and the linters.
 	"gate": {
-		{dir: browserTests, tests: "APhoneStepsThroughASceneInItsChapter|TheFrontPageLeadsThrough|" +
+		{dir: browserTests, tests: "APhoneStepsThroughAScene|TheFrontPageLeadsThrough|" +
 			"AHistoryIsPastedEdited|ArticleInAHugoPageBundle"},
 		{dir: browserTests, files: "released_test", tests: "Kept|Counted|Save|LinksToSteps"},
 		{dir: "web"},
 		{dir: "viz/ebit", tests: "ASceneAndAMachineInAWindow|DesktopWindow"},
 		{dir: "tests/kafka", tests: "KafkaHasTheAccidents"},
 		{dir: "cmd/highwater", tests: "ReleasedLinks|ReleasedFlags|ReleasedLessonFiles"},
+		{dir: "viz/app", tests: "ReleasedGames"},
 		{dir: "internal/desktop", files: "released"},
 	},
 	"lesson": {

@@ -48,7 +48,7 @@ func (s *Session) perform(text, whole string) error {
 		return err
 	}
 	if s.asksWhy(l) {
-		return s.answerWhy()
+		return s.explainGame()
 	}
 	verb, _ := line.Find(l.Verb)
 	c, onWorld := commands[l.Verb], verb.Group == line.OnWorld

@@ -192,9 +192,10 @@ func (s *Session) reportSteps(report *bare.Report) {
 		report.Offer.Picture = describeGroups(s.output.frame(), true)
 		turn := s.turnInput(describedSize).Steps
 		report.Offer.Facts = plain(strings.Join(turn.Report().Facts, "; "))
-		for _, action := range stepview.Menu(turn) {
-			report.Offer.Menu = append(report.Offer.Menu, bare.Move{Line: action.Line, Name: action.Name})
-		}
+	}
+	for _, action := range s.output.stage.menu {
+		report.Offer.Menu = append(report.Offer.Menu,
+			bare.Move{Line: action.Line, Name: action.Name})
 	}
 }
 

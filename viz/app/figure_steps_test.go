@@ -44,7 +44,8 @@ func TestStepsInAFigureKeepOneHeightAndCloseToTheFigureAsItWas(t *testing.T) {
 	perform(t, s, "seek stop="+s.FigureReport().Stops[1].ID)
 	f, before := drawnReport(s, 360)
 	picture := f.String()
-	for _, link := range []string{"steps why", "steps faults", "steps list", "steps terms", "steps records",
+	for _, link := range []string{"steps why", "steps faults", "steps list", "steps terms",
+		"steps records",
 		"steps fields", "set "} {
 		perform(t, s, "steps on")
 		require.True(t, s.HasOpenedSteps())
@@ -181,4 +182,25 @@ func TestALongErrorCodeStaysWhole(t *testing.T) {
 	f, report := drawnReport(s, 720)
 	require.Contains(t, report.Offer.Facts, "OUT_OF_ORDER_SEQUENCE_NUMBER")
 	assert.Empty(t, labelsLike(f, `OUT_OF.*…`))
+}
+
+func TestAnotherSessionContinuesTheSteps(t *testing.T) {
+	for _, moves := range []string{"steps on; set outage=6h; steps to=3",
+		"steps follow=alice; steps to=2", "steps to=3; steps if=1; steps to=2"} {
+		first := figureOfScene(t, "deleted-comes-back", "scene=key-returns")
+		second := figureOfScene(t, "deleted-comes-back", "scene=key-returns")
+		perform(t, first, moves)
+		require.NoError(t, second.ContinueSteps(first))
+		assert.Equal(t, first.Link(), second.Link())
+		assert.Equal(t, first.caption(), second.caption())
+	}
+}
+
+func TestWhyEndsAtTheAnswerInAGameThatIsStillBeingRead(t *testing.T) {
+	s := figureOfScene(t, "machine-acks", "v=13&moves=2s_off~b1_6m")
+	require.NoError(t, s.Do("machine why"))
+	require.True(t, s.steps.IsReading())
+	settle(t, s)
+	assert.Equal(t, s.steps.Count(), s.Status().Turn.At)
+	assert.Positive(t, s.steps.Count())
 }

@@ -108,7 +108,8 @@ func (s *Session) reportHistory() *lessonfile.Editor {
 	if h == nil || played == nil {
 		return nil
 	}
-	editor := &lessonfile.Editor{Text: h.Text, Credit: s.historyCredit(), Examples: s.examples(s.lang)}
+	editor := &lessonfile.Editor{Text: h.Text, Credit: s.historyCredit(),
+		Examples: s.examples(s.lang)}
 	if s.steps != nil {
 		if b := s.commandAt(s.steps.Source()); b != nil {
 			editor.Line = h.Line(b.At)

@@ -62,13 +62,30 @@ func recountCleanup(t *testing.T, c *recount, card machine.Card, link string) {
 	require.EqualValues(t, len(c.all(l)), countOn(card, 1), link)
 }
 
+// hasRunningHorizon reports whether a batch of the leader expires within a day.
+func hasRunningHorizon(w *cluster.World) bool {
+	for _, segment := range w.Clusters[0].LeaderReplica(0, 0).Log.Segments {
+		for i := range segment.Batches {
+			at, isSet := segment.Batches[i].DeleteHorizon()
+			if isSet && w.Now.MS() < at && at <= w.Now.Add(api.Day).MS() {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 func recountTombstone(t *testing.T, c *recount, card machine.Card, link string) {
 	isBack, days := c.heldAlice != "" && c.lastWritten(c.readTo)["alice"].value == "", int64(-1)
 	if leader := c.world.Clusters[0].LeaderReplica(0, 0); leader != nil {
 		days = c.tombstoneDays(c.alice(leader.Log))
 	}
 	require.Equal(t, isBack, countOn(card, 0) == 1, link)
-	require.Equal(t, max(days, 0), countOn(card, 2), link)
+	if isTimed := strings.HasSuffix(card.Rows[2].Text, "left"); isTimed {
+		require.True(t, hasRunningHorizon(c.world), link)
+	} else {
+		require.Equal(t, max(days, 0), countOn(card, 2), link)
+	}
 	require.Equal(t, days < 0 && c.tombstoneLife.to > 0, card.Rows[2].Text == "removed", link)
 }
 

@@ -37,13 +37,19 @@ func (s *Session) asksWhy(l line.Line) bool {
 	return l.Verb == "machine" && l.Value("action") == "why" && s.run().HasCards()
 }
 
-// answerWhy opens the steps at their end, whose picture is the game's own, or else closes them.
-func (s *Session) answerWhy() error {
+// explainGame opens the steps at their end, whose picture is the game's own, or else closes them.
+func (s *Session) explainGame() error {
 	err := s.stepThrough(line.Line{})
-	if s.steps != nil {
+	if s.steps != nil && s.machine != nil {
+		s.endStepsWithAccount()
 		s.steps.GoToEnd()
 	}
 	return err
+}
+
+// endStepsWithAccount must come before the steps are worded.
+func (s *Session) endStepsWithAccount() {
+	s.steps.Root().Account, s.stepping.first.Account = s.gameAccount, s.gameAccount
 }
 
 // gameAccount is the line of a game, and the lesson's reason for it.

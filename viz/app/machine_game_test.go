@@ -258,7 +258,8 @@ func TestAMistakeInAGameIsNamed(t *testing.T) {
 		{"(kill @)", "(set safe=true)", "use worlds="},
 		{"outcome harm", "outcome harm cause=luck", `no event "luck"`},
 		{"card=harm", "card=(harm, harm, harm, harm, harm, harm)", "up to 5 outcomes"},
-		{"sandbox at", "outcome line saves=hurt\nen: {b1.leo}\n\nsandbox account=line at", "saves=hurt"},
+		{"sandbox at", "outcome line saves=hurt\nen: {b1.leo}\n\nsandbox account=line at",
+			"saves=hurt"},
 		{"(kill @)", "(2s, kill @)", `in "2s"`},
 		{"(false, true)", "(false, maybe)", "maybe"},
 	} {

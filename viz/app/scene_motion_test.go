@@ -54,8 +54,8 @@ func TestATimerRunsOutBeforeTheCleanerRemovesItsRecord(t *testing.T) {
 		{keys: "wrong-marker&scene=revived-transfer", stop: "compacted"},
 		{keys: "mxfo-mxro&scene=saved-transfer&set.mode=kafka", stop: "expired"},
 	} {
-		states := changesOf(t, c.keys, c.stop, `\d+ h|expired|cleaner`)
-		assert.Regexp(t, `2\d h; .*; \d h; .*expired; expired, cleaner; .*expired$`,
+		states := changesOf(t, c.keys, c.stop, `\d+ h left|expired|cleaner`)
+		assert.Regexp(t, `2\d h left; .*; \d h left; .*expired; expired, cleaner; .*expired$`,
 			strings.Join(states, "; "), c.keys)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/stepview"
 	"highwater/viz/theme"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
@@ -19,6 +20,7 @@ type staging struct {
 	pairing *morph.Pairing // of those ends
 	middle  draw.Frame     // between the ends of a press in "Step by step"
 	press   *stepview.Motion
+	menu    []ui.Say // of the step that was drawn last
 }
 
 type stagedMoment struct {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -106,11 +107,7 @@ func (s *Session) newSteps(follow string) *stepper.Stepper {
 	} else if figure.IsBare() && !r.Live() && !r.Forked {
 		figure = &player.Figure{}
 	}
-	steps := stepper.New(s.texts, s.playhead, figure, follow)
-	if r.HasCards() && s.machine != nil {
-		steps.Account = s.gameAccount
-	}
-	return steps
+	return stepper.New(s.texts, s.playhead, figure, follow)
 }
 
 // openLinkedSteps opens a link's place, after its record and its faults.
@@ -146,13 +143,17 @@ func (s *Session) ContinueSteps(other *Session) (err error) {
 	defer s.changed()
 	err = s.Do(stepper.OnLine)
 	for _, value := range other.controlInSteps().Values {
-		if value.On && err == nil {
+		isSet := func(own stepview.Value) bool { return own.On && own.Line == value.Line }
+		if value.On && err == nil && !slices.ContainsFunc(s.controlInSteps().Values, isSet) {
 			err = s.Do(value.Line)
 		}
 	}
 	s.openLinkedSteps(map[string]string{"follow": other.steps.Followed(),
 		"whatif": strings.Join(other.steps.Faults(), ","), "steps": other.steps.Place()},
 		func(key string, args ...any) { err = errors.Join(err, s.refuse(key, args...)) })
+	if err == nil && other.steps.Root().Account != nil {
+		s.endStepsWithAccount()
+	}
 	return err
 }
 

@@ -83,7 +83,7 @@ func (s *snapshot) fitForSteps(in *view.Input) {
 // buildTurn draws a turn, at rest or on the way from a neighbouring one.
 func (st *staging) buildTurn(f *draw.Frame, now *snapshot, size draw.Pt) {
 	if !now.steps.IsMoving() {
-		now.build(f, shot{size: size})
+		st.menu = stepview.Menu(now.build(f, shot{size: size}).Steps)
 		return
 	}
 	if key := (stagedMoment{run: now.run(), size: size}); st.endsFor != key {
@@ -112,6 +112,7 @@ func (st *staging) stagePress(now *snapshot, size draw.Pt) *stepview.Motion {
 		scene.Build(frame, in)
 		stills[order[i]] = stepview.Still{Frame: frame, View: in.Steps}
 	}
+	st.menu = stepview.Menu(stills[order[0]].View)
 	return stepview.NewMotion(stills[way.From], stills[way.Middle], stills[way.To], way.Pace)
 }
 

@@ -25,12 +25,15 @@ func stepAbout(t *testing.T, scene, words string) *Session {
 
 func TestAStepTellsTheTestThatDecidesItsScene(t *testing.T) {
 	for _, c := range []struct{ scene, words, fact, cause string }{
-		{scene: "retention/files", words: "has expired, but it stays", fact: "3 d ≤ `retention.ms` 7 d"},
-		{scene: "retention/too-late", words: "not in the log", fact: "1 < log start 2", cause: "deletes"},
+		{scene: "retention/files", words: "has expired, but it stays",
+			fact: "3 d ≤ `retention.ms` 7 d"},
+		{scene: "retention/too-late", words: "not in the log", fact: "1 < log start 2",
+			cause: "deletes"},
 		{scene: "compaction/experiment&variant=close-up", words: "drops `biz-key-7",
 			fact: "30 < the key's latest 32"},
 		{scene: "tiers/remote-read", words: "It waits", fact: "0 < first on the disk 4"},
-		{scene: "high-watermark/min-isr", words: "still large enough", fact: "2 ≥ `min.insync.replicas` 2"},
+		{scene: "high-watermark/min-isr", words: "still large enough",
+			fact: "2 ≥ `min.insync.replicas` 2"},
 		{scene: "unclean-election/dilemma", words: "names the epoch", fact: "lastFetchedEpoch 0"},
 		{scene: "lost-response/two-minutes&variant=outage", words: "gives up",
 			fact: "no OK for 2 min"},

@@ -76,6 +76,11 @@ func TestToldMessagesAreDrawnExactlyWhileTheyTravel(t *testing.T) {
 			if told[row.Message] = !row.Lost; row.Message != 0 && !row.Lost {
 				assert.Contains(t, drawn, row.Message, "step %d is about it", at)
 			}
+			for later := at + 1; later < len(rows); later++ {
+				if r := rows[later]; !r.Departs && later-r.Flight == at {
+					assert.Contains(t, drawn, r.Message, "the diagram has it leave at step %d", at)
+				}
+			}
 			for id := range drawn {
 				told[id] = id != row.Message || !row.Lost
 				if _, has := arrived[id]; travels(id) {
@@ -125,7 +130,8 @@ func requireSameInk(t *testing.T, a, b []draw.Op, moment string) {
 func filmPress(t *testing.T, s *Session, command string) (film [][]draw.Op) {
 	const ticks, strideMost = 60, 70
 	require.NoError(t, s.Do(command))
-	tick := time.Duration(s.steps.Way().Pace.Seconds()*float32(time.Second)/ticks) - time.Microsecond
+	tick := time.Duration(s.steps.Way().Pace.Seconds()*float32(time.Second)/ticks) -
+		time.Microsecond
 	var before map[int64]draw.Pt
 	for i := 0; i <= ticks; i++ {
 		require.False(t, s.Idle())
@@ -136,7 +142,8 @@ func filmPress(t *testing.T, s *Session, command string) (film [][]draw.Op) {
 		now := drawnMessages(f)
 		for id, at := range now {
 			if was, has := before[id]; has {
-				require.Less(t, draw.Length([]draw.Pt{was, at}, false), float32(strideMost), s.Link())
+				require.Less(t, draw.Length([]draw.Pt{was, at}, false), float32(strideMost),
+					s.Link())
 			}
 		}
 		before = now
@@ -152,7 +159,8 @@ func TestAPressMovesWithoutAJumpAndBackReversesIt(t *testing.T) {
 			rest := inkOf(figureFrame(s, wideFigure))
 			film := filmPress(t, s, "steps next")
 			requireSameInk(t, rest, film[0], fmt.Sprint("leaving ", at))
-			requireSameInk(t, inkOf(figureFrame(s, wideFigure)), film[3], fmt.Sprint("reaching ", at+1))
+			requireSameInk(t, inkOf(figureFrame(s, wideFigure)), film[3],
+				fmt.Sprint("reaching ", at+1))
 			for i, ink := range filmPress(t, s, "steps back") {
 				requireSameInk(t, film[3-i], ink, fmt.Sprint("back to ", at))
 			}
@@ -169,6 +177,9 @@ func TestFiveRequestsInFlightAreFiveMessages(t *testing.T) {
 		}
 		assert.GreaterOrEqual(t, most, 5, scene)
 	}
+	s := figureOfScene(t, "five-in-flight", "scene=memory&steps=start")
+	do(t, s, "steps unfold to=5", "steps to=2")
+	assert.Len(t, drawnMessages(figureFrame(s, wideFigure)), 5, "with an opened fold")
 }
 
 func TestQuickPressesAllCount(t *testing.T) {

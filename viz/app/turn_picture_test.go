@@ -149,9 +149,9 @@ func TestThePictureShowsWhatAStepHasJustTold(t *testing.T) {
 }
 
 func TestTheWordsAccountForWhatThePictureGains(t *testing.T) {
-	assert.Contains(t, spaced(stepAbout(t, "tombstones-and-markers/clean-delete",
-		"clock").caption()),
-		"has written `dave=20`")
+	s := stepAbout(t, "tombstones-and-markers/clean-delete", "clock")
+	assert.Contains(t, spaced(s.caption()), "have already run a compaction")
+	assert.NotContains(t, s.Frame(1440, 900).String(), "dave", "a filler is neither drawn nor told")
 	assert.Regexp(t, `appends 2.?000 records`,
 		spaced(stepAbout(t, "first-mirror/lag", "appends").caption()))
 }

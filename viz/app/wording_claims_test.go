@@ -18,7 +18,8 @@ func TestAReleasedRenameOfSitesNamesTheClusters(t *testing.T) {
 func TestACoordinatedTombstoneExpiresAndThenWaits(t *testing.T) {
 	const scene = "lesson=deleted-comes-back&scene=key-returns&at=back&variant="
 	for _, width := range []float32{phoneFigure, wideFigure} {
-		assert.Regexp(t, `(?s)24.h.*then.waits`, figureText(bareScene(t, scene+"coordinated"), width))
+		assert.Regexp(t, `(?s)24.h.*then.waits`,
+			figureText(bareScene(t, scene+"coordinated"), width))
 		assert.NotContains(t, figureText(bareScene(t, scene+"kafka"), width), "waits")
 	}
 }

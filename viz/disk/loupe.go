@@ -7,7 +7,6 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
-	"highwater/viz/internal/stepview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -60,8 +59,8 @@ func (s *shot) lensOf(w *cluster.World, l *log.Log) (v lens, ok bool) {
 			i--
 		}
 	}
-	if turn := s.in.Steps; turn != nil && turn.Overflow != nil && s.about(turn.Overflow) {
-		i, v.next, v.coming = l.SegmentIndex(turn.Overflow.To), stepview.TestedBatch(turn), 0
+	if turn := s.in.Steps; s.overflows() {
+		i, v.next, v.coming = l.SegmentIndex(turn.Overflow.To), nil, turn.Overflow.B
 	}
 	v.seg = &l.Segments[i]
 	n := len(v.seg.Batches)
@@ -234,16 +233,24 @@ func (s *shot) glass(v *lens, b draw.Box, landed float32) {
 		}
 		if v.coming > 0 {
 			at := draw.B(x(size), cells.Y-lift*(1-landed), float32(v.coming)*k, cells.H).Pad(2, 3)
-			s.At(draw.Boxes, func() { s.Rect(at, t.Flight.Style(2, 7)) })
-			if over := size + v.coming - v.limit; landed >= 1 && over > 0 {
-				s.overhang(at.Pad(-2, -3), x(v.limit), over, b)
+			paint := func() {
+				s.At(draw.Boxes, func() { s.Rect(at, t.Flight.Style(2, 7)) })
+				if over := size + v.coming - v.limit; landed >= 1 && over > 0 {
+					s.overhang(at.Pad(-2, -3), x(v.limit), over, b)
+				}
+				w := t.Words(s.px).In(t.Flight.Edge)
+				if v.limit < v.to {
+					at.W = min(at.W, x(v.limit)-at.X-2)
+				}
+				s.stack(at, word{s.in.Say("disk.bytes", "n", v.coming), w.Bold()},
+					word{s.in.Say("disk.coming"), w})
 			}
-			w := t.Words(s.px).In(t.Flight.Edge)
-			if v.limit < v.to {
-				at.W = min(at.W, x(v.limit)-at.X-2)
+			if s.in.Steps == nil {
+				paint()
+				return
 			}
-			s.stack(at, word{s.in.Say("disk.bytes", "n", v.coming), w.Bold()},
-				word{s.in.Say("disk.coming"), w})
+			s.Group(draw.Group{ID: "coming", Role: draw.RoleMessage, Box: at}, paint)
+			s.in.Steps.HasDrawnTested(s.Kit)
 		}
 	})
 }

@@ -105,7 +105,7 @@ func (s *shot) tape(b draw.Box) {
 func (s *shot) refusedBatch(area draw.Box) {
 	const below = 22
 	turn := s.in.Steps
-	if turn == nil || turn.Overflow == nil || !s.about(turn.Overflow) || len(turn.Tested) != 1 {
+	if !s.overflows() || len(turn.Tested) != 1 {
 		return
 	}
 	e := turn.Overflow
@@ -128,6 +128,11 @@ func (s *shot) refusedBatch(area draw.Box) {
 		return
 	}
 	logview.Refusal(s.Kit, draw.P(x, b.Y), draw.P(x, tape.Bottom()+2*tapePadding), s.T.Wait.Edge)
+}
+
+// overflows reports whether a step is about a batch that does not fit this log's segment.
+func (s *shot) overflows() bool {
+	return s.in.Steps != nil && s.in.Steps.Overflow != nil && s.about(s.in.Steps.Overflow)
 }
 
 // limitTitle names the size limit at the right end of a row.

@@ -69,13 +69,18 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 	}
 	words := s.T.Words(theme.Body).Bold().In(tint.Edge)
 	tag := s.expiryBox(l, cell, expiryHeight+words.Width(text)+margin)
-	if !s.nameTimer(l, r, tag) && left > 0 && tag.W > expiryHeight {
-		long := s.in.Say("countdown.expires", "ms", inWholeUnits(left))
-		if more := words.Width(long) - words.Width(text); s.isFirstTimer(l, r) && tag.X-more >= s.ax.X {
-			text, tag.X, tag.W = long, tag.X-more, tag.W+more
+	ring, label := tag.CutLeft(expiryHeight, 0)
+	if !s.nameTimer(l, r, tag) && left > 0 && !label.Empty() && s.isFirstTimer(l, r) {
+		for _, key := range []string{"countdown.expires", "countdown.lives"} {
+			long := s.in.Say(key, "ms", inWholeUnits(left))
+			wider := tag.Pad((words.Width(text)-words.Width(long))/2, 0)
+			if wider.X = cell.Mid().X - wider.W/2; wider.W <= cell.W+2*margin {
+				text, tag = long, wider
+				ring, label = tag.CutLeft(expiryHeight, 0)
+				break
+			}
 		}
 	}
-	ring, label := tag.CutLeft(expiryHeight, 0)
 	share := float32(left) / float32(max(l.Now.Config.DeleteRetentionMs, 1))
 	s.Group(draw.Group{ID: fmt.Sprint("expiry ", r.Offset), Role: draw.RoleNote, Box: tag}, func() {
 		s.At(draw.Fx, func() {

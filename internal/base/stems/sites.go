@@ -2,6 +2,7 @@ package stems
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -13,19 +14,27 @@ var siteForms = map[string]string{"cluster": "site", "clusters": "sites",
 	"кластером": "площадкой", "кластере": "площадке", "кластеры": "площадки",
 	"кластеров": "площадок", "кластерами": "площадками", "кластерах": "площадках"}
 
-// lettered matches a code span, which stays whole, or a word before a cluster's letter.
-var lettered = regexp.MustCompile("`[^`]*`|" + `(\pL+)[ \x{a0}][A-Z]\b`)
+// takesAccusative are the words after which «кластер» is the object, which looks like the subject.
+var takesAccusative = strings.Fields("в на через за про читает читают выключить выключите")
+
+// lettered matches a code span, which stays whole, or up to two words before a cluster's letter.
+var lettered = regexp.MustCompile("`[^`]*`|" +
+	`(?:(\pL+)[ \x{a0}])?(\pL+)[ \x{a0}][A-Z]\b`)
 
 // respellAsSites renames the lettered clusters of a text, if a pair matches their former word.
 func (p Pairs) respellAsSites(text string) string {
 	return lettered.ReplaceAllStringFunc(text, func(name string) string {
-		word := lettered.FindStringSubmatch(name)[1]
+		match := lettered.FindStringSubmatch(name)
+		before, word := match[1], match[2]
 		former := siteForms[strings.ToLower(word)]
+		if former == "площадка" && slices.Contains(takesAccusative, strings.ToLower(before)) {
+			former = "площадку"
+		}
 		if word != strings.ToLower(word) {
 			former = capitalised(former)
 		}
 		if renamed := p.respellWords(former); former != "" && renamed != former {
-			return renamed + name[len(word):]
+			return before + strings.Replace(name[len(before):], word, renamed, 1)
 		}
 		return name
 	})

@@ -19,6 +19,7 @@ type Pairing struct {
 }
 
 // Entrance is a group of the later picture that slides to its place, instead of fading in there.
+// Without a Group, the one that it Replaces slides to From and fades there.
 type Entrance struct {
 	Group int
 	From  draw.Pt
@@ -30,7 +31,9 @@ type Entrance struct {
 func Pair(from, to *draw.Frame, entrances ...Entrance) *Pairing {
 	b := blend{from: sideOf(from), to: sideOf(to)}
 	for _, e := range entrances {
-		if b.to.slide(e.Group, e.From); e.Replaces > 0 {
+		if e.Group == 0 {
+			b.from.slide(e.Replaces, e.From)
+		} else if b.to.slide(e.Group, e.From); e.Replaces > 0 {
 			b.from.slide(e.Replaces, to.Groups[e.Group].Box.Mid())
 		}
 	}
@@ -203,17 +206,16 @@ func mix(x, y draw.RGBA, t float32) draw.RGBA {
 // alone adds an op that only one picture has, when the blend is a share away from that picture.
 // It is gone halfway, so that old and new words never stand on each other.
 func (b *blend) alone(own, other *side, i int, away float32) {
-	const handOver = 0.08 // the share of the blend in which a sliding thing appears
+	const handOver = 0.08 // the share of the blend in which a sliding thing appears or goes
 	op, opacity := own.Ops[i], 1-2*away
 	way, slides := own.slides[op.Group]
 	if !slides {
 		here, there := own.boxes(&op, other)
 		way = draw.P(there.X-here.X, there.Y-here.Y)
 	} else if away > 0 {
-		if op.Layer, op.Clip = draw.Over, 0; own == &b.to {
-			opacity = min((1-away)/handOver, 1)
-		} else {
-			op.Layer, opacity = draw.UI, min(2-away/handOver, 1)
+		op.Layer, op.Clip, opacity = draw.Over, 0, min((1-away)/handOver, 1)
+		if own == &b.from { // under what replaces it
+			op.Layer = draw.UI
 		}
 	}
 	if opacity <= 0 {

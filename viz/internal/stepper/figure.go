@@ -30,16 +30,21 @@ func (s *Stepper) Stops(lang i18n.Lang) (stops []bare.Stop) {
 	return stops
 }
 
-// Longest returns the words of the few presses that need the most room.
+// Longest returns the words of the few presses that need the most room, or nil while it reads.
 func (s *Stepper) Longest(lang i18n.Lang) []stepview.Sentences {
 	const kept = 2
-	if s.longest[lang] == nil {
+	if s.longest[lang] == nil && !s.IsReading() {
 		var all []stepview.Sentences
 		for _, p := range s.presses[:min(len(s.presses), wordedMax)] {
-			all = append(all, s.sentencesOf(p, lang))
+			said := s.sentencesOf(p, lang)
+			if test := s.wordsOf(p, lang).Formula; test != "" && p.Message != nil {
+				said.Detail += "\n" + test // the usual last row may go to the message
+			}
+			all = append(all, said)
 		}
 		length := func(s stepview.Sentences) int { return len(s.Heading + s.Headline + s.Detail) }
-		slices.SortStableFunc(all, func(a, b stepview.Sentences) int { return length(b) - length(a) })
+		slices.SortStableFunc(all,
+			func(a, b stepview.Sentences) int { return length(b) - length(a) })
 		s.longest[lang] = all[:min(len(all), kept)]
 	}
 	return s.longest[lang]

@@ -1,8 +1,6 @@
 package stepper
 
 import (
-	"slices"
-
 	"highwater/internal/model/conversation"
 	"highwater/viz/internal/stepview"
 )
@@ -72,7 +70,7 @@ func (s *Stepper) paceOf(index int) (pace stepview.Pace) {
 	if pace[stepview.Passage] == 0 {
 		return pace
 	}
-	if !p.Message.Response || slices.ContainsFunc(p.Folded, (*conversation.Turn).Shows) {
+	if !p.Message.Response || p.hasFold() {
 		pace[stepview.Prelude] = brief
 	}
 	if !p.Message.Response && p.After == p.Prior && p.Name != conversation.Lost {

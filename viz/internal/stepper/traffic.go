@@ -13,6 +13,7 @@ import (
 	"highwater/internal/model/conversation"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/stepview"
+	"highwater/viz/internal/words/turns"
 	"highwater/viz/theme"
 )
 
@@ -43,7 +44,8 @@ func (s *Stepper) journeys() (list []journey) {
 		for _, t := range s.companionsOf(i) {
 			if !seen[t.Wire.ID] {
 				seen[t.Wire.ID] = true
-				list = append(list, s.completed(journey{told: &press{Turn: t}, arrival: t, departs: i}))
+				list = append(list,
+					s.completed(journey{told: &press{Turn: t}, arrival: t, departs: i}))
 			}
 		}
 	}
@@ -71,7 +73,7 @@ func (s *Stepper) companionsOf(index int) (list []*conversation.Turn) {
 		return t.Message != nil && !t.Wire.Answer && t.Wire.Request.Kind == api.Produce
 	}
 	p := s.presses[index]
-	if !isWrite(p.Turn) || index == s.Count() {
+	if !isWrite(p.Turn) || p.outer != nil || index == s.Count() {
 		return nil
 	}
 	until := p.At
@@ -79,11 +81,12 @@ func (s *Stepper) companionsOf(index int) (list []*conversation.Turn) {
 		until = min(s.Head.Run.TimeAfter(p.Address.Step), s.presses[index+1].At)
 	}
 	for _, later := range s.presses[index+1:] {
-		if isWrite(later.Turn) && later.From == p.From && later.Wire.Sent <= until && list == nil {
+		if isWrite(later.Turn) && later.From == p.From && later.Wire.Sent <= until &&
+			later.outer == nil && list == nil {
 			break // they leave with the last one that is told
 		}
-		for _, t := range later.Folded {
-			if isWrite(t) && later.hasFold() && t.From == p.From && t.Wire.Sent <= until &&
+		for _, t := range cmp.Or(later.outer, later).Folded {
+			if isWrite(t) && t.From == p.From && t.Wire.Sent <= until &&
 				t.Name != conversation.Lost && t.Left == (conversation.Address{}) {
 				list = append(list, t)
 			}
@@ -139,13 +142,12 @@ func (w writer) addTraffic(v *stepview.View, p *press) {
 		if e.Peer.IsClient() || e.Peer.IsBroker() && e.Peer != p.From {
 			traffic.Source = w.node(p, e.Peer)
 		}
+		traffic.Segment = stepview.Mark{Node: w.node(p, p.From), Partition: v.Partition,
+			Name: nameOf(conversation.Object{Part: conversation.Segment, Offset: e.From})}
 		for offset := max(e.From, e.To+1-cellsMax); offset <= e.To; offset++ {
 			traffic.Accepted = append(traffic.Accepted, stepview.Mark{Node: w.node(p, p.From),
 				Partition: v.Partition, Name: subject.OffsetName(offset)})
 		}
-	}
-	if sent := w.arrival(); sent != nil && len(sent.Batches()) > 0 {
-		traffic.Batch = &sent.Batches()[0]
 	}
 	stepview.SetTraffic(v, traffic)
 }
@@ -179,6 +181,9 @@ func (w writer) labelsOf(p *press) []string {
 	switch cells, code := w.cells(p), p.Field("errorCode"); {
 	case code != "":
 		labels = []string{code, w.in.Say("steps.error")}
+		if r := p.Records.Named; len(r) == 1 && turns.Name(r[0]) != "" { // the words have the code
+			labels[0] = labels[1] + ": " + cmp.Or(r[0].Value, r[0].Key)
+		}
 	case len(cells) > 1:
 		var records []string
 		for _, c := range cells {

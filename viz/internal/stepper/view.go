@@ -40,7 +40,6 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 		v.Card = w.card(p, words.Title)
 		v.Card.Badge = words.Badge
 	}
-	v.IsResult = p.Kind == conversation.Result
 	v.Mapped, v.Ahead = s.mapped(), s.ahead()
 	w.addMarks(v, p)
 	w.addGauges(v, p)
@@ -191,7 +190,7 @@ func (w writer) addLinks(v *stepview.View, words *turns.Words) {
 	if asked := w.wayBack(); asked > 0 {
 		v.Return = ui.Say{Line: lineTo(asked), Name: w.in.Say("steps.return", "n", asked)}
 	} else if w.tellsGame() && w.isAtEnd() && w.at > 0 {
-		v.Return = ui.Say{Line: lineTo(0), Name: w.in.Say("steps.walk")}
+		v.Why, v.Return = nil, ui.Say{Line: lineTo(0), Name: w.in.Say("steps.walk")}
 	}
 	for i := 0; i < len(words.WhatIf) && len(w.Faults()) < faultsMax; i++ {
 		v.WhatIf = append(v.WhatIf,

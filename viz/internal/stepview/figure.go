@@ -33,7 +33,7 @@ const (
 	figurePictureLeast              = 160
 	figureWordsLeast                = 80
 	// Longer words get smaller type.
-	wideWordsMost, narrowWordsMost = 104, 176
+	wideWordsMost, narrowWordsMost = 120, 176
 	figureDiagramLeast             = headRow + 4*rowHeight + gap
 	// A whole exchange can make a narrow figure higher than a phone. A step then keeps to so much
 	// of its lower end, where the buttons are.
@@ -68,7 +68,8 @@ func DrawImage(v *View, k ui.Kit, area draw.Box, picture func(draw.Box)) {
 
 // arrangeFigure leaves the picture the width of its scene. The plan holds only in an area of at
 // least the height that it returns.
-func (v *View) arrangeFigure(t *theme.Theme, area draw.Box) (p plan, control draw.Box, least float32) {
+func (v *View) arrangeFigure(t *theme.Theme, area draw.Box) (p plan, control draw.Box,
+	least float32) {
 	p.px, p.hasMenu, least = theme.Lead, true, figurePictureLeast
 	cutRow := func(height float32) (row draw.Box) {
 		row, area = area.CutBottom(height, 0)
@@ -104,6 +105,9 @@ func (v *View) arrangeFigure(t *theme.Theme, area draw.Box) (p plan, control dra
 }
 
 func (v *View) roomForWords(t *theme.Theme, width float32) float32 {
+	if v.Said == nil { // they are not known yet
+		return narrowWordsMost
+	}
 	height := float32(figureWordsLeast)
 	for _, s := range v.Said {
 		height = max(height, heightOfAll(s.paragraphs(t, theme.Lead, ""), width)+endsRow)

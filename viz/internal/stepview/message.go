@@ -3,7 +3,6 @@ package stepview
 import (
 	"slices"
 
-	"highwater/core/record"
 	"highwater/viz/theme"
 )
 
@@ -41,15 +40,12 @@ type Traffic struct {
 	Accepted []Mark
 	Carrier  int64
 	Source   Node
-	// Batch is the one that the turn's broker has received, or nil.
-	Batch *record.Batch
+	// Segment is the one that they would begin.
+	Segment Mark
 }
 
 // SetTraffic must come before the view is drawn.
 func SetTraffic(v *View, t Traffic) { v.traffic = t }
-
-// TestedBatch is the Batch of a view's traffic.
-func TestedBatch(v *View) *record.Batch { return v.traffic.Batch }
 
 // has reports whether any message passes a test. The View may be nil.
 func (v *View) has(test func(Message) bool) bool {

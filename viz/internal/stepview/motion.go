@@ -2,7 +2,6 @@ package stepview
 
 import (
 	"slices"
-	"sync"
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
@@ -58,8 +57,9 @@ type Still struct {
 type Motion struct {
 	pace     Pace
 	from, to *View
-	// Each pairs its pictures when it is first needed, so that a press is answered sooner.
-	prelude, effect func() *morph.Pairing
+	stills   [3]Still
+	// Each is made when it is first needed, so that a press is answered sooner.
+	prelude, effect *morph.Pairing
 }
 
 // waitingBatch is the name of a group in which a screen draws the Tested batch outside its log.
@@ -75,11 +75,7 @@ func Behind(v, front *View) {
 
 // NewMotion leads through a middle picture, which is one of the ends if its phase has no time.
 func NewMotion(from, middle, to Still, pace Pace) *Motion {
-	m := &Motion{pace: pace, from: from.View, to: to.View}
-	m.prelude = sync.OnceValue(func() *morph.Pairing { return morph.Pair(from.Frame, middle.Frame) })
-	m.effect = sync.OnceValue(func() *morph.Pairing {
-		return morph.Pair(middle.Frame, to.Frame, m.entrances(middle.View)...)
-	})
+	m := &Motion{pace: pace, from: from.View, to: to.View, stills: [...]Still{from, middle, to}}
 	to.View.motion = m
 	return m
 }
@@ -94,7 +90,8 @@ func (m *Motion) entrances(before *View) (list []morph.Entrance) {
 	for _, mark := range traffic.Accepted {
 		original := mark
 		original.Node = traffic.Source
-		sources := append(before.drawn.marked(original), before.drawn.marked(Mark{Node: original.Node})...)
+		sources := append(before.drawn.marked(original),
+			before.drawn.marked(Mark{Node: original.Node})...)
 		for _, record := range m.to.drawn.marked(mark) {
 			e := morph.Entrance{Group: record.index}
 			switch carrier := m.from.tokenOf(traffic.Carrier); {
@@ -112,6 +109,10 @@ func (m *Motion) entrances(before *View) (list []morph.Entrance) {
 			list = append(list, e)
 		}
 	}
+	if file := m.to.drawn.marked(traffic.Segment); list == nil && waiting != nil && file != nil {
+		start, _ := file[0].Box.CutLeft(waiting[0].Box.W, 0)
+		list = append(list, morph.Entrance{Replaces: waiting[0].index, From: start.Mid()})
+	}
 	return list
 }
 
@@ -124,10 +125,17 @@ func (v *View) tokenOf(id int64) *token {
 
 // Draw fills a frame with the picture at a share of the motion.
 func (m *Motion) Draw(f *draw.Frame, look *theme.Theme, share float32) {
+	from, middle, to := m.stills[0], m.stills[1], m.stills[2]
 	if m.pace[Prelude] > 0 && (m.pace[Effect] == 0 || m.pace.since(Effect, share) <= 0) {
-		m.prelude().Blend(f, m.pace.progress(Prelude, share))
+		if m.prelude == nil {
+			m.prelude = morph.Pair(from.Frame, middle.Frame)
+		}
+		m.prelude.Blend(f, m.pace.progress(Prelude, share))
 	} else {
-		m.effect().Blend(f, m.pace.progress(Effect, share))
+		if m.effect == nil {
+			m.effect = morph.Pair(middle.Frame, to.Frame, m.entrances(middle.View)...)
+		}
+		m.effect.Blend(f, m.pace.progress(Effect, share))
 	}
 	m.to.DrawFlight(f, look, share)
 }
@@ -141,16 +149,22 @@ func (v *View) DrawFlight(f *draw.Frame, look *theme.Theme, share float32) {
 	}
 	show := func(from, to *token) {
 		t, opacity := m.fly(from, to, share)
-		if first := len(k.Ops); opacity > 0 {
+		first, trail := len(k.Ops), opacity
+		if to == nil && m.pace[Passage] == 0 && t.ends.Empty() { // until the screen's arrow is back
+			trail = theme.Clamp(2 * (1 - m.pace.progress(Effect, share)))
+		}
+		if trail > 0 {
+			k.Faded(trail, func() { t.drawTrail(k) })
+		}
+		if opacity > 0 {
 			k.Faded(opacity, func() {
-				if t.drawTrail(k); !t.ends.Empty() {
+				if t.draw(k); !t.ends.Empty() {
 					t.drawEnds(k)
 				}
-				t.draw(k)
 			})
-			for i := first; i < len(k.Ops); i++ {
-				k.Ops[i].Flags |= draw.Fading // on its way it passes over anything
-			}
+		}
+		for i := first; i < len(k.Ops); i++ {
+			k.Ops[i].Flags |= draw.Fading // on its way it passes over anything
 		}
 	}
 	for i, t := range m.from.tokens {
@@ -167,7 +181,9 @@ func (v *View) DrawFlight(f *draw.Frame, look *theme.Theme, share float32) {
 // fly returns a message between its places in two presses, of which one may be nil.
 func (m *Motion) fly(from, to *token, share float32) (t token, opacity float32) {
 	const fadeSeconds = 0.15
-	faded := func(phase Phase) float32 { return theme.Clamp(m.pace.since(phase, share) / fadeSeconds) }
+	faded := func(phase Phase) float32 {
+		return theme.Clamp(m.pace.since(phase, share) / fadeSeconds)
+	}
 	change := Effect
 	if m.pace[Prelude] > 0 {
 		change = Prelude

@@ -19,6 +19,8 @@ type obstacle struct {
 const (
 	wordsCost, recordCost       = 50, 0.05
 	brieferCost, unlabelledCost = 14, 70
+	// A place further along the wire could be taken for another order of arrival.
+	strayCost = 2
 )
 
 // obstaclesIn lists the words and the records of a picture.
@@ -106,9 +108,10 @@ func (t *token) settle(look *theme.Theme, taken []obstacle, hasCompany bool) {
 				continue
 			}
 			at := pointAt(t.way, share)
-			for _, by := range [...]draw.Pt{{}, {X: aside.X}, {X: -aside.X}, {Y: -aside.Y}, {Y: aside.Y}} {
+			for _, by := range [...]draw.Pt{{}, {X: aside.X}, {X: -aside.X}, {Y: -aside.Y},
+				{Y: aside.Y}} {
 				b := t.boxAt(draw.P(at.X+by.X, at.Y+by.Y), size)
-				cost := price + float32(max(n, -n)*stride) + distance(draw.Pt{}, by)/4
+				cost := price + float32(max(n, -n)*stride*strayCost) + distance(draw.Pt{}, by)/4
 				for i := 0; i < len(taken) && cost < least; i++ {
 					if both := b.Meet(taken[i].Box); !both.Empty() {
 						cost += float32(float32(both.W*both.H) * taken[i].cost)

@@ -37,7 +37,8 @@ func sceneOf(groups []draw.Group, first int) scene {
 	s, things := scene{named: map[string][]*thing{}}, make([]thing, len(groups))
 	for i := first; i < len(groups); i++ {
 		t, parent := &things[i], &things[groups[i].Parent]
-		if *t = (thing{Group: groups[i], index: i, node: parent.node, log: parent.log}); t.Nodes != "" {
+		if *t = (thing{Group: groups[i], index: i, node: parent.node,
+			log: parent.log}); t.Nodes != "" {
 			t.node, s.nodes = t, append(s.nodes, t)
 		}
 		if t.Partition != "" && t.node != nil {
@@ -132,7 +133,7 @@ func drawEnd(k ui.Kit, m Mark, record *thing) {
 
 // light rings what the turn is about. If the picture has none of that, it rings who acts.
 func (v *View) light(k ui.Kit, s scene) {
-	const apart, stroke, opacity = 1.5, 3.5, 0.9
+	const apart, stroke, opacity = 2.75, 2.5, 0.9 // clear of a record's own edge
 	var boxes, ends, struck []draw.Box
 	for _, m := range v.Marks {
 		if found := s.boxesOf(m); m.IsStruck {

@@ -112,10 +112,10 @@ func (s Sheet) Line() string { return "steps " + string(s) }
 
 // View is all that is drawn around the picture of one turn.
 type View struct {
-	// Rows are all the turns. Those after At are not drawn, but their nodes have their places.
+	// Rows are all the turns. Only the sheet List draws those after At.
 	Rows []Row
 	At   int
-	// IsResult is set if the turn sums up the others.
+	// Deprecated: a result is drawn like any other turn.
 	IsResult bool
 
 	// Heading is the sentence of a stop that has come true with this turn, or empty.

@@ -28,7 +28,8 @@ func viewOf(rows ...Row) *View {
 		v.Card.Add(Field{Name: "acks", Value: "1"}, true)
 		r := v.row()
 		v.traffic.Messages = []Message{{ID: r.Message, From: r.From, To: r.To, Stage: Travelling,
-			IsResponse: r.Shape == Response, Partition: "orders-0", Labels: []string{"alice paid", "paid"}}}
+			IsResponse: r.Shape == Response, Partition: "orders-0",
+			Labels: []string{"alice paid", "paid"}}}
 	}
 	return v
 }
@@ -132,7 +133,8 @@ func TestAResponseTravelsBackAndOnlyThenItsClientChanges(t *testing.T) {
 
 func TestAnAcceptedRecordMovesFromItsMessageIntoTheLog(t *testing.T) {
 	v, place := viewOf(Row{Shape: Note, From: b1}), cell(3, 3)
-	SetTraffic(v, Traffic{Carrier: request().Message, Accepted: []Mark{{Node: b1, Name: "offset:0"}}})
+	SetTraffic(v, Traffic{Carrier: request().Message,
+		Accepted: []Mark{{Node: b1, Name: "offset:0"}}})
 	from := stillOf(viewOf(request()), func(ui.Kit) {})
 	to := stillOf(v, func(k ui.Kit) {
 		k.Group(draw.Group{Nodes: "b1"}, func() {

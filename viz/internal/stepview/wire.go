@@ -66,11 +66,13 @@ func TakesOnly(v *View, k ui.Kit, w Wire, isMeant func(Message) bool) (isTaken b
 		if isOwn && !isMeant(m) || !isOwn && (m.Stage == Unsent || d.wires[m.ID].isOwn) {
 			continue
 		}
-		forth, back := m.From.isIn(w.From) && m.To.isIn(w.To), m.From.isIn(w.To) && m.To.isIn(w.From)
+		forth, back := m.From.isIn(w.From) && m.To.isIn(w.To),
+			m.From.isIn(w.To) && m.To.isIn(w.From)
 		if forth == back || differ(w.Partition, m.Partition) {
 			continue
 		}
-		taken := takenWire{way: d.add(w.Way...), isDrawn: w.IsDrawn && m.Stage == Lost, isOwn: isOwn}
+		taken := takenWire{way: d.add(w.Way...), isDrawn: w.IsDrawn && m.Stage == Lost,
+			isOwn: isOwn}
 		if back {
 			slices.Reverse(d.points(taken.way))
 		}

@@ -139,7 +139,8 @@ func (r *Race) waitLabel(v *interval.Interval) string {
 
 // heldLabel describes the time for which an expired record stays for the slowest replica.
 func (r *Race) heldLabel() string {
-	return r.Texts.Say(r.Lang, "strip.then-waits") + "\n" + r.Texts.Say(r.Lang, "strip.for-replicas")
+	return r.Texts.Say(r.Lang, "strip.then-waits") + "\n" +
+		r.Texts.Say(r.Lang, "strip.for-replicas")
 }
 
 // inSequence writes two parts as one label.

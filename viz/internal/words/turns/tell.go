@@ -152,10 +152,12 @@ func (c *Told) reached(t *conversation.Turn) string {
 	for _, stop := range c.stops {
 		isAwaited := func(inner *conversation.Turn) bool {
 			return inner.Address.Step <= stop.Step &&
-				(inner.Shows() || inner.IsMove() || inner.To.IsClient() && inner.Records.Count > 0)
+				(inner.Shows() || inner.IsMove() || inner.Name == conversation.Announce ||
+					inner.To.IsClient() && inner.Records.Count > 0)
 		}
 		if t.Address.Step <= stop.Step && stop.Step < next.Address.Step && stop != c.closingStop &&
 			c.run.TimeAfter(stop.Step) < t.At.Add(api.Minute) &&
+			!concernsRecords(c.run, t.Address.Step+1, stop.Step) &&
 			!slices.ContainsFunc(next.Folded, isAwaited) {
 			return stop.Line.In(string(c.Lang))
 		}
