@@ -196,11 +196,13 @@ func TestAnotherSessionContinuesTheSteps(t *testing.T) {
 	}
 }
 
-func TestWhyEndsAtTheAnswerInAGameThatIsStillBeingRead(t *testing.T) {
-	s := figureOfScene(t, "machine-acks", "v=13&moves=2s_off~b1_6m")
-	require.NoError(t, s.Do("machine why"))
-	require.True(t, s.steps.IsReading())
-	settle(t, s)
-	assert.Equal(t, s.steps.Count(), s.Status().Turn.At)
-	assert.Positive(t, s.steps.Count())
+func TestTheStepsKeepTheScenesTimersAndStopThemInTime(t *testing.T) {
+	for scene, fact := range map[string]string{keyReturns: "fetchOffset",
+		"lost-response&scene=duplicate": "baseOffset 2"} {
+		s := openSteps(t, scene)
+		stepUntil(t, s, fact)
+		drawn := s.Frame(1440, 900).String()
+		assert.Regexp(t, "delete.retention.ms|request.timeout.ms", drawn)
+		assert.NotRegexp(t, "so.far", drawn, scene)
+	}
 }

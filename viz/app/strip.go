@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/amount"
+	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/interval"
@@ -32,7 +33,8 @@ func (s *snapshot) strip(in *view.Input) *timestrip.Strip {
 		Texts: s.texts, Lang: s.lang,
 		Harmless: in.Outcome.Tone == subject.Good, Undecided: s.questionOpen()}
 	if s.showsSteps() { // they have the lanes as far as they have told, and a control of their own
-		race.Step, race.Now, race.Undecided = in.Step.N, in.After.Now, false
+		race.StopAt(in.Step.N, in.After.Now,
+			func(id api.NodeID) bool { return cluster.Up(in.After, id) })
 		race.Harmless = r.OutcomeAt(r.Plan.Beat(r.StopStep(stop)), s.lang).Tone == subject.Good
 	} else if p != nil {
 		s.addSlider(&race, p, stop)

@@ -19,8 +19,11 @@ export class Stepping {
     this.previous.onclick = () => step(-1);
     this.next.onclick = () => step(this.next.classList.contains("again") ? -Infinity : 1);
     setAttributes(this.counter, { "aria-expanded": "false" });
-    this.counter.onclick = () => setAttributes(this.counter,
-      { "aria-expanded": String(!this.list.classList.toggle("folded")) });
+    this.counter.onclick = () => {
+      const isOpen = !this.list.classList.toggle("folded");
+      setAttributes(this.counter, { "aria-expanded": String(isOpen) });
+      if (isOpen) this.list.scrollIntoView({ block: "nearest" });
+    };
   }
 
   /** @param {import("./controls.js").State} state */

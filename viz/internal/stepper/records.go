@@ -3,6 +3,7 @@ package stepper
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -197,4 +198,23 @@ func (s *Stepper) Widen(cue *view.Cue) {
 		wider.Offsets = slices.Concat(wider.Offsets, more)
 		cue.Subject, cue.Spotlight = &wider, &wider
 	}
+}
+
+// leftOut names the few records that are read or fetched, and that the scene does not draw.
+func (w writer) leftOut(p *press) string {
+	isFetched := p.Message != nil && p.Message.Response && len(p.Batches()) > 0
+	if p.Name != conversation.Consume && p.Name != conversation.Poll && !isFetched ||
+		w.in.Cue.Subject.HasAll() {
+		return ""
+	}
+	var names []string
+	for _, r := range p.Records.Named {
+		if !w.in.Cue.Subject.HasRecord(r.Record) && turns.Name(r) != "" {
+			names = append(names, turns.Name(r))
+		}
+	}
+	if names == nil || len(names) > fillersMax {
+		return ""
+	}
+	return w.in.Say("steps.left-out", "records", strings.Join(names, ", "))
 }

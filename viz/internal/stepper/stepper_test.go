@@ -113,3 +113,13 @@ func TestWhyHasTwoCausesAndLeadsBackOneByOne(t *testing.T) {
 	assert.Equal(t, conversation.Drop, s.current().Name)
 	assert.Equal(t, gap, s.wayBack())
 }
+
+func TestTheWayToTheEndWaitsForALongReading(t *testing.T) {
+	s := atScene(t, "basics/log")
+	s.presses = s.presses[:1]
+	s.reading = &reading{told: s.told, next: func() (int, bool) { return 100, false }}
+	s.GoToEnd()
+	s.Advance(1)
+	assert.Positive(t, s.at)
+	assert.True(t, s.isAtEnd())
+}

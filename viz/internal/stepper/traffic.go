@@ -49,6 +49,15 @@ func (s *Stepper) journeys() (list []journey) {
 			}
 		}
 	}
+	for _, response := range list { // a request does not wait beside its own response
+		for i := 0; i < len(list) && response.told.Wire.Answer; i++ {
+			j := &list[i]
+			if !j.told.Wire.Answer && j.told.Wire.Request == response.told.Wire.Request &&
+				s.presses[response.departs].Kind == conversation.Decision {
+				j.handled = min(j.handled, response.departs)
+			}
+		}
+	}
 	slices.SortStableFunc(list, func(a, b journey) int {
 		return cmp.Compare(a.told.Wire.ID, b.told.Wire.ID)
 	})
@@ -178,6 +187,9 @@ func (w writer) tintOf(p *press) (tint theme.Pair) {
 func (w writer) labelsOf(p *press) []string {
 	const runesMax = 32
 	labels := []string{p.Message.API}
+	if p.Message.Response {
+		labels[0] = w.in.Say("steps.response")
+	}
 	switch cells, code := w.cells(p), p.Field("errorCode"); {
 	case code != "":
 		labels = []string{code, w.in.Say("steps.error")}
@@ -198,7 +210,7 @@ func (w writer) labelsOf(p *press) []string {
 	case p.Message.Response && p.Wire.Request.Kind == api.Produce:
 		labels = []string{"OK"}
 	case p.Name != conversation.Lost:
-		labels = []string{markup.Plain(w.wordsOf(p, w.in.Lang).Label), p.Message.API}
+		labels = []string{markup.Plain(w.wordsOf(p, w.in.Lang).Label), labels[0]}
 	}
 	return slices.DeleteFunc(labels, func(l string) bool { return len([]rune(l)) > runesMax })
 }

@@ -29,7 +29,7 @@ const (
 	// From the first width on, the control shares the row of the links. From the second, the words
 	// stand beside the picture, as a game's line does.
 	figureWideFrom, figureBroadFrom = 640, 800
-	broadWordsShare, controlShare   = 0.33, 0.56
+	broadWordsShare, controlShare   = 0.33, 0.58
 	figurePictureLeast              = 160
 	figureWordsLeast                = 80
 	// Longer words get smaller type.

@@ -27,6 +27,8 @@ type Value struct {
 const (
 	valuePadding, valueGap = 8, 4
 	controlLabelShare      = 0.42
+	// A label fits two lines of so much of its width.
+	twoLinesShare = 0.65
 )
 
 func (c Control) draw(k ui.Kit, row draw.Box) {
@@ -37,7 +39,14 @@ func (c Control) draw(k ui.Kit, row draw.Box) {
 	widthOf := func(v Value) float32 {
 		return words.Bold().Width(v.Name) + 2*valuePadding + valueGap
 	}
-	label, rest := row.CutLeft(min(words.Width(c.Label)+valueGap, row.W*controlLabelShare), gap)
+	labelWidth, left := words.Width(c.Label)+valueGap, row.W-gap-1
+	for _, v := range c.Values {
+		left -= widthOf(v)
+	}
+	if left >= labelWidth*twoLinesShare {
+		labelWidth = min(labelWidth, left)
+	}
+	label, rest := row.CutLeft(min(labelWidth, row.W*controlLabelShare), gap)
 	var shown []Value
 	var width float32
 	for i, v := range c.Values {

@@ -44,8 +44,8 @@ func (v *View) linkRows(p plan) [][]ui.Say {
 	}
 	first, faults := []ui.Say{list}, []ui.Say{v.sheetLink(Faults, v.WhatIf != nil)}
 	last := []ui.Say{v.Return, v.Fold, v.sheetLink(More, !p.hasMenu && len(Menu(v)) > 0)}
-	return [][]ui.Say{offered(first, why, v.WhatIf, last), offered(first, why, faults, last),
-		offered(first, why[:min(len(why), 1)], faults, last)}
+	return [][]ui.Say{offered(first, v.Why, v.WhatIf, last), offered(first, v.Why, faults, last),
+		offered(first, why, faults, last), offered(first, why[:min(len(why), 1)], faults, last)}
 }
 
 func (v *View) drawLinks(k ui.Kit, p plan) {

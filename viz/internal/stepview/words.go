@@ -35,8 +35,8 @@ func (s styled) leading() float32 { return s.words.Px + gap/2 }
 
 func (s Sentences) paragraphs(t *theme.Theme, px float32, numbers string) []styled {
 	body, small := t.Words(px), t.Words(max(px-1, theme.Tiny))
-	return slices.DeleteFunc([]styled{{tieEnding(s.Headline), body.Bold()},
-		{tieEnding(s.Detail), body}, {numbers, small.In(t.Flight.Edge)},
+	return slices.DeleteFunc([]styled{{tieEnding(s.Headline), t.Words(px + 1).Bold()},
+		{tieEnding(s.Detail), body}, {tieEnding(numbers), small.In(t.Flight.Edge)},
 		{s.Heading, small.In(t.Mute)}}, func(p styled) bool { return p.text == "" })
 }
 
@@ -57,6 +57,10 @@ func tieEnding(text string) string {
 
 // numbers is the line of a turn's comparison, or else of its message's deciding fields.
 func (v *View) numbers() string {
+	isUnseen := v.Overflow != nil && v.tokens == nil && v.drawn.named[waitingBatch] == nil
+	if v.Test != "" && isUnseen && len(v.Tested) == 1 && v.Tested[0].Key != "" {
+		return markup.Escape(v.Tested[0].Words()) + ": " + v.Test
+	}
 	if v.Test != "" || v.Card == nil || v.endsHeight > 0 || len(v.Card.Deciding) == 0 {
 		return v.Test
 	}

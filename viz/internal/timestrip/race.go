@@ -325,3 +325,19 @@ func (r *Race) marks(v *interval.Interval, a axis, withForeseen bool) (marks []M
 	}
 	return marks
 }
+
+// StopAt shows the race at a time within the step after a complete one. An outage is over once its
+// broker is up, and a wait for a response that never comes is over once its limit is.
+func (r *Race) StopAt(complete int, now api.Time, isUp func(api.NodeID) bool) {
+	r.Step, r.Now, r.Undecided, r.Intervals = complete, now, false, slices.Clone(r.Intervals)
+	for i := range r.Intervals {
+		v := &r.Intervals[i]
+		if v.Kind == interval.Offline && !v.Stalled && v.To.Step == complete+1 && isUp(v.Node) {
+			v.To = interval.Moment{At: min(v.To.At, now), Step: complete}
+		}
+	}
+	if all := r.Intervals; len(all) > 1 && all[0].Kind == interval.Response &&
+		all[0].To.Step == 0 && all[1].To.At < now {
+		all[0].Cancelled = all[1].To
+	}
+}
