@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/stretchr/testify/assert"
@@ -60,10 +61,16 @@ func TestAPhoneStepsByTouch(t *testing.T) {
 
 // BenchmarkAPressOfNextStep measures from the press to the first change of the picture.
 func BenchmarkAPressOfNextStep(b *testing.B) {
+	b.Run("at once", func(b *testing.B) { measurePresses(b, 0) })
+	b.Run("after reading", func(b *testing.B) { measurePresses(b, time.Second/2) })
+}
+
+func measurePresses(b *testing.B, reading time.Duration) {
 	p := newTab(b, setup{pixels: true}).open("en" + steppedScene)
 	var times []float64
 	for b.Loop() {
 		p.await("rest", "highwater.resting()")
+		time.Sleep(reading)
 		times = append(times, eval[float64](p, `new Promise((done) => {
 			const start = performance.now(), { at, last } = highwater.last.turn;
 			new MutationObserver((_, watch) => {
@@ -103,5 +110,6 @@ func BenchmarkFiveInFlight(b *testing.B) {
 	}
 	slices.Sort(gaps)
 	b.ReportMetric(1000*float64(len(gaps))/total, "frames/s")
+	b.ReportMetric(gaps[len(gaps)/2], "median-frame-ms")
 	b.ReportMetric(gaps[len(gaps)*19/20], "p95-frame-ms")
 }

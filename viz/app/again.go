@@ -32,10 +32,10 @@ type studiedRun struct {
 
 // Study does up to a number of pieces of the work on "Run again with…", each about two simulated
 // seconds, or one run of the search for a slider's thresholds. It reports whether work is left. A
-// front end calls it between frames.
+// front end calls it between frames. In "Step by step" it prepares the next press instead.
 func (s *Session) Study(pieces int) bool {
 	if s.steps != nil { // it shows none of the results, and a press must not wait for them
-		return false
+		return s.studyPress(pieces)
 	}
 	if !s.run().Live() {
 		return s.studySlider(pieces)

@@ -7,7 +7,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/stepview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -19,7 +18,8 @@ type staging struct {
 	endsFor stagedMoment
 	pairing *morph.Pairing // of those ends
 	middle  draw.Frame     // between the ends of a press in "Step by step"
-	press   *stepview.Motion
+	press   stagedPress
+	ahead   pressAhead
 	menu    []ui.Say // of the step that was drawn last
 }
 
@@ -31,6 +31,7 @@ type stagedMoment struct {
 
 func (s *Session) forgetTransition() {
 	s.output.stage.endsFor, s.layouts.slider = stagedMoment{}, sliderTicks{}
+	s.output.stage.ahead.changes++
 }
 
 // restage draws the way from the picture of one moment to that of the next.

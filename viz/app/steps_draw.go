@@ -6,8 +6,6 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/machine"
-	"highwater/viz/internal/stepper"
-	"highwater/viz/internal/stepview"
 	"highwater/viz/internal/topology"
 	"highwater/viz/scene"
 	"highwater/viz/view"
@@ -78,42 +76,6 @@ func (s *snapshot) fitForSteps(in *view.Input) {
 		}
 		in.Machine = kept
 	}
-}
-
-// buildTurn draws a turn, at rest or on the way from a neighbouring one.
-func (st *staging) buildTurn(f *draw.Frame, now *snapshot, size draw.Pt) {
-	if !now.steps.IsMoving() {
-		st.menu = stepview.Menu(now.build(f, shot{size: size}).Steps)
-		return
-	}
-	if key := (stagedMoment{run: now.run(), size: size}); st.endsFor != key {
-		st.endsFor, st.press = key, st.stagePress(now, size)
-	}
-	st.press.Draw(f, now.display.colours(), now.steps.Share())
-}
-
-// stagePress draws the pictures of a motion, each with the words of the press that it leads to.
-func (st *staging) stagePress(now *snapshot, size draw.Pt) *stepview.Motion {
-	way, stills := now.steps.Way(), map[*stepper.Stepper]stepview.Still{}
-	order := []*stepper.Stepper{way.To, way.From, way.Middle}
-	if way.IsReversed {
-		order[0], order[1] = way.From, way.To
-	}
-	for i, frame := range []*draw.Frame{&st.ends[0], &st.ends[1], &st.middle} {
-		if _, isDrawn := stills[order[i]]; isDrawn {
-			continue
-		}
-		end := *now
-		end.steps = order[i]
-		in := end.frameInput(shot{size: size})
-		if in.Steps.IsMoving = true; i > 0 {
-			stepview.Behind(in.Steps, stills[order[0]].View)
-		}
-		scene.Build(frame, in)
-		stills[order[i]] = stepview.Still{Frame: frame, View: in.Steps}
-	}
-	st.menu = stepview.Menu(stills[order[0]].View)
-	return stepview.NewMotion(stills[way.From], stills[way.Middle], stills[way.To], way.Pace)
 }
 
 // reportTurn describes the turn, and not the moment at which the playhead waits.

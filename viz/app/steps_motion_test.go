@@ -182,6 +182,23 @@ func TestFiveRequestsInFlightAreFiveMessages(t *testing.T) {
 	assert.Len(t, drawnMessages(figureFrame(s, wideFigure)), 5, "with an opened fold")
 }
 
+func TestAPreparedPressIsTheOneThatWouldHaveBeenDrawn(t *testing.T) {
+	for moves, isUsed := range map[string]bool{"steps next": true, "steps back": false,
+		"theme dark; steps next": false, "steps to=1; steps next": false} {
+		usual, early := openSteps(t, numberedSend), openSteps(t, numberedSend)
+		do(t, usual, "steps to=3")
+		do(t, early, "steps to=3")
+		early.Frame(1440, 900)
+		require.True(t, early.Study(0))
+		require.False(t, early.Study(1))
+		prepared := early.output.stage.press.Motion
+		perform(t, usual, moves+"; 200ms")
+		perform(t, early, moves+"; 200ms")
+		assert.Equal(t, usual.Frame(1440, 900).String(), early.Frame(1440, 900).String(), moves)
+		assert.Equal(t, isUsed, prepared == early.output.stage.press.Motion, moves)
+	}
+}
+
 func TestQuickPressesAllCount(t *testing.T) {
 	s := openSteps(t, numberedSend)
 	for _, action := range strings.Fields("next next next back next next") {

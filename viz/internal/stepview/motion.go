@@ -55,10 +55,8 @@ type Still struct {
 // Motion is the way from one press to the next. At the shares 0 and 1 it has their resting
 // pictures, so it can be played in either direction.
 type Motion struct {
-	pace     Pace
-	from, to *View
-	stills   [3]Still
-	// Each is made when it is first needed, so that a press is answered sooner.
+	pace            Pace
+	from, to        *View
 	prelude, effect *morph.Pairing
 }
 
@@ -75,8 +73,13 @@ func Behind(v, front *View) {
 
 // NewMotion leads through a middle picture, which is one of the ends if its phase has no time.
 func NewMotion(from, middle, to Still, pace Pace) *Motion {
-	m := &Motion{pace: pace, from: from.View, to: to.View, stills: [...]Still{from, middle, to}}
-	to.View.motion = m
+	m := &Motion{pace: pace, from: from.View, to: to.View}
+	if to.View.motion = m; pace[Prelude] > 0 {
+		m.prelude = morph.Pair(from.Frame, middle.Frame)
+	}
+	if pace[Effect] > 0 {
+		m.effect = morph.Pair(middle.Frame, to.Frame, m.entrances(middle.View)...)
+	}
 	return m
 }
 
@@ -125,16 +128,9 @@ func (v *View) tokenOf(id int64) *token {
 
 // Draw fills a frame with the picture at a share of the motion.
 func (m *Motion) Draw(f *draw.Frame, look *theme.Theme, share float32) {
-	from, middle, to := m.stills[0], m.stills[1], m.stills[2]
 	if m.pace[Prelude] > 0 && (m.pace[Effect] == 0 || m.pace.since(Effect, share) <= 0) {
-		if m.prelude == nil {
-			m.prelude = morph.Pair(from.Frame, middle.Frame)
-		}
 		m.prelude.Blend(f, m.pace.progress(Prelude, share))
 	} else {
-		if m.effect == nil {
-			m.effect = morph.Pair(middle.Frame, to.Frame, m.entrances(middle.View)...)
-		}
 		m.effect.Blend(f, m.pace.progress(Effect, share))
 	}
 	m.to.DrawFlight(f, look, share)
