@@ -29,7 +29,10 @@ const shiftProbe = `
 // figureProbes notes the events and layout shifts of a host page. part finds a part of a figure.
 const figureProbes = shiftProbe + `
 	window.heard = [];
-	addEventListener("highwater", (e) => heard.push({ id: e.target.id, ...e.detail }));
+	addEventListener("highwater", (e) => {
+		const figure = e.target; // a test may name it only after its first events
+		heard.push({ get id() { return figure.id; }, ...e.detail });
+	});
 	window.part = (id, selector) => document.getElementById(id).shadowRoot.querySelector(selector);
 	window.lastMoment = (id) => heard.findLast((m) => m.id === id && m.type === "moment");`
 

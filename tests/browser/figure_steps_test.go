@@ -112,7 +112,10 @@ func TestTheFrontPagesStepsNeedNoSimulator(t *testing.T) {
 	p.assertNoSimulator()
 	assertValue(p, top, headingTop)
 
-	p.pressPart(`.moves [value="steps records"]`)
+	p.pressPart(".more")
+	p.do(`[...f.shadowRoot.querySelectorAll(".menu button")]
+		.find((item) => item.textContent === "Follow a record").id = "follow"`)
+	p.pressPart("#follow")
 	p.partBox(`.moves [value="steps record=1"]`)
 	assertValue(p, 2, stepsListed, "the simulator goes on from there")
 }

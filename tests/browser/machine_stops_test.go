@@ -87,7 +87,7 @@ func TestTheFrontPageLeadsThroughTheBugItsFixAndWhy(t *testing.T) {
 	p.pressPart(".opener")
 
 	said = p.pressAndListen(`.moves [aria-label^="Redpanda"]`)
-	assert.Regexp(t, "^Redpanda's rule: Deleted keys back: 0", said)
+	assert.Regexp(t, `^Your moves again: [^.]+\. Redpanda's rule: Deleted keys back: 0`, said)
 	assert.Contains(t, p.pressAndListen(machineButton("why")), "alice stays deleted")
 	assert.NotRegexp(t, "billing[^.]*alice 100", eval[string](p, label))
 	assert.NotContains(t, p.pressAndListen(`.moves [value="steps to=0"]`), "stays deleted")
