@@ -69,7 +69,8 @@ func TestEveryFieldOfAMessageShowsInTheKey(t *testing.T) {
 		Millis: []string{"List.Parts.Data.BaseTimestamp",
 			"List.Parts.Data.MaxTimestamp"},
 		Micros: []string{"List.SentAt"},
-		Except: map[string]string{"List.Parts.Data.CRC": "follows from the rest of the batch"},
+		Except: map[string]string{"List.Parts.Sends": "no node reads it",
+			"List.Parts.Data.CRC": "follows from the rest of the batch"},
 	})
 	responses := &struct{ List []Response }{}
 	keytest.Check(t, keytest.Subject{

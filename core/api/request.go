@@ -123,6 +123,8 @@ type RequestPart struct {
 	TP
 	Batch BatchID
 	Data  record.Batch // the bytes as sent, which stay when the client rewrites its batch
+	// Sends numbers the call of send behind each record. No broker reads it.
+	Sends []int64
 }
 
 // Response is what a broker answers to a Request.

@@ -62,6 +62,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"ownsTxn":                         "says who holds the memory",
 			"Verifies.Request.ID":             "counts among those of its client",
 			"Verifies.Request.Parts.Batch":    "counts among those of its client",
+			"Verifies.Request.Parts.Sends":    "no node reads it",
 			"Verifies.Request.Parts.Data.CRC": "follows from the rest of the batch",
 			"Store.Parts.Segments.":           "stands in the logs of the partition",
 			"Replicas.Log":                    "is held to its struct in log, and see below",

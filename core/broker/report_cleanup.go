@@ -1,8 +1,6 @@
 package broker
 
 import (
-	"slices"
-
 	"highwater/core/api"
 	"highwater/core/cleaner"
 	"highwater/core/coordinate"
@@ -38,54 +36,6 @@ func (b *Broker) keptSegment(r *Replica, k *log.Kept) (d report.Decision, ok boo
 		d.Test = decision.Test{Rule: decision.RetentionAhead, Value: k.A, Limit: k.B}
 	case why.SizeWithin:
 		d.Test = decision.Test{Rule: decision.RetentionBytesAhead, Value: k.B, Limit: k.C}
-	}
-	return d, true
-}
-
-// Keeps asks a replica's cleaner and its retention check why a record stays, and changes nothing.
-// until is the offset that a pass has to reach to remove it: that of a newer record of its key, or
-// its own if it is a tombstone. It is -1 for any other record. The answer is false if nothing holds
-// the record but the time until the next check.
-func (b *Broker) Keeps(now api.Time, r *Replica, offset, until int64) (report.Decision, bool) {
-	if r.config().Compact && (until >= 0 || !r.config().Delete) {
-		return b.cleanerKeeps(now, r, offset, until)
-	}
-	result := r.Log.Clone().DeleteOldSegments(now.MS())
-	if slices.ContainsFunc(result.Removed, func(x log.Removal) bool { return offset < x.Next }) {
-		return report.Decision{}, false
-	}
-	for i := range result.Kept {
-		if d, ok := b.keptSegment(r, &result.Kept[i]); ok {
-			return d, true
-		}
-	}
-	return report.Decision{}, false
-}
-
-func (b *Broker) cleanerKeeps(now api.Time, r *Replica, offset, until int64) (d report.Decision,
-	keeps bool) {
-	d = report.Decision{Event: about(event.None, b.ID, r), Verdict: decision.KeepsRecord}
-	x, c := &d.Event, cleaner.Select(r.Log, r.Cleaning(), now.MS())
-	x.From, x.To = offset, offset
-	segment := &r.Log.Segments[r.Log.SegmentIndex(offset)]
-	horizon, hasHorizon := segment.Batch(segment.Find(offset)).DeleteHorizon()
-	switch held := r.heldByMTRO(now, offset); {
-	case until < 0:
-		x.Why, x.A = why.RecordNewest, offset
-	case r.Uncleanable:
-		x.Why = why.MarkedUncleanable
-	case until >= c.FirstUncleanable:
-		x.Why, x.A = c.BoundBy, c.Bound
-		d.Test = decision.Test{Rule: decision.Uncleanable, Value: until, Limit: c.FirstUncleanable}
-	case until == offset && held.Rule != "":
-		x.Why, x.A, x.B, d.Test = why.TombstoneAboveLimit, held.Value, held.Limit, held
-	case until == offset && hasHorizon && now.MS() < horizon:
-		x.Why, x.A, x.B = why.TombstoneWaits, horizon, now.MS()
-		d.Test = decision.Test{Rule: decision.HorizonAhead, Value: horizon - now.MS()}
-	case c.Eligible:
-		return d, false
-	default:
-		x.Why, x.A, x.B, d.Test = c.Why, c.A, c.B, testRatio(&c)
 	}
 	return d, true
 }

@@ -44,6 +44,21 @@ func (g *Game) Account(w *world.World, tl *trace.Timeline, step int,
 	return result.Text, because, c.cause
 }
 
+// NamedHarm is the harm= of the sentence that holds in w, the world after a step: that of a broken
+// promise, or else that of the Account. It may be empty.
+func (g *Game) NamedHarm(w *world.World, tl *trace.Timeline, step int) string {
+	history, said := timelinePrefix{tl, step}, g.account
+	for i := 0; g.round != nil && i < len(g.round.Promises); i++ {
+		if p := &g.round.Promises[i]; g.rows[p.Row].of("", w, history, "en").Tone == subject.Bad {
+			said.cases = slices.DeleteFunc(slices.Clone(g.causes),
+				func(c outcomeCase) bool { return c.breaks != p.Name })
+			break
+		}
+	}
+	_, c := said.withCase("", w, history, "en")
+	return c.namedHarm
+}
+
 // bindGame gives a stop the game that its line declares, if any.
 func (r *runner) bindGame(s *Stop, ln line.Line, w *world.World) error {
 	card, hasCard := ln.Get("card")

@@ -33,6 +33,8 @@ type outcomeCase struct {
 	// because and cause explain a case of a machine's account.
 	because Say
 	cause   string
+	// namedHarm is the kind of damage that its sentence names, or empty.
+	namedHarm string
 	// saves is the row of the card whose harm the case tells of avoiding.
 	saves string
 	// breaks is the promise whose accident it explains, and scene the one that teaches that.
@@ -178,7 +180,8 @@ func (r *runner) declareOutcome(b *Block, ln line.Line) error {
 	}
 	o.cases = append(o.cases, outcomeCase{given: given.Vals, text: text, note: note,
 		tone: subject.Tone(ln.Value("tone")), owner: ln.Value("owner"), because: because,
-		cause: ln.Value("cause"), saves: ln.Value("saves"), breaks: ln.Value("breaks"),
+		namedHarm: ln.Value("harm"),
+		cause:     ln.Value("cause"), saves: ln.Value("saves"), breaks: ln.Value("breaks"),
 		scene: ln.Value("see")})
 	r.outcomes[name] = o
 	return cmp.Or(textErr, noteErr, becauseErr)

@@ -79,12 +79,15 @@ func outcomeVerb() Verb {
 	return Verb{Name: "outcome", Group: OnStory,
 		Help: "Adds a case to the outcome NAME, which a stop draws with outcome=NAME. The " +
 			"last case whose given= conditions hold is shown. In a machine's account, " +
-			"cause= is the kind of event that \"Why?\" follows back, and saves= the row of " +
+			"harm= is the harm whose record \"Why?\" follows, cause= the kind of event that " +
+			"has led to the case, and saves= the row of " +
 			"the card whose harm a replay has avoided. In a level, breaks= is the promise " +
 			"whose accident it explains, and see= the LESSON/SCENE that teaches that.",
 		Args: []Spec{place("name", IsName), {Name: "given", Kind: IsList},
 			choice("tone", "good", "warn", "bad"), {Name: "if", Kind: IsList},
 			{Name: "owner", Kind: IsText}, {Name: "cause", Kind: IsName},
+			choice("harm", "lost", "resurrected", "skipped", "duplicated", "reordered", "blocked",
+				"reread", "stranded", "waiting"),
 			{Name: "saves", Kind: IsName}, {Name: "breaks", Kind: IsName},
 			{Name: "see", Kind: IsText}}}
 }
@@ -176,11 +179,13 @@ func playbackVerbs() []Verb {
 		session("back", "Moves back one or more steps.",
 			steps),
 		session("steps", "Shows one message or decision at a time. It can also go to a step by "+
-			"its number, try one of its faults, or follow a record.",
+			"its number, try one of its faults, or follow a record. In a history, default= "+
+			"writes a default of Kafka that the table names into its lines.",
 			optional(must2(choice("action", "on", "off", "next", "back", "why", "unfold", "fields",
 				"list", "faults", "fold", "records", "more", "terms"))),
 			Spec{Name: "to", Kind: IsText}, number("if", 1, 9), number("cause", 1, 2),
-			Spec{Name: "follow", Kind: IsText}, number("record", 0, 9)),
+			Spec{Name: "follow", Kind: IsText}, number("record", 0, 10_000_000),
+			number("default", 1, 9)),
 		session("next", "Goes to the next stop."),
 		session("prev", "Goes to the previous stop."),
 		session("begin", "Goes to the beginning."),

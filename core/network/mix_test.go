@@ -39,6 +39,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"Conns.LastUp":                    "counts while it is to come: see below",
 			"Conns.LastDown":                  "counts while it is to come: see below",
 			"Conns.StalledTo":                 "counts while it is to come: see below",
+			"Messages.Request.Parts.Sends":    "no node reads it",
 			"Messages.Request.Parts.Data.CRC": "follows from the rest of the batch",
 			"Messages.Request.Parts.Batch":    "counts among those of its client: see api",
 			"Messages.Request.ID":             "counts among those of its client: see below",

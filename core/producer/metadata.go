@@ -107,7 +107,8 @@ func (c *Client) metadataAt() api.Time {
 }
 
 // refreshedIdle counts the refreshes as done that an idle client makes in the background every
-// metadata.max.age.ms: nobody wakes it for them here, since nothing comes of them.
+// metadata.max.age.ms: nobody wakes it for them here. The simulator has told it any news that
+// changes where a record ends up.
 func (c *Client) refreshedIdle(now api.Time) {
 	age, most := now-c.Meta.UpdatedAt, api.Time(c.Config.MetadataMaxAgeMS)*millisecond
 	if c.Meta.UpdatedAt > 0 && most > 0 && age >= most && !c.Meta.Wanted && c.Idle() {

@@ -46,6 +46,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"Txn.Call.ID":                   "names a call to the application alone",
 			"FlushUpTo":                     "counts by the batches that it covers: see below",
 			"Batches.Data.CRC":              "follows from the rest of the batch",
+			"Nodes.InFlight.Parts.Sends":    "no node reads it",
 			"Nodes.InFlight.Parts.Data.CRC": "follows from the rest of the batch",
 		},
 	})

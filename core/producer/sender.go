@@ -89,7 +89,11 @@ func (c *Client) sendProduce(now api.Time, node int32, batches []api.BatchID, e 
 	r := api.Request{Kind: api.Produce, Node: node, Acks: c.Config.Acks}
 	for _, id := range batches {
 		b := c.Batch(id)
-		r.Parts = append(r.Parts, api.RequestPart{TP: b.TP, Batch: id, Data: b.Data})
+		sends := make([]int64, len(b.Records))
+		for i := range sends {
+			sends[i] = int64(b.Records[i].Send)
+		}
+		r.Parts = append(r.Parts, api.RequestPart{TP: b.TP, Batch: id, Data: b.Data, Sends: sends})
 	}
 	if c.transactional() {
 		r.Body = &api.ProduceTxn{TransactionalID: c.Config.TransactionalID,

@@ -83,7 +83,7 @@ func (s *step) countAppend(e *event.Event, tp api.TP) {
 		if b := s.client(e.Peer).Client.Batch(part.Batch); b != nil && len(b.Records) > 0 {
 			w.Order = int64(b.Records[0].Send)
 		}
-		w.Broker, w.Data = e.Node, storedBytes(r.Log, e.From, &part.Data)
+		w.Broker, w.Data, w.Sends = e.Node, storedBytes(r.Log, e.From, &part.Data), part.Sends
 		w.Sender = audit.Sender{Producer: s.w.Name(e.Peer), Acks: m.Request.Acks,
 			MaxInFlight: s.client(e.Peer).Client.Config.MaxInFlight}
 		s.w.EditAudit().Appended(s.w.Now, e.Peer, w, r.Log)
@@ -111,6 +111,7 @@ func (s *step) countRequest(client api.NodeID, message int64, r *api.Request) {
 	for i := range r.Parts {
 		s.w.EditAudit().SentWithoutAck(message, s.w.Name(client), s.w.ClusterOf(client),
 			r.Parts[i].TP, &r.Parts[i].Data)
+		audit.NameUnwritten(s.w.EditAudit(), client, r.Parts[i].Sends)
 	}
 }
 

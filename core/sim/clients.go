@@ -208,7 +208,7 @@ func (s *step) warm(id api.NodeID, topic int32) {
 	p := s.client(id)
 	isNew := len(p.Client.Nodes) == 0
 	bootstrapping := !isNew && p.Client.Meta.UpdatedAt == 0
-	s.noticePartitions(p, topic)
+	s.refreshIdle(p, topic)
 	// A topic with partitions that is not known was forgotten in a rebootstrap.
 	if t, ok := p.Client.Topic(topic); ok && t.Partitions > 0 || bootstrapping {
 		return
@@ -280,13 +280,28 @@ func (s *step) calm() bool {
 	return s.makersCalm()
 }
 
-// noticePartitions makes up for the periodic refresh that an idle producer skips, if that would
-// have shown it new partitions.
-func (s *step) noticePartitions(p *world.Producer, topic int32) {
+// refreshIdle makes up for the periodic refresh that an idle producer skips, if that changes where
+// a record ends up: its topic has new partitions, or it cannot retry after a stale leader.
+func (s *step) refreshIdle(p *world.Producer, topic int32) {
 	c := &p.Client
 	known, ok := c.Topic(topic)
-	if ok && known.Known && s.w.Clusters[p.Cluster].Partition(topic, known.Partitions) != nil &&
-		api.Span(s.w.Now-c.Meta.UpdatedAt).MS() >= c.Config.MetadataMaxAgeMS {
-		c.Meta.Wanted = true
+	if !ok || !known.Known || api.Span(s.w.Now-c.Meta.UpdatedAt).MS() < c.Config.MetadataMaxAgeMS {
+		return
+	}
+	hasGrown := s.w.Clusters[p.Cluster].Partition(topic, known.Partitions) != nil
+	if !hasGrown && c.Config.Acks != 0 && c.Config.Retries != 0 {
+		return
+	}
+	topics, leaders, active := s.metadata(p.Cluster)
+	hasMoved := func(l api.Leader) bool { return l.Topic == topic && c.Leader(l.TP).Node != l.Node }
+	if !hasGrown && !slices.ContainsFunc(leaders, hasMoved) {
+		return
+	}
+	hasTraffic := func(t world.Traffic) bool { return t.Producer == p.ID } // so it asks by itself
+	isIdle := idle(c) && !slices.ContainsFunc(s.w.Traffic, hasTraffic)
+	if c.Meta.Wanted = c.Meta.Wanted || hasGrown; isIdle {
+		if up := s.openConnections(p.ID, active); len(up) > 0 {
+			c.Warm(s.w.Now, topics, leaders, up)
+		}
 	}
 }

@@ -3,7 +3,10 @@ package sim
 import (
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/internal/report"
+	"highwater/core/record"
 	"highwater/core/why"
+	"highwater/internal/base/decision"
 )
 
 // passTo moves the clock on to a time before which nothing is due, and returns to the command.
@@ -25,4 +28,12 @@ func (s *step) observeDelivery(id int64, cause event.Cause) {
 		m.Lost = why.LinkCut
 	}
 	s.observer.Begin(cause, &m)
+}
+
+// observeSend reports an application's call of send, with its number in A. No event has its record.
+func (s *step) observeSend(id api.NodeID, send int64, tp api.TP, r *record.Record) {
+	if s.observer != nil && id.IsClient() {
+		s.observer.Decisions().Add(report.Decision{Verdict: decision.Sends, Record: new(*r),
+			Event: event.Event{Node: id, Topic: tp.Topic, Part: tp.Partition, A: send}})
+	}
 }

@@ -115,7 +115,8 @@ func (s *step) call(id api.NodeID, tp api.TP, r record.Record) {
 func (s *step) hand(id api.NodeID, tp api.TP, r record.Record) {
 	p := s.client(id)
 	s.work += 4 + int64(len(r.Value))/1000
-	_, e := p.Client.Send(s.w.Now, tp, r)
+	send, e := p.Client.Send(s.w.Now, tp, r)
+	s.observeSend(id, int64(send), tp, &r)
 	s.apply(id, e)
 	s.clientActs(id)
 }

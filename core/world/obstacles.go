@@ -20,7 +20,7 @@ func (w *World) SampleStalls(from, to api.Time) {
 		var seen []api.TP
 		for i := range p.Client.Batches {
 			b := &p.Client.Batches[i]
-			if b.Final == producer.Pending && !p.Client.Closed && !slices.Contains(seen, b.TP) {
+			if b.Final == producer.Pending && !slices.Contains(seen, b.TP) && p.Pending() > 0 {
 				seen = append(seen, b.TP)
 				w.EditAudit().Waiting(audit.Flow{Client: p.Client.Name, TP: b.TP}, b.CreatedAt, to,
 					span, cmp.Or(w.writeObstacle(p, b.TP), w.staleLeader(p, b.TP)))

@@ -64,6 +64,8 @@ type Record struct {
 
 	// These are set only where Key and Value differ from them.
 	wholeKey, wholeValue string
+	// call is set only if the record has reached no log.
+	call *Call
 }
 
 // Cause is what decided the damage, with the configs as they were then. A field is zero unless the

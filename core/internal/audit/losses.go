@@ -27,6 +27,8 @@ type unwritten struct {
 	cluster          int
 	producer         string
 	data             []byte
+	sender           Call // without its Send
+	sends            []int64
 }
 
 // SentWithoutAck notes a batch of a request with acks=0, which the application takes as written.
@@ -34,6 +36,12 @@ func (a *Audit) SentWithoutAck(message int64, producer string, cluster int, tp a
 	b *record.Batch) {
 	a.unwritten = append(a.unwritten, unwritten{message: message, records: int64(b.Count), tp: tp,
 		cluster: cluster, producer: producer, data: b.Bytes})
+}
+
+// NameUnwritten gives the latest batch of SentWithoutAck its calls.
+func NameUnwritten(a *Audit, producer api.NodeID, sends []int64) {
+	u := &a.unwritten[len(a.unwritten)-1]
+	u.sender, u.sends = RunningCall(a, producer, 0), sends
 }
 
 func (a *Audit) reachedLog(w *Write) {
@@ -91,9 +99,12 @@ func (a *Audit) FindUnwritten(now api.Time, exists func(message int64) bool) {
 }
 
 func (u *unwritten) describe(n int64) (list []Record) {
-	for _, r := range decode(u.data)[:n] {
+	for i, r := range decode(u.data)[:n] {
 		r.Offset = -1
 		list = append(list, Describe(&r, log.UndefinedEpoch))
+		if i < len(u.sends) {
+			list[i].call = &Call{Producer: u.sender.Producer, Life: u.sender.Life, Send: u.sends[i]}
+		}
 	}
 	return list
 }

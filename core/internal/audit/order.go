@@ -16,9 +16,11 @@ type Call struct {
 	Life  int32
 	Send  int64
 	Batch api.BatchID
-	// A call without a Batch is known only by where it was written.
+	// A call without a Batch is known to an Order only by where it was written. So is a marker or a
+	// hand-built batch to an Index, whose Producer is then the controller of that cluster.
 	Offset int64
 	Epoch  int32
+	Log    api.TP
 }
 
 // Order holds a log against the calls that wrote it. A record has a Harm exactly if the totals
@@ -67,9 +69,17 @@ func OrderOf(a *Audit, broker api.NodeID, tp api.TP, l *log.Log, from int64, cal
 		p := &o.Presence[call]
 		p.Kept, p.Readable = true, p.Readable || readable[offset]
 	}
+	indexes := map[Call]int{}
+	for i, c := range calls {
+		if c.Batch != 0 {
+			indexes[Call{Producer: c.Producer, Life: c.Life, Send: c.Send}] = i
+		}
+	}
 	for _, w := range writes {
-		for i, call := range a.callsOf(w, calls) {
-			keep(call, w.From+int64(i))
+		for i, send := range w.Sends {
+			if call, isAsked := indexes[a.callOf(w.process.producer, w.Message, send)]; isAsked {
+				keep(call, w.From+int64(i))
+			}
 		}
 	}
 	for i, c := range calls {
@@ -125,25 +135,6 @@ func writeOf(writes []*Write, offset int64) *Write {
 		}
 	}
 	return nil
-}
-
-// callsOf returns the index of the call behind each record of a write. It goes by the first call if
-// it can, because the parts of a split batch get new IDs.
-func (a *Audit) callsOf(w *Write, calls []Call) (indexes []int) {
-	var life int32
-	for _, p := range a.processes {
-		if p.producer == w.process.producer && p.firstMessage <= w.Message {
-			life++
-		}
-	}
-	for i, c := range calls {
-		isOwn := c.Producer == w.process.producer && c.Life == life && c.Batch != 0
-		isFirst := c.Send == w.Order || w.Order == 0 && c.Batch == w.Batch
-		if isOwn && (isFirst || indexes != nil) && int64(len(indexes)) < w.To-w.From {
-			indexes = append(indexes, i)
-		}
-	}
-	return indexes
 }
 
 // Diverge reports whether two logs each have a record at an offset, and not the same one. A retry

@@ -25,6 +25,8 @@ type Write struct {
 	Sender
 	// Data is the batch. The log shares these bytes.
 	Data []byte
+	// Sends numbers the call behind each record.
+	Sends []int64
 
 	at       api.Time
 	process  process

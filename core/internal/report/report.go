@@ -3,6 +3,7 @@ package report
 import (
 	"highwater/core/event"
 	"highwater/core/log"
+	"highwater/core/record"
 	"highwater/internal/base/decision"
 )
 
@@ -19,6 +20,8 @@ type Decision struct {
 	// Both ascend, and lie in Log, which never changes. Log is nil if the event names the records.
 	Offsets, Others []int64
 	Log             *log.Log
+	// Record is what an application has passed to send, or nil.
+	Record *record.Record
 }
 
 // Log collects decisions. A node that nobody observes has a nil *Log, and builds no Decision.

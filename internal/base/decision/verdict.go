@@ -18,6 +18,7 @@ const (
 	DropsHeader      Verdict = "drops-header"
 	RecallsReport    Verdict = "recalls-report" // a cleaner goes by an old lowest report
 	Resumes          Verdict = "resumes"        // a member does, at its group's committed offset
+	Sends            Verdict = "sends"          // an application calls send
 	Rewinds          Verdict = "rewinds"
 	SkipsRecords     Verdict = "skips-records" // MirrorMaker 2 passes uncopied records
 )
@@ -45,6 +46,16 @@ const (
 	FromISR      Verdict = "from-isr" // another member of the ISR takes over
 	Forced       Verdict = "forced"   // an unclean election that an operator has asked for
 	Reassigned   Verdict = "reassigned"
+)
+
+// What holds a record, where its reason does not say all of it.
+const (
+	AwaitsCheck   Verdict = "awaits-check"   // the next check of retention deletes its segment
+	AwaitsPass    Verdict = "awaits-pass"    // the cleaner removes it when it next wakes
+	PartlyExpired Verdict = "partly-expired" // its segment has a newer record
+	BehindYounger Verdict = "behind-younger" // an earlier segment has not expired
+	FromFuture    Verdict = "from-future"    // the oldest segment has a timestamp in the future
+	NewerIsActive Verdict = "newer-is-active"
 )
 
 // Verdicts of coordinated compaction.
