@@ -32,6 +32,7 @@ func TestTheReferenceListsEveryJSONField(t *testing.T) {
 		{"why without a directory", forecastReport{}},
 		{"explain", jsonExplain{}},
 		{"explain PROCEDURE", jsonProcedure{}},
+		{"run FILE", jsonFates{}},
 		{"run, the numbers", jsonRun{}},
 		{"run, the sentences in the same object", app.Status{}.Incident},
 	} {

@@ -38,10 +38,10 @@ follows the file's name.
   -until STOP      end at this stop
   -lang L          caption language, ru or en (default en)
   -steps           print the messages and decisions of "Step by step" instead of the trace; with
-                   a link, those of its scene or accident
+                   a link, those of its scene or accident. A history ends with its table of records
   -follow RECORD   with -steps, tell what happened to KEY[=VALUE][@OFFSET]; KEY=null is a tombstone
-  -json            with a link to the sandbox, print its outcome in numbers and words, its events
-                   and the measured changes of "Run again with…" as JSON, instead of the trace
+  -json            print what became of each record as JSON, instead of the trace; with a link to
+                   the sandbox, its outcome, its events and the changes of "Run again with…"
 
 Exit status: 0 all expectations passed, 1 one failed, 2 invalid flags, names or lines.`
 
@@ -196,14 +196,14 @@ func runRun(args []string, out io.Writer) (int, error) {
 	if err != nil {
 		return exitUsage, err
 	}
-	if *asJSON && (*link == "" || *until != "") {
-		return exitUsage, errors.New("-json needs -link, and cannot be combined with -until")
+	if *asJSON && (*inSteps || *until != "") {
+		return exitUsage, errors.New("-json cannot be combined with -steps or -until")
 	}
 	if *follow != "" && !*inSteps {
 		return exitUsage, errors.New("-follow needs -steps")
 	}
-	if *inSteps && *link != "" && (*asJSON || *until != "") {
-		return exitUsage, errors.New("-steps with -link cannot be combined with -json or -until")
+	if *inSteps && *link != "" && *until != "" {
+		return exitUsage, errors.New("-steps with -link cannot be combined with -until")
 	}
 	if *link != "" {
 		if err = checkLinkArgs(rest, *variant); err == nil && *asJSON {
@@ -225,6 +225,9 @@ func runRun(args []string, out io.Writer) (int, error) {
 		return exitUsage, fmt.Errorf("-lang %s: expected ru or en", *lang)
 	}
 	o := runOptions{variant: *variant, until: *until, lang: *lang, steps: *inSteps, follow: *follow}
+	if *asJSON {
+		return o.printFates(out, rest[0])
+	}
 	if isMarkdown(rest[0]) {
 		return o.runMarkdown(out, rest[0], strings.Join(rest[1:], ""))
 	}

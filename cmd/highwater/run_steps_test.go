@@ -28,3 +28,17 @@ func TestRunPrintsSteps(t *testing.T) {
 	assert.Equal(t, exitUsage, status)
 	assert.Contains(t, errs, "cannot be combined")
 }
+
+func TestRunGivesTheFatesAsData(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "commands")
+	require.NoError(t, os.WriteFile(file, []byte("cluster\ntopic t\nproducer p\n"+
+		"produce p t records=(k)\nconsume c t\ndelete-records t before=1\n"), 0o644))
+	status, out, errs := runWith("run", file, "-json")
+	require.Zero(t, status, errs)
+	const place = `"cluster": 1, "topic": "t", "partition": 0`
+	assert.JSONEq(t, `{"schema": 1, "timeMs": 6, "findings": [], "differences": [], "records": [{
+		"id": "@p/1/1", "key": "k", "value": null, `+place+`, "told": "ok", "harms": [],
+		"logs": [{`+place+`, "brokers": [1], "state": "removed", "offset": 0,
+			"reason": "delete-records", "remote": false, "removedMs": 6, "untilMs": -1}],
+		"consumers": [{`+place+`, "name": "c", "times": 1}]}]}`, out)
+}

@@ -73,7 +73,9 @@ func (s *Session) openFigureSteps(keys map[string]string, report reportFunc) {
 	if s.openLinkedSteps(keys, report); s.steps == nil {
 		return
 	}
-	s.stepping.before, s.stepping.restsOnExchange = nil, isBlock
+	if s.stepping.before, s.stepping.restsOnExchange = nil, isBlock; isBlock {
+		s.steps.Finish()
+	}
 	switch count := s.steps.Count(); {
 	case !isBlock:
 	case count == 0:
@@ -95,6 +97,9 @@ func (s *snapshot) showsOnlyDiagram() bool {
 // frameSteps adapts a turn to a figure or an image.
 func (s *snapshot) frameSteps(in *view.Input) {
 	if !in.Bare && !s.stepping.isImage {
+		if s.chrome == Canvas {
+			stepview.LeaveFatesToPage(in.Steps)
+		}
 		return
 	}
 	if in.Steps.Said = s.stepping.first.Longest(s.lang); s.stepping.isImage {

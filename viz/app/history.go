@@ -15,12 +15,13 @@ import (
 // historyKey is the key under which a link carries a history's text.
 const historyKey = "history"
 
-// beginSteps shows a history as steps. A new version of the one on screen keeps the followed record
-// and the step's number, as far as it still has them.
+// beginSteps shows a history on its table. A new version of one whose steps are open keeps the
+// followed record and the step's number, as far as it still has them.
 func (s *Session) beginSteps(before *stepper.Stepper) error {
-	if before == nil || before.Head.Run.Lesson.Title != s.run().Lesson.Title ||
+	if before == nil || before.IsTable() ||
+		before.Head.Run.Lesson.Title != s.run().Lesson.Title ||
 		s.openSteps(stepper.Start, before.Followed()) != nil {
-		return s.openSteps(stepper.Start, "")
+		return s.openSteps(stepper.AtTable, "")
 	}
 	before.Settle()
 	if at := int(before.Position()); at > 0 && at == before.Count() {
@@ -64,7 +65,9 @@ func (s *Session) openLinkedHistory(keys map[string]string, report reportFunc) {
 	if err == nil {
 		if s.library.Lessons[s.library.Index(lesson.LinesID)].History != nil &&
 			keys["at"]+keys["steps"] == "" {
-			keys["steps"] = stepper.Here
+			if keys["steps"] = stepper.Here; !s.figure.IsBare() {
+				keys["steps"] = stepper.AtTable
+			}
 		}
 		err = s.openAt(lesson.LinesID, keys, report)
 	}

@@ -129,14 +129,16 @@ func TestABadHistoryIsRefusedAndChangesNothing(t *testing.T) {
 func TestAStrangersWordsStayTextInMarkdown(t *testing.T) {
 	const title = "<b>x</b> *y* `z` ``` [a](https://example.org) www.example.org $p {b1.hw}"
 	s := withHistory(t, "# "+title+"\ncluster\ntopic t\nproducer p\n"+
-		"produce p t records=(`<i>=*v*, ![a](b)=``)")
+		"produce p t records=(`<i>=*v*, ![a]|(b)=``, ![a](b)=1)")
 	assert.Equal(t, title, s.Status().Title)
 	var html bytes.Buffer
 	require.NoError(t, goldmark.New(goldmark.WithExtensions(extension.GFM)).
 		Convert([]byte(s.HistoryMarkdown("https://example.org/")), &html))
 	assert.NotRegexp(t, "<(em|img|!--)", html.String())
 	assert.Equal(t, 1, strings.Count(html.String(), "<a "))
-	assert.Equal(t, s.steps.Count(), strings.Count(html.String(), "<li>"))
+	assert.Equal(t, 9, strings.Count(html.String(), "<td>"))
+	assert.Contains(t, html.String(), "![a]|(b)")
+	assert.Equal(t, s.steps.Following("").Count(), strings.Count(html.String(), "<li>"))
 }
 
 func TestTheClocksStepComesFromTheWait(t *testing.T) {

@@ -38,17 +38,11 @@ func (s *Session) stepThrough(l line.Line) error {
 	if name := l.Value("follow"); name != "" {
 		return s.openSteps(stepper.Start, s.recordNamed(name))
 	}
-	if s.steps == nil {
-		place := stepper.Here
-		if s.figure.IsBare() {
-			place = stepper.Start
-		}
-		if err := s.openSteps(place, ""); err != nil {
-			return err
-		}
+	if isDone, err := s.useTable(l, int(to)); isDone {
+		return err
 	}
-	if l.Value("record") != "" {
-		return s.followOffered(int(l.Number("record", 0)))
+	if err := s.needSteps(); err != nil {
+		return err
 	}
 	if l.Value("to") != "" {
 		s.steps.GoTo(int(math.Round(to)))
@@ -72,6 +66,17 @@ func (s *Session) stepThrough(l line.Line) error {
 	return nil
 }
 
+// needSteps opens the steps, unless they are open.
+func (s *Session) needSteps() error {
+	switch {
+	case s.steps.IsTable(), s.steps == nil && s.figure.IsBare():
+		return s.openSteps(stepper.Start, "")
+	case s.steps == nil:
+		return s.openSteps(stepper.Here, "")
+	}
+	return nil
+}
+
 // openSteps pauses, and shows a place in the conversation around the playhead. follow names the
 // record that it is about, or is empty.
 func (s *Session) openSteps(place, follow string) error {
@@ -80,7 +85,7 @@ func (s *Session) openSteps(place, follow string) error {
 	s.playhead.Settle()
 	s.playhead.Pause()
 	s.followMachine()
-	steps := s.newSteps(follow)
+	steps := s.newSteps(place, follow)
 	if err := steps.Check(s.lang); err != nil {
 		s.returnTo(before)
 		return err
@@ -97,8 +102,17 @@ func (s *Session) openSteps(place, follow string) error {
 }
 
 // newSteps tells a figure's whole range, or of one with several scenes the present one.
-func (s *Session) newSteps(follow string) *stepper.Stepper {
+func (s *Session) newSteps(place, follow string) *stepper.Stepper {
 	r, figure := s.run(), s.figure
+	isOpen := s.steps != nil && s.steps.Root().Head.Run == r
+	switch isTable := place == stepper.AtTable && s.opensOnTable(); {
+	case isTable && isOpen:
+		return s.steps.Table()
+	case isTable:
+		return stepper.NewTable(s.texts, s.playhead)
+	case isOpen && (follow != "" || s.opensOnTable()):
+		return s.steps.Following(follow)
+	}
 	if s.stepsThroughWholeRange() {
 		s.playhead.Rest(figure.Span(r).Last)
 		if steps := s.takePrepared(); steps != nil && follow == "" {
@@ -113,7 +127,11 @@ func (s *Session) newSteps(follow string) *stepper.Stepper {
 // openLinkedSteps opens a link's place, after its record and its faults.
 func (s *Session) openLinkedSteps(keys map[string]string, report reportFunc) {
 	invalid := func(name string) { report("link.value", "name", name, "value", short(keys[name])) }
-	if err := s.openSteps(stepper.Start, keys["follow"]); err != nil {
+	place := stepper.Start
+	if keys["steps"] == stepper.AtTable && keys["follow"]+keys["whatif"] == "" {
+		place = stepper.AtTable
+	}
+	if err := s.openSteps(place, keys["follow"]); err != nil {
 		invalid("follow")
 		report("link.cause", "text", s.words(err))
 		return
@@ -176,7 +194,7 @@ func (s *Session) recordNamed(name string) string {
 		w = s.steps.State().World
 	}
 	if at, ok := actions.ParseObject(name, w); ok && at.Kind == view.SelectRecord {
-		return turns.ChoiceAt(w, at.Node, api.TP{Topic: at.Topic, Partition: at.Part}, at.ID)
+		return turns.NameAt(w, at.Node, api.TP{Topic: at.Topic, Partition: at.Part}, at.ID)
 	}
 	return name
 }
@@ -216,15 +234,6 @@ func (s *Session) tryFault(n int) error {
 		s.steps = branch
 	}
 	return err
-}
-
-// followOffered follows one of the records that the steps list.
-func (s *Session) followOffered(n int) error {
-	follow, isOffered := s.steps.Offer(n)
-	if !isOffered {
-		return s.refuse("steps.no-record")
-	}
-	return s.openSteps(stepper.Start, follow)
 }
 
 // stepKey reports whether "Step by step" has taken a key.

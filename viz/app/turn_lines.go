@@ -30,7 +30,7 @@ func (s *Session) RecordLines(record string) ([]string, error) {
 func RecordLines(texts *i18n.Texts, lang i18n.Lang, played *lesson.Run, last int,
 	record string) ([]string, error) {
 	told := turns.Tell(texts, lang, player.RunOf(played),
-		turns.Range{First: 1, Last: last, Follow: record}, nil)
+		turns.Range{First: 1, Last: last, Follow: record, IsWhole: true}, nil)
 	if err := told.Check(record); err != nil {
 		return nil, err
 	}

@@ -59,7 +59,7 @@ export function showHistory({ history, turn }) {
   document.documentElement.toggleAttribute("data-history", !!history);
   byID("history").hidden = !history;
   const hasLeftSteps = !!history && !turn;
-  if (hasLeftSteps && !isReturning) queueMicrotask(() => say("steps on"));
+  if (hasLeftSteps && !isReturning) queueMicrotask(() => say("steps records"));
   isReturning = hasLeftSteps;
   if (!history) return;
   if (history.text !== before?.text) {

@@ -1,6 +1,7 @@
 // "Step by step". The program draws the turn and its words; the page has the bar, and the same words
 // and commands for the keyboard and for screen readers.
 import { byID, el, part, setAttribute, text } from "./dom.js";
+import { showFates, wireFates } from "./fates.js";
 import { announce } from "./live.js";
 import { plain } from "./markup.js";
 import { say } from "./program.js";
@@ -8,12 +9,13 @@ import { say } from "./program.js";
 /**
  * @typedef {{label: string, line: string, off: boolean}} Button
  * @typedef {{at: number, last: number, position: string, back: Button, next: Button, leave: Button,
- *   facts: string[], links: Button[], rows: Button[]}} Turn
+ *   facts: string[], links: Button[], rows: Button[], fates?: import("./fates.js").Fates}} Turn
  */
 
 const range = () => /** @type {HTMLInputElement} */ (byID("steps-range"));
 
 export function wireSteps() {
+  wireFates();
   range().addEventListener("input", () => say(`steps to=${range().value}`));
 }
 
@@ -40,12 +42,14 @@ export function showSteps({ turn, caption }) {
   const opens = byID("steps").hidden;
   document.documentElement.toggleAttribute("data-steps", !!turn);
   byID("steps").toggleAttribute("hidden", !turn);
+  showFates(turn?.fates, turn?.links ?? []);
   if (!turn) return text(byID("steps-said"), "");
   showBar(turn);
-  part(byID("steps-links"), turn.links, () => turn.links.map((link) => buttonOf(link)));
+  const links = turn.fates ? [] : turn.links;
+  part(byID("steps-links"), links, () => links.map((link) => buttonOf(link)));
   part(byID("steps-list"), turn.rows, () => turn.rows.map((row) =>
     el("li", { "aria-current": row === turn.rows.at(-1) && "step" }, buttonOf(row, { tabindex: "-1" }))));
-  const said = `${turn.position}. ${plain(caption)} ${turn.facts.map(plain).join(", ")}`;
+  const said = `${turn.position && `${turn.position}. `}${plain(caption)} ${turn.facts.map(plain).join(", ")}`;
   if (said !== byID("steps-said").textContent) announce(said);
   text(byID("steps-said"), said);
   if (opens && document.hasFocus()) byID("steps-next").focus({ preventScroll: true });

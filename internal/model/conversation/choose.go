@@ -8,15 +8,17 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/why"
-	"highwater/core/world"
 	"highwater/internal/base/decision"
+	"highwater/internal/model/fate"
 )
 
 // chooser finds the turns that get a press: those that the question asks for, and their causes.
 type chooser struct {
 	*reader
-	// followed has the question's record, and those that decide its fate.
-	followed map[recordID]bool
+	fates *fate.Table
+	// followed has the record of choice, and those that decide its fate. Both may be nil.
+	choice   *Choice
+	followed map[fate.ID]bool
 	told     map[*Turn]bool
 	traced   map[*Turn]bool
 	causes   map[*Turn][]*Turn
@@ -24,9 +26,9 @@ type chooser struct {
 
 // answer fills a conversation with its presses.
 func (r *reader) answer(c *Conversation) {
-	ch := chooser{reader: r, told: map[*Turn]bool{}, traced: map[*Turn]bool{},
+	ch := chooser{reader: r, fates: c.Fates, told: map[*Turn]bool{}, traced: map[*Turn]bool{},
 		causes: map[*Turn][]*Turn{}}
-	c.Followed = ch.findFollowed()
+	c.Followed = ch.follow(r.Record)
 	ch.chooseWords()
 	ch.mergeVerdicts()
 	if c.Followed != nil {
@@ -37,17 +39,18 @@ func (r *reader) answer(c *Conversation) {
 		ch.tellNews(ch.isInScene)
 	} else if tellsRest {
 		ch.tellNews(ch.followsCommands())
-	} else if r.WithMishaps {
-		ch.tellNews(ch.isOtherMishap)
 	}
 	results := ch.conclude(c)
+	if r.WithMoves || results[0].Outcome.isHeldUp() {
+		ch.tellNews(func(t *Turn) bool { return t.role == move && t.Name != Consume })
+	}
 	ch.foldLoops()
 	ch.mentionFolded()
 	c.Turns = ch.presses(c, results, tellsRest)
 }
 
 func (ch *chooser) carries(t *Turn) bool {
-	isFollowed := func(r Record) bool { return ch.followed[r.id()] }
+	isFollowed := func(r Record) bool { return ch.followed[r.ID] }
 	return t.Records.any(isFollowed) || t.Name != Map && t.Others.any(isFollowed)
 }
 
@@ -55,19 +58,19 @@ func (ch *chooser) carries(t *Turn) bool {
 // fate, that is only what logs do with them. Its copies and commits are told if they cause
 // anything.
 func (ch *chooser) concerns(t *Turn, record *Record) bool {
-	switch harm := ch.Record.Harm; {
+	switch harm := ch.choice.Harm; {
 	case t.Name == Watermark && ch.carries(t): // if it ends a wait
 		return slices.ContainsFunc(ch.turns[:search(ch.turns, t.Address)], func(o *Turn) bool {
 			return called(WatermarkHeld, WatermarkWaits)(o) && o.role >= ordinary &&
 				o.From == t.From && o.Records.has(*record)
 		})
 	case t.Test.Rule == decision.Stable && called(Poll, Consume)(t) && !ch.carries(t):
-		return t.Partition() == record.tp() && t.Test.Value <= record.Offset &&
+		return t.Partition() == record.TP() && t.Test.Value <= record.Offset &&
 			record.Offset < t.Test.Limit
 	case t.Name == Commit && harm != nil && harm.Kind == reread: // it should have prevented that
 		return t.At < harm.At && t.Event.Group == harm.Cause.Group && ch.carries(t)
 	case t.Name == StableOffset:
-		return len(ch.followed) > 1 && harm == nil && t.Partition() == record.tp() &&
+		return len(ch.followed) > 1 && harm == nil && t.Partition() == record.TP() &&
 			t.IsAtLeader() &&
 			t.Event.From < record.Offset && record.Offset < t.Event.To
 	case harm != nil && harm.Kind == resurrected && t.At < harm.At && called(Poll, Consume)(t),
@@ -79,16 +82,6 @@ func (ch *chooser) concerns(t *Turn, record *Record) bool {
 		return true
 	}
 	return t.Kind == Decision && t.Name != WatermarkWaits || t.Others.has(*record)
-}
-
-// isOtherMishap leaves out what mends itself: a retry, and a truncation of records that survive.
-func (ch *chooser) isOtherMishap(t *Turn) bool {
-	if e := &t.Event; t.Name == Truncate {
-		return slices.ContainsFunc(slices.Concat(ch.Harms...), func(d world.Damage) bool {
-			return d.Kind == lost && d.TP == t.Partition() && d.From < e.From && e.To < d.To
-		})
-	}
-	return t.role == mishap && !t.has(retries) || t.Case == decision.Behind
 }
 
 // isInScene reports whether a scene's subject=, play= or why= asks for a turn.
@@ -117,7 +110,7 @@ func (ch *chooser) isInScene(t *Turn) bool {
 // followsCommands returns the test that leaves out the background traffic, and the upkeep of its
 // logs. Without any command, that traffic is all that there is to tell.
 func (ch *chooser) followsCommands() func(*Turn) bool {
-	isTyped := func(r Record) bool { return ch.typed[r.send()] }
+	isTyped := func(r Record) bool { return ch.typed[r.ID] }
 	touched, hasCommands := map[int32]bool{}, false
 	for _, t := range ch.turns {
 		touched[t.Event.Topic] = touched[t.Event.Topic] || t.Records.any(isTyped)
@@ -173,16 +166,16 @@ func (t *Turn) pattern() pattern {
 // place tells apart the turns of one pattern, and is the same on every replica.
 type place struct {
 	api.TP
-	record      recordID
+	record      fate.ID
 	from, other int64
 }
 
 func (t *Turn) place() place {
 	switch e := &t.Event; {
 	case len(t.Records.Named) > 0 && t.Kind == Message:
-		return place{TP: t.Partition(), record: t.Records.Named[0].id()}
+		return place{TP: t.Partition(), record: t.Records.Named[0].ID}
 	case len(t.Records.Named) > 0:
-		return place{TP: t.Partition(), record: t.Records.Named[0].id(), from: e.From}
+		return place{TP: t.Partition(), record: t.Records.Named[0].ID, from: e.From}
 	case t.Name == EndTxn, t.Name == TxnDecided, t.Name == SyncedSetting:
 		return place{TP: t.Partition(), from: int64(t.At)}
 	case t.Name == MirrorFailed, t.Name == Timeout:

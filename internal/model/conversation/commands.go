@@ -8,6 +8,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/trace"
 	"highwater/core/world"
+	"highwater/internal/base/decision"
 )
 
 // toldByEvent lists the verbs whose event says more than the command does.
@@ -50,11 +51,11 @@ func (r *reader) withCommand(h *trace.Happening, decisions []*Turn, w *world.Wor
 	}
 	if t.Name == Call {
 		t.Event.Node = t.From
-		walkPending(w, t.From, func(sent Record) {
-			if sent.Timestamp == h.At.MS() && verb != "txn" {
-				r.collect(&t.Records)(sent)
+		for i := range h.Decisions {
+			if d := &h.Decisions[i]; d.Verdict == decision.Sends {
+				r.collect(&t.Records)(r.sent(h, w, d))
 			}
-		})
+		}
 	}
 	for _, e := range h.Events {
 		if e.Kind == event.LogStartMoved && verb == "delete-records" {
@@ -92,20 +93,25 @@ func (r *reader) withCommand(h *trace.Happening, decisions []*Turn, w *world.Wor
 // noteSends tells the records that commands send from those of the background traffic.
 func (r *reader) noteSends(h *trace.Happening, w *world.World) {
 	r.hasTraffic = r.hasTraffic || len(w.Traffic) > 0
-	for i := 0; h.Cause.Kind == event.CauseLine && i < len(h.Events); i++ {
-		if e := &h.Events[i]; e.Kind == event.ClientAppended || e.Kind == event.ClientBlocked {
-			r.typed[send{topic: e.Topic, timestamp: h.At.MS()}] = true
+	for i := 0; h.Cause.Kind == event.CauseLine && i < len(h.Decisions); i++ {
+		if d := &h.Decisions[i]; d.Verdict == decision.Sends {
+			id := r.Walker.Sent(w, d).ID
+			r.typed[id], r.dated[id] = true, d.Record.Timestamp >= 0 && r.Scene == nil
 		}
 	}
 }
 
-// send is what a record shares with the event of its sending.
-type send struct {
-	topic     int32
-	timestamp int64
+// sent is the record of a call, with the partition and the time that it has got at once.
+func (r *reader) sent(h *trace.Happening, w *world.World, call *trace.Decision) Record {
+	record := r.Walker.Sent(w, call)
+	if record.Timestamp < 0 {
+		record.Timestamp = h.At.MS()
+	}
+	if row := r.ledger.Row(record.ID); row != nil {
+		record.Partition = row.Partition
+	}
+	return record
 }
-
-func (r *Record) send() send { return send{topic: r.Partition.Topic, timestamp: r.Timestamp} }
 
 // noteRestart gives the end of a producer's process the records that it takes with it.
 func (r *reader) noteRestart(t *Turn, events []event.Event) {
@@ -118,6 +124,6 @@ func (r *reader) noteRestart(t *Turn, events []event.Event) {
 			continue
 		}
 		t.note("pending", e.A)
-		walkPending(r.kept, e.Node, r.collect(&t.Records))
+		r.Walker.Pending(r.kept, e.Node, r.collect(&t.Records))
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"highwater/core/world"
 	"highwater/internal/base/decision"
 	"highwater/internal/base/subject"
+	"highwater/internal/model/fate"
 )
 
 func played(t testing.TB, commands ...string) *trace.Player {
@@ -24,6 +25,10 @@ func played(t testing.TB, commands ...string) *trace.Player {
 }
 
 func whole(tl *trace.Timeline, q Question) *Conversation { return Read(tl, 1, tl.Len(), q, nil) }
+
+func following(tl *trace.Timeline, name string) Question {
+	return Question{Record: &Choice{ID: fate.Read(tl, 1, tl.Len(), nil).Find(name, nil).ID}}
+}
 
 func playing(kinds ...string) *Scene { return &Scene{Scene: subject.Scene{Play: kinds}} }
 
@@ -75,7 +80,7 @@ func TestFollowingABusyKeyKeepsItsLatestRecordAndLittleElse(t *testing.T) {
 		"traffic shop orders every=500ms customers names=(alice)")
 	require.NoError(t, p.RunClock(6*api.Minute+200*api.Millisecond))
 	tl := p.Timeline()
-	c := whole(tl, Question{Record: &Choice{Text: "alice", Offset: -1}})
+	c := whole(tl, following(tl, "alice"))
 	end := tl.World(tl.Len()).Clusters[0].LeaderReplica(0, 0).Log.EndOffset
 	assert.Equal(t, end-1, c.Turns[named(t, c, Append)].Records.Named[0].Offset)
 	assert.Less(t, len(c.all), 1200)
@@ -152,8 +157,9 @@ func TestWithoutItsSwapAPassRemovesItsRecordsAtTheLastVerdict(t *testing.T) {
 		"producer shop", "produce shop state records=(a=1, a=2, a=3)", "wait 2s",
 		"produce shop state records=(b=1)", "clean b1 state", "stop b1").Timeline()
 	drop := latest(whole(tl, Question{Scene: playing("drop")}).Turns, called(Drop))
-	assert.Len(t, RecordsIn(drop.Before, drop.From, drop.Partition(), 0, 2), 3)
-	assert.Len(t, RecordsIn(drop.After, drop.From, drop.Partition(), 0, 2), 1)
+	q := Question{Walker: fate.NewWalker(drop.After)}
+	assert.Len(t, q.RecordsIn(drop.Before, drop.From, drop.Partition(), 0, 2), 3)
+	assert.Len(t, q.RecordsIn(drop.After, drop.From, drop.Partition(), 0, 2), 1)
 }
 
 func TestTheResultNamesOnlyHarmOfItsOwnRange(t *testing.T) {
@@ -163,7 +169,9 @@ func TestTheResultNamesOnlyHarmOfItsOwnRange(t *testing.T) {
 	assert.Empty(t, HarmBetween(tl.World(tl.Len()-1), end))
 	harm := HarmBetween(tl.World(0), end)
 	require.Len(t, harm, 1)
-	c := whole(tl, Question{Harms: [][]world.Damage{harm}, Record: ChoiceOf(&harm[0])})
+	q := Question{Harms: [][]world.Damage{harm}, Walker: fate.NewWalker(end)}
+	q.Record = q.ChoiceOf(&harm[0])
+	c := whole(tl, q)
 	assert.Equal(t, []Address{c.Turns[named(t, c, AppendAgain)].Address,
 		c.Turns[named(t, c, Append)].Address}, c.Turns[len(c.Turns)-1].Causes)
 }
@@ -182,7 +190,7 @@ func TestARequestLeavesBeforeItsSenderCrashes(t *testing.T) {
 	tl := played(t, "cluster latency=50ms", "topic orders", "producer shop linger.ms=0",
 		"produce shop orders records=(a=1)", "send shop orders records=(b=2)", "wait 10ms",
 		"crash shop", "wait 1s").Timeline()
-	c := whole(tl, Question{Record: &Choice{Text: "b", Offset: -1}})
+	c := whole(tl, following(tl, "b"))
 	departure, crash, arrival := c.Turns[0], c.Turns[1], c.Turns[0].Arrival
 	assert.Equal(t, Append, c.Turns[2].Name)
 	assert.Contains(t, c.Turns[2].Folded, arrival, "the arrival is the first part of that press")

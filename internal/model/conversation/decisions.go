@@ -12,6 +12,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/base/decision"
+	"highwater/internal/model/fate"
 )
 
 // alikeMax is how many events of one kind and reason get a cut in one happening. Of more, the
@@ -25,13 +26,13 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []*Turn) {
 		reason why.Why
 	}
 	before, after, omitted := map[class]int{}, map[class]int{}, Omitted{}
-	turns = r.resumptions(h, w)
+	turns, fails := r.resumptions(h, w), has(h.Events, event.ClientFailed)
 	for i := range h.Events {
 		after[class{h.Events[i].Kind, h.Events[i].Why}]++
 	}
 	for i := range h.Events {
 		e := &h.Events[i]
-		name, alike := nameOf(e), class{e.Kind, e.Why}
+		name, alike := nameOf(e, fails, w), class{e.Kind, e.Why}
 		if after[alike]--; kinds[name].role == housekeeping {
 			continue
 		}
@@ -59,14 +60,21 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []*Turn) {
 	return slices.Concat(turns, r.silent(h, w), r.queuedProposals(h))
 }
 
-// nameOf is the name of an event's turn, or "" if another turn says the same.
-func nameOf(e *event.Event) Name {
+// nameOf is the name of an event's turn, or "" if another turn says the same. batchFails is
+// set if a batch fails in its happening.
+func nameOf(e *event.Event, batchFails bool, w *world.World) Name {
 	switch kind := e.Kind; {
 	case kind == event.Lost, e.Why == why.LimitsAnnounced, e.Why == why.ShutdownGranted,
 		kind == event.MirrorEnds && e.A < 0,
 		kind == event.MirrorState && e.From == e.To && e.Why == why.None,
 		kind == event.Truncated && e.From == e.To:
 		return ""
+	case fate.IsError(e) && (kind == event.TxnCallDone ||
+		kind == event.SendDone && (e.From == 0 || !batchFails)):
+		return CallFails
+	case kind == event.LogStartMoved && e.Why == why.LeaderStartMoved &&
+		w.Broker(e.Node).Leads(api.TP{Topic: e.Topic, Partition: e.Part}):
+		return LogStart
 	case e.Why == why.MirrorPicks, e.Why == why.MirrorRights, e.Why == why.MirrorFollows:
 		return SyncedSetting
 	case kind == event.Refused && (e.Group != "" || e.Peer == 0 || !e.Node.IsBroker()):
@@ -140,6 +148,13 @@ func (r *reader) locate(t *Turn, after *world.World) {
 		if t.Records = r.inLog(r.kept, node, tp, e.To, e.From-1); e.To > e.From {
 			t.Records = r.inLog(r.kept, node, tp, 0, e.From)
 		}
+	case event.LogStartMoved:
+		t.Records = r.inLog(r.kept, node, tp, e.From, e.To-1)
+	case event.SendDone:
+		if row := r.ledger.Row(r.Walker.InProducer(after, node, e.A)); row != nil {
+			t.Records, t.Case = only(row.Record), decision.Sends
+		}
+		return
 	case event.HighWatermarkMoved:
 		t.Records = r.inLog(after, node, tp, e.From, e.To-1)
 		return
@@ -220,19 +235,7 @@ func (r *reader) qualify(t *Turn, h *trace.Happening, w *world.World) {
 			t.Case = Retries
 		}
 	case Truncate:
-		t.follow(latest(r.turns, func(o *Turn) bool {
-			return r.Record != nil && o.Name == Copy && o.From == t.From &&
-				o.Records.any(func(copied Record) bool {
-					return r.names(copied) &&
-						t.Records.has(copied)
-				})
-		}))
-		if e.Why == why.MirrorAligned {
-			t.follow(latest(r.turns, called(MirrorsAnswer)))
-		} else if own := replicaOf(w, e.Node, t.Partition()); own != nil && own.Leader != e.Node &&
-			e.Why == why.Diverged {
-			t.traits |= replicates
-		}
+		r.linkTruncation(t, w)
 	case Watermark:
 		r.endWait(t, h.At)
 	case GroupOffset:
@@ -243,6 +246,27 @@ func (r *reader) qualify(t *Turn, h *trace.Happening, w *world.World) {
 		r.mergeTranslation(t, h.At)
 	case Consume, Poll, Commit, PositionReset:
 		r.notePosition(t, w)
+	}
+}
+
+// linkTruncation ties a truncation to the copy that it undoes, and to the response that asks for
+// it.
+func (r *reader) linkTruncation(t *Turn, w *world.World) {
+	e := &t.Event
+	t.follow(latest(r.turns, func(o *Turn) bool {
+		return o.Name == Copy && o.From == t.From && o.Records.any(
+			func(copied Record) bool { return r.follows(copied) && t.Records.has(copied) })
+	}))
+	switch own := replicaOf(w, e.Node, t.Partition()); {
+	case e.Why == why.MirrorAligned:
+		t.follow(latest(r.turns, called(MirrorsAnswer)))
+	case e.Why == why.BelowLeaderStart, e.Why == why.AboveLeaderEnd:
+		t.follow(latest(r.turns, func(o *Turn) bool {
+			return o.Name == Declined && o.To == t.From && o.Partition() == t.Partition() &&
+				o.Field("errorCode") == errcode.OffsetOutOfRange.String()
+		}))
+	case own != nil && own.Leader != e.Node && e.Why == why.Diverged:
+		t.traits |= replicates
 	}
 }
 

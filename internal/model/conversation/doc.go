@@ -3,5 +3,5 @@
 //
 // Read replays the steps, and makes a turn of each message, event and decision that the core
 // reports. It then chooses the turns that answer a Question, adds their causes from core/chain, and
-// folds the others. It tests no rule of Kafka, and knows no picture.
+// folds the others. Package fate says how each record ends. Neither knows a picture.
 package conversation

@@ -1,7 +1,6 @@
 package conversation
 
 import (
-	"math"
 	"slices"
 
 	"highwater/core/api"
@@ -9,6 +8,7 @@ import (
 	"highwater/core/record"
 	"highwater/core/why"
 	"highwater/internal/base/subject"
+	"highwater/internal/model/fate"
 )
 
 func (r *reader) fetchRequest(t *Turn, p *api.FetchPart) {
@@ -45,7 +45,7 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart, decisions []*Turn) {
 		return
 	}
 	e.From, e.To = p.Batches[0].BaseOffset, p.Batches[len(p.Batches)-1].LastOffset()
-	t.Records = r.inBatches(r.kept, p.TP, p.Batches...)
+	t.Records = r.inBatches(r.kept, placeOf(t.From, p.TP), p.Batches)
 	copied := first(decisions, func(d *Turn) bool {
 		return d.Name == Copy && d.Partition() == p.TP
 	})
@@ -112,14 +112,11 @@ func (t *Turn) stressFields(decide bool, names ...string) {
 // the leader has removed matters more than a value's.
 func (r *reader) findGap(t *Turn, batches []record.Batch, copied *Turn) {
 	e, asked := &t.Event, t.Number("asked")
-	if t.Records.Count > e.To-asked || IsInternal(r.kept, e.Topic) {
+	if t.Records.Count > e.To-asked || fate.IsInternal(r.kept, e.Topic) {
 		return
 	}
 	present := map[int64]bool{}
-	for i := range batches {
-		walkBatch(&batches[i], t.Partition(), asked, e.To,
-			func(r Record) { present[r.Offset] = true })
-	}
+	walkOffsets(batches, func(offset int64) { present[offset] = true })
 	for e.From = asked; present[e.From]; {
 		e.From++
 	}
@@ -182,7 +179,8 @@ func (r *reader) findLateMarker(t *Turn) {
 	if i < 0 || missed == nil {
 		return
 	}
-	walkLog(had.Log, t.Partition(), open.TxnFirstOffset, missed.Event.From-1, func(o Record) {
+	at := placeOf(t.From, t.Partition())
+	r.Walker.Log(at, had.Log, open.TxnFirstOffset, missed.Event.From-1, func(o Record) {
 		if o.ProducerID == open.ID {
 			r.collect(&t.Others)(o)
 		}
@@ -206,14 +204,12 @@ func (t *Turn) Batches() []record.Batch {
 
 // Runs are the offsets of all records in the Batches.
 func (t *Turn) Runs() (runs []subject.Offsets) {
-	for _, b := range t.Batches() {
-		walkBatch(&b, t.Partition(), 0, math.MaxInt64, func(r Record) {
-			if n := len(runs); n > 0 && runs[n-1].Last+1 == r.Offset {
-				runs[n-1].Last++
-			} else {
-				runs = append(runs, subject.Offsets{First: r.Offset, Last: r.Offset})
-			}
-		})
-	}
+	walkOffsets(t.Batches(), func(offset int64) {
+		if n := len(runs); n > 0 && runs[n-1].Last+1 == offset {
+			runs[n-1].Last++
+		} else {
+			runs = append(runs, subject.Offsets{First: offset, Last: offset})
+		}
+	})
 	return runs
 }

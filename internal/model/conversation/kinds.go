@@ -72,6 +72,7 @@ var kindRows = []struct {
 	{names{Lost, Retry, ProduceAgain, Timeout}, mishap, retries, nil},
 	{names{OKAgain, OKDuplicate, OKAlone}, mishap, retries, plays{event.ClientAcked}},
 	{names{RefuseCall, QuorumMissed, Fail}, mishap, 0, nil},
+	{names{CallFails}, mishap, extra | anyBroker | perRecord, nil},
 
 	{names{Produce, ProduceNumbered}, ordinary, carrier, plays{event.Sent, event.ClientAcked}},
 	{names{OK, OKLeader}, ordinary, 0, plays{event.ClientAcked}},
@@ -128,6 +129,7 @@ var kindRows = []struct {
 	{names{FetchMirror}, mechanics, carrier, nil},
 	{names{FetchedMirror}, ordinary, carrier, plays{event.Fetched}},
 	{names{CopyMirror}, ordinary, visible | perRecord, nil},
+	{names{LogStart}, ordinary, visible | extra | perRecord, nil},
 	{names{MirrorState}, ordinary, carrier, nil},
 	{names{MirrorEnds}, ordinary, 0, plays{event.MirrorState}},
 	{names{AskMirrors, MirrorsAnswer, AskEpochEnd, EpochEnd}, mechanics, 0, nil},

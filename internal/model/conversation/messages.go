@@ -12,6 +12,7 @@ import (
 	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/internal/base/decision"
+	"highwater/internal/model/fate"
 	"highwater/internal/model/protocol"
 )
 
@@ -204,7 +205,7 @@ func (r *reader) mainPartition(m *network.Message, decisions []*Turn) int {
 	for i, p := range r.message.Partitions {
 		decided := slices.ContainsFunc(decisions,
 			func(t *Turn) bool { return t.Partition() == p.TP })
-		own, score := p.Topic >= 0 && !IsInternal(r.kept, p.Topic), 0
+		own, score := p.Topic >= 0 && !fate.IsInternal(r.kept, p.Topic), 0
 		asked := len(r.message.Partitions) > 1 && r.carried(p.TP, m).any(r.names)
 		for _, merit := range []bool{asked, decided || !p.Idle, own, decided} { // weightiest first
 			if score *= 2; merit {

@@ -183,8 +183,7 @@ func (f *folder) pause(untold []*Turn, next *Turn) []*Turn {
 	}
 	isTimeless := next.Name == TakesOver ||
 		!f.tellsRest && (called(Poll, Consume, ShuttingDown, Down)(next) ||
-			next.Kind == Result && next.Outcome.Record != nil &&
-				next.Outcome.Record.Standing == Gone)
+			next.Kind == Result && next.Outcome.isGone())
 	if isTimeless || api.Span(next.At-f.at) < least ||
 		next.Kind == Result && next.Outcome.Harm != nil {
 		return untold
@@ -205,8 +204,7 @@ func (f *folder) pause(untold []*Turn, next *Turn) []*Turn {
 		if next.From.IsClient() {
 			leader = next.Event.Peer
 		}
-		if wait.Stay = surprisingStay(after, leader.Cluster(), next.Partition(),
-			f.isWanted); wait.Stay != nil {
+		if wait.Stay = f.firstHold(after, leader.Cluster(), next.Partition()); wait.Stay != nil {
 			wait.Test, wait.Lit = wait.Stay.Test, wait.Stay.Lit
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/base/decision"
+	"highwater/internal/model/fate"
 )
 
 // batch is what has become of a producer's batch that has no OK yet.
@@ -54,11 +55,12 @@ func partOf(q *api.Request, tp api.TP) *api.RequestPart {
 
 // carried are the records of one partition in a message's request. They have no offsets yet.
 func (r *reader) carried(tp api.TP, m *network.Message) (s Records) {
-	if part := partOf(m.Request, tp); part != nil {
-		s = r.inBatches(r.kept, tp, part.Data)
+	w := r.kept
+	if request := r.requests[m.Request]; request != nil && request.Prior != nil {
+		w, m = request.Prior, request.Wire // its producer may have been restarted since
 	}
-	for i := range s.Named {
-		s.Named[i].Offset = -1
+	if part := partOf(m.Request, tp); part != nil && !fate.IsInternal(w, tp.Topic) {
+		r.Walker.Request(w, m, part, r.collect(&s))
 	}
 	return s
 }
@@ -208,6 +210,9 @@ func (r *reader) linkWrite(t, request *Turn) {
 		t.Case, t.role, t.Test = Deposed, mishap, decision.Test{}
 	case request.Name == ProduceAgain:
 		t.call(AppendAgain)
+		t.follow(r.forgetting(t, request))
+	case t.Records.any(func(sent Record) bool { return r.dated[sent.ID] }):
+		t.noteDate()
 	case request.Case == Compressed, request.Case == ByMaker:
 		t.Case, t.Test = request.Case, decision.Test{}
 	case t.Event.Why == why.NoProducer && slices.ContainsFunc(r.batches,
@@ -218,6 +223,26 @@ func (r *reader) linkWrite(t, request *Turn) {
 		t.Case, t.role = Overtakes, mishap
 	case t.Event.Why == why.NoProducer && (request.Case == Serial || request.Case == Pipelined):
 		t.notePace(request, r.turns)
+	}
+}
+
+// forgetting is the turn in which a leader has forgotten the first write of a retry, or nil.
+func (r *reader) forgetting(again, request *Turn) *Turn {
+	sent := partOf(request.Wire.Request, again.Partition())
+	return latest(r.turns, func(t *Turn) bool {
+		return t.Name == ProducerExpired && t.From == again.From &&
+			t.Partition() == again.Partition() && t.Event.A == sent.Data.ProducerID &&
+			t.At.MS() >= sent.Data.MaxTimestamp
+	})
+}
+
+// noteDate says how far an application's own timestamp lies from the time of its write.
+func (t *Turn) noteDate() {
+	age := t.At.MS() - t.Records.Named[0].Timestamp
+	if t.note("age", max(age, -age)); age >= api.Minute.MS() {
+		t.Case, t.Test = Backdated, decision.Test{}
+	} else if -age >= api.Minute.MS() {
+		t.Case, t.Test = Postdated, decision.Test{}
 	}
 }
 
@@ -294,7 +319,7 @@ func (r *reader) held(w *world.World, id batchID) (s Records) {
 	if p == nil || p.Client.Batch(api.BatchID(id.batch)) == nil {
 		return s
 	}
-	walkUnsent(p.Client.Batch(api.BatchID(id.batch)), r.collect(&s))
+	r.Walker.Unsent(w, p.ID, p.Client.Batch(api.BatchID(id.batch)), r.collect(&s))
 	return s
 }
 

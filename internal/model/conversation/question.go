@@ -8,6 +8,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
+	"highwater/internal/model/fate"
 )
 
 // Question is what the presses answer, because no kind of turn matters in itself. The zero Question
@@ -19,15 +20,18 @@ type Question struct {
 	Record *Choice
 	// WithRest asks about the scene or the commands as well as about the Record.
 	WithRest bool
-	// WithMishaps asks about all moves and mishaps beside the Record, as their author has written
-	// them.
-	WithMishaps bool
+	// Harmed are records whose stories are told among the rest.
+	Harmed []*Choice
+	// WithMoves asks for every fault and recovery, because the reader has typed each.
+	WithMoves bool
 	// Scene, unless it is nil, asks for what a lesson has declared, and not for all commands.
 	Scene *Scene
 	// Harms are the damage that the history ends with, in groups of one kind and cause.
 	Harms [][]world.Damage
 	// Branch is set if the history is a "What if".
 	Branch *Branch
+	// Walker knows the records up to the last step. Read makes one if it is nil.
+	Walker *fate.Walker
 }
 
 // Scene is what a lesson says its steps are about. Its stops ascend.
@@ -43,56 +47,36 @@ type Stop struct {
 	Why  []why.Why
 }
 
-// Choice names a record as a reader does. Of several that fit, it means the latest.
+// Choice is a record to follow. Its ID is zero only if it is the first that a producer gives up on.
 type Choice struct {
-	// Text is KEY or KEY=VALUE. It may be empty beside an Offset, which is otherwise -1.
-	Text   string
-	Offset int64
+	ID fate.ID
 	// Harm, unless it is nil, is the damage whose first record this is.
 	Harm *world.Damage
-	// known is set if the record itself has been seen.
-	known *Record
-	// hasFailed means the first record on which a producer has given up.
-	hasFailed bool
+	// Related are the records that decide its fate, such as its tombstone or its overtaker.
+	Related []fate.ID
 }
 
-// HarmedBy is the first record of some damage. Its key is empty if the audit does not know it.
-func HarmedBy(d *world.Damage) (r Record) {
-	key, value := d.Records[0].Whole()
-	r.Key, r.Value = clipped(key), clipped(value)
-	r.Offset, r.Tombstone = d.Records[0].Offset, d.Records[0].Tombstone
-	return r
-}
-
-// ChoiceOf names the first record of some damage.
-func ChoiceOf(d *world.Damage) *Choice {
-	r := HarmedBy(d)
-	c := &Choice{Offset: r.Offset, Harm: d}
-	if r.Key != "" {
-		c.Text = r.Text()
+// ChoiceOf is the first record of some damage.
+func (q *Question) ChoiceOf(d *world.Damage) *Choice {
+	c := &Choice{ID: q.Walker.Damaged(d, d.Records[0]), Harm: d}
+	if related := d.Records[0].Related; related >= 0 {
+		c.Related = []fate.ID{q.Walker.At(d.Cluster, d.TP, related)}
 	}
 	return c
 }
 
-// hasText is also true of a record's attempts and copies, which have other offsets or none.
-func (c *Choice) hasText(r Record) bool {
-	return c.Text != "" && r.Marker == "" && (c.Text == r.Key || c.Text == r.Text())
-}
-
-func (c *Choice) fits(r Record) bool {
-	if c.known != nil || c.hasFailed {
-		return !c.hasFailed && r.id() == c.known.id()
+// follows reports whether the question asks for the story of a record.
+func (q *Question) follows(r Record) bool {
+	isOwn := func(c *Choice) bool {
+		return c != nil && (c.ID == r.ID || slices.Contains(c.Related, r.ID))
 	}
-	return (c.hasText(r) || c.Text == "") && (c.Offset < 0 || c.Offset == r.Offset) &&
-		(c.Harm == nil || r.Partition == subject.Partition{Topic: c.Harm.Topic,
-			Index: c.Harm.Partition})
+	return isOwn(q.Record) || slices.ContainsFunc(q.Harmed, isOwn)
 }
 
 // names reports whether the question may be about this record in particular.
 func (q *Question) names(r Record) bool {
-	if c := q.Record; c != nil {
-		return c.hasText(r) || c.fits(r) ||
-			c.Harm != nil && r.Offset >= 0 && r.Offset == c.Harm.Records[0].Related
+	if q.Record != nil || q.Harmed != nil {
+		return q.follows(r)
 	}
 	return q.Scene != nil && q.Scene.namesRecords() && q.Scene.Subject.HasRecord(r.Record)
 }

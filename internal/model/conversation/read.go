@@ -10,6 +10,7 @@ import (
 	"highwater/core/network"
 	"highwater/core/trace"
 	"highwater/core/world"
+	"highwater/internal/model/fate"
 	"highwater/internal/model/protocol"
 )
 
@@ -22,6 +23,8 @@ type Conversation struct {
 	Turns []*Turn
 	// Followed is the record that the question is about, or nil.
 	Followed *Record
+	// Fates has what these steps show of each record. It is nil if there are none.
+	Fates *fate.Table
 
 	all []*Turn
 }
@@ -33,19 +36,20 @@ func Read(tl *trace.Timeline, first, last int, q Question, goOn func(api.Time) b
 	if c.Start = tl.World(min(c.First-1, c.Last)); c.First > c.Last {
 		return c
 	}
+	if q.Walker == nil {
+		q.Walker = fate.NewWalker(tl.World(c.Last))
+	}
 	r := reader{Question: &q, timeline: tl, first: c.First, start: c.Start, kept: c.Start,
 		end: tl.World(c.Last), goOn: goOn, flights: map[int64]flight{},
 		requests: map[*api.Request]*Turn{}, arrived: map[int64]*Turn{},
 		leaders: map[route]api.NodeID{}, waits: map[route]*Turn{}, seen: map[pattern]int{},
-		reads: map[route]Records{}, turnOf: map[chain.Ref]*Turn{}, typed: map[send]bool{}}
-	if q.Record != nil && q.Record.Harm == nil {
-		r.askedSince, _ = WrittenAt(r.end, q.Record)
-	}
+		reads: map[route]Records{}, turnOf: map[chain.Ref]*Turn{}, typed: map[fate.ID]bool{},
+		dated: map[fate.ID]bool{}, ledger: fate.NewLedger(q.Walker, c.Start)}
 	if tl.Observe(c.First, c.Last, r.before, r.after); r.isAbandoned {
 		return nil
 	}
 	r.turns = append(r.turns, r.repeats...)
-	c.Start, c.all = r.start, r.turns
+	c.Start, c.all, c.Fates = r.start, r.turns, r.ledger.Close(r.end)
 	r.answer(c)
 	return c
 }
@@ -69,8 +73,6 @@ type reader struct {
 	seen       map[pattern]int // since the latest move
 	repeats    []*Turn         // the latest of each kind that is not kept, which counts the others
 	count      int             // of happenings
-	// askedSince is when the question's record was sent. Its key may have many earlier ones.
-	askedSince api.Time
 
 	start, end *world.World
 	kept       *world.World     // the latest copy
@@ -85,9 +87,10 @@ type reader struct {
 	leaders  map[route]api.NodeID // to which the latest batch went
 	waits    map[route]*Turn      // of each leader's high watermark
 	reads    map[route]Records    // of each consumer, since its latest commit
-	// typed has the sends of commands.
-	typed      map[send]bool
-	hasTraffic bool
+	ledger   *fate.Ledger
+	// typed has the sends of commands, and dated those that have their own timestamps.
+	typed, dated map[fate.ID]bool
+	hasTraffic   bool
 }
 
 // route is a node's dealings with one partition.
@@ -132,7 +135,7 @@ func (r *reader) before(h trace.Happening, w *world.World) bool {
 }
 
 func (r *reader) after(h trace.Happening, w *world.World) bool {
-	if h.At < r.Since {
+	if r.ledger.Note(&h, w); h.At < r.Since {
 		return true
 	}
 	r.noteSends(&h, w)
@@ -250,10 +253,7 @@ func (r *reader) keep(h *trace.Happening, turns []*Turn) {
 
 // isAsked reports whether the question singles a record out.
 func (r *reader) isAsked(record Record) bool {
-	if !r.hasTraffic {
-		return r.names(record)
-	}
-	return r.names(record) && api.FromMS(record.Timestamp) >= r.askedSince || r.typed[record.send()]
+	return r.names(record) || r.hasTraffic && r.typed[record.ID]
 }
 
 // TurnsAt lists the turns of one instant, told or folded: first those with a cut, and then the

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -9,6 +10,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/base/decision"
+	"highwater/internal/model/fate"
 )
 
 // silentNames are the turns of the decisions that emit no event.
@@ -26,12 +28,12 @@ func partitionOf(d *trace.Decision) api.TP {
 }
 
 // take gives a turn the verdict, the test and the records of a report, and lights what it compares.
-func (q *Question) take(t *Turn, d *trace.Decision) {
+func (r *reader) take(t *Turn, d *trace.Decision) {
 	e := &t.Event
 	t.Case, t.Test, t.Numbers = d.Verdict, d.Test, slices.Concat(t.Numbers, d.Numbers)
 	if d.Log != nil {
-		t.Records = q.atOffsets(d.Log, t.Partition(), d.Offsets)
-		t.Others = q.atOffsets(d.Log, t.Partition(), d.Others)
+		t.Records = r.atOffsets(r.placeOfLog(d), d.Log, d.Offsets)
+		t.Others = r.atOffsets(r.placeOfLog(d), d.Log, d.Others)
 	}
 	switch {
 	case d.Verdict == decision.Differs:
@@ -56,16 +58,33 @@ func (q *Question) take(t *Turn, d *trace.Decision) {
 	}
 }
 
+// placeOfLog says whose log a report has. That of a copy's shortfall is its source's.
+func (r *reader) placeOfLog(d *trace.Decision) fate.Place {
+	e := &d.Event
+	if d.Verdict != decision.Behind && d.Verdict != decision.SkipsRecords {
+		return placeOf(cmp.Or(e.Peer, e.Node), partitionOf(d))
+	}
+	for _, m := range r.kept.Mirroring() {
+		for _, p := range m.Partitions {
+			if p.Target.TP == partitionOf(d) && (m.MirrorMaker && m.Name == r.kept.Name(e.Node) ||
+				!m.MirrorMaker && m.Target == e.Node.Cluster()) {
+				return fate.Place(p.Source)
+			}
+		}
+	}
+	return fate.Place{TP: partitionOf(d)}
+}
+
 func (t *Turn) lightSet(part Part) {
 	for _, m := range t.Test.Set {
 		t.light(part, api.NodeID(m.Node), m.Value)
 	}
 }
 
-func (q *Question) ofReport(d *trace.Decision, name Name) *Turn {
+func (r *reader) ofReport(d *trace.Decision, name Name) *Turn {
 	t := &Turn{Kind: Decision, From: d.Event.Node, Event: d.Event}
 	t.call(name)
-	q.take(t, d)
+	r.take(t, d)
 	return t
 }
 

@@ -8,6 +8,7 @@ import (
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/base/decision"
+	"highwater/internal/model/fate"
 )
 
 // The kinds of damage, as the world names them.
@@ -27,8 +28,11 @@ type Outcome struct {
 	Harm []world.Damage
 	// Caveat is a turn that has left two logs in disagreement, though that counts as no Harm.
 	Caveat *Turn
-	// Record is where the followed record is.
-	Record *Whereabouts
+	// Row is the followed record's, and Section has its columns.
+	Row     *fate.Row
+	Section fate.Section
+	// Stays say why the running leaders keep that record.
+	Stays []*Turn
 	// Branch is the "What if" that it compares with the original.
 	Branch *Branch
 }
@@ -56,28 +60,10 @@ func (ch *chooser) conclude(c *Conversation) (results []*Turn) {
 	} else {
 		ch.findCaveat(main)
 	}
-	switch {
-	case c.Followed != nil:
-		ch.findWhereabouts(main, *c.Followed)
-		failure := first(ch.turns,
-			func(t *Turn) bool { return t.Name == Fail && t.Records.has(*c.Followed) })
-		main.follow(failure)
-		main.Outcome.Record.HasFailed = failure != nil
-		if len(main.after) == 0 && main.Outcome.Record.Standing == Gone {
-			main.follow(latest(ch.turns, func(t *Turn) bool {
-				return ch.told[t] && called(Drop, RemoveSegment, Truncate, Command)(t) &&
-					ch.carries(t)
-			}))
-		}
-	case ch.Scene == nil && ch.Branch == nil && main.Outcome.Caveat == nil &&
-		main.Outcome.Harm == nil:
-		if write := latest(ch.turns, func(t *Turn) bool {
-			return ch.told[t] && t.Event.Kind == event.Appended
-		}); write != nil {
-			ch.explainStay(main, surprisingStay(ch.end, write.From.Cluster(), write.Partition(),
-				ch.isWanted))
-			ch.describeLog(main, write)
-		}
+	if c.Followed != nil {
+		ch.endWithRow(main, ch.fates.Row(c.Followed.ID))
+	} else if ch.Scene == nil && ch.Branch == nil {
+		ch.tellHarmed(main)
 	}
 	if ch.Branch != nil {
 		if main.Outcome.Harm != nil || c.Followed != nil {
@@ -103,44 +89,42 @@ func (ch *chooser) findCaveat(result *Turn) {
 	result.follow(first(ch.turns, isCaveat))
 }
 
-// describeLog gives a result the records in the leader's log of a write's partition.
-func (ch *chooser) describeLog(result, write *Turn) {
-	tp := write.Partition()
-	if leader, r := ch.end.ActiveLeader(write.From.Cluster(), tp); r != nil && !ch.hasTraffic {
-		result.Event = event.Event{Node: leader, Topic: tp.Topic, Part: tp.Partition,
-			From: r.Log.LogStart, To: r.Log.EndOffset}
-		result.Records = ch.inLog(ch.end, leader, tp, r.Log.LogStart, r.Log.EndOffset)
-		result.note("count", int64(len(r.Log.Segments)))
+// tellHarmed tells the story of each harmed record, and makes the result rest on them.
+func (ch *chooser) tellHarmed(result *Turn) {
+	for _, c := range ch.Harmed {
+		if record := ch.follow(c); record != nil {
+			own := &Turn{Address: result.Address}
+			ch.tellNews(func(t *Turn) bool { return ch.concerns(t, record) })
+			if c.Harm != nil {
+				ch.findFate(own, c.Harm)
+			}
+			result.after = append(result.after, own.after...)
+		}
 	}
+	ch.follow(nil)
 }
 
 // isWanted reports whether the question covers a record.
 func (ch *chooser) isWanted(r Record) bool {
 	switch {
 	case ch.followed != nil:
-		return ch.followed[r.id()]
+		return ch.followed[r.ID]
 	case ch.Scene != nil:
 		return !ch.Scene.namesRecords() || ch.names(r)
 	}
-	return !ch.hasTraffic || ch.typed[r.send()]
+	return !ch.hasTraffic || ch.typed[r.ID]
 }
 
-// harmOf is the group of damage that has a record, beginning with its own entry. Without a record
-// it is the worst group.
+// harmOf is the group of damage that has a record, beginning with its own entry. It may be nil.
 func (ch *chooser) harmOf(followed *Record) []world.Damage {
 	for _, group := range ch.Harms {
 		for i := range group {
 			d := &group[i]
-			isOwn := followed == nil || ch.Record != nil && ch.Record.Harm == d
-			if !isOwn && (ch.Record == nil || ch.Record.Harm == nil) {
-				isOwn = d.TP == followed.tp() && slices.ContainsFunc(d.Records,
-					func(r world.DamagedRecord) bool {
-						key, value := r.Whole()
-						return clipped(key) == followed.Key && clipped(value) == followed.Value &&
-							(r.Offset == followed.Offset || r.Related == followed.Offset)
-					})
-			}
-			if isOwn {
+			if ch.Record != nil && ch.Record.Harm == d || followed != nil &&
+				ch.Record.Harm == nil && slices.ContainsFunc(d.Records,
+				func(r world.DamagedRecord) bool {
+					return ch.Walker.Damaged(d, r) == followed.ID
+				}) {
 				return slices.Concat(group[i:], group[:i])
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"highwater/core/trace"
 	"highwater/core/world"
 	"highwater/internal/base/decision"
+	"highwater/internal/model/fate"
 	"highwater/internal/model/protocol"
 )
 
@@ -111,8 +112,8 @@ type Turn struct {
 	// Causes are the one or two earlier presses on which it rests, if any are known.
 	Causes []Address
 	Faults []Fault
-	// Awaited is the turn that ends a pause, and Stay says why a record outlasts a pause or the
-	// history. Outcome is that of a Result. Each may be nil.
+	// Awaited is the turn that ends a pause, and Stay says why a record outlasts that. Outcome is
+	// that of a Result. Each may be nil.
 	Awaited, Stay *Turn
 	Outcome       *Outcome
 	// Folded are the turns since the previous press.
@@ -180,12 +181,7 @@ const (
 func (t *Turn) Partition() api.TP { return api.TP{Topic: t.Event.Topic, Partition: t.Event.Part} }
 
 // IsInternal reports whether it is about one of Kafka's own topics.
-func (t *Turn) IsInternal() bool { return IsInternal(t.World, t.Event.Topic) }
-
-// IsInternal reports whether a topic is one of Kafka's own. It may be -1.
-func IsInternal(w *world.World, topic int32) bool {
-	return topic >= 0 && int(topic) < len(w.Topics()) && w.Topics()[topic].Internal()
-}
+func (t *Turn) IsInternal() bool { return fate.IsInternal(t.World, t.Event.Topic) }
 
 // Number is one of the Numbers, or 0.
 func (t *Turn) Number(name string) int64 {

@@ -13,6 +13,7 @@ import (
 	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/model/fate"
 )
 
 // Fault is a "What if": its Command can be given after its Step, which is before its turn.
@@ -145,11 +146,13 @@ func Surplus(here, there *world.World) (s Records) {
 		text    string
 	}
 	walk := func(w *world.World, visit func(placed, Record)) {
+		walker := fate.NewWalker(w)
 		for b := range w.AllBrokers() {
 			for _, r := range b.Replicas {
 				cluster := b.ID.Cluster()
-				if id, _ := w.ActiveLeader(cluster, r.TP()); id == b.ID && !IsInternal(w, r.Topic) {
-					walkLog(r.Log, r.TP(), 0, math.MaxInt64, func(record Record) {
+				if id, _ := w.ActiveLeader(cluster, r.TP()); id == b.ID &&
+					!fate.IsInternal(w, r.Topic) {
+					walker.Log(placeOf(id, r.TP()), r.Log, 0, math.MaxInt64, func(record Record) {
 						visit(placed{cluster, r.Topic, record.Marker + record.Text()}, record)
 					})
 				}

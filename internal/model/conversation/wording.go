@@ -52,10 +52,9 @@ func (ch *chooser) chooseWords() {
 }
 
 // repeatsContent reports whether a scene's producer sends a key and a value that it has an OK for.
-// A record keeps only the start of a long text, which proves nothing.
 func (ch *chooser) repeatsContent(t *Turn) bool {
 	isSent := func(old Record) bool {
-		return old.Key != "" && len(old.Text()) < textMax &&
+		return old.Key != "" &&
 			t.Records.any(func(r Record) bool { return r.Text() == old.Text() })
 	}
 	return ch.Scene != nil && slices.ContainsFunc(ch.turns[:search(ch.turns, t.Address)],

@@ -2,87 +2,101 @@ package stepper
 
 import (
 	"fmt"
+	"strings"
 
-	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
-	"highwater/internal/model/conversation"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
 	"highwater/viz/internal/stepview"
 	"highwater/viz/internal/words/turns"
 	"highwater/viz/ui"
 )
 
-// offer is a record that the reader can pick from a list, also if no picture has it any more.
-type offer struct {
-	conversation.Record
-	// harm is the kind of its damage, or empty.
-	harm string
+// NewTable opens a history on its table of fates, with its last picture. Such a stepper has no
+// presses, so that the table need not wait for them.
+func NewTable(texts *i18n.Texts, head player.Playhead) *Stepper {
+	return unread(texts, head, turns.RangeAt(head.Run, &player.Figure{}, head.Beat)).Table()
 }
 
-// OffersMax is how many records the list has.
-const OffersMax = 8
+// Table is NewTable for the same range.
+func (s *Stepper) Table() *Stepper {
+	s = s.Root()
+	table := unread(s.texts, s.Head, s.steps)
+	table.isTable, table.steps.Follow = true, ""
+	table.Toggle(stepview.Records)
+	return table
+}
+
+// IsTable reports whether it is that of NewTable. The stepper may be nil.
+func (s *Stepper) IsTable() bool { return s != nil && s.isTable }
+
+// Following tells the same range for another record, or for its first question.
+func (s *Stepper) Following(name string) *Stepper {
+	s = s.Root()
+	steps := s.steps
+	steps.Follow = name
+	return open(s.texts, s.Head, steps)
+}
 
 // Followed names the record that the reader has chosen, or is empty.
 func (s *Stepper) Followed() string { return s.Root().steps.Follow }
 
-// offered lists the first record of each harm, and then others. A "What if" has its own question.
-func (s *Stepper) offered() []offer {
-	if s.offers != nil || s.told == nil || s.Parent != nil {
-		return s.offers
+// nameFollowed puts a key and a value in place of an exact name, if they say as much.
+func (s *Stepper) nameFollowed() {
+	if f := s.steps.Fates; strings.HasPrefix(s.steps.Follow, "@") && s.told.Followed != nil {
+		s.steps.Follow = f.Name(f.Row(s.told.Followed.ID))
 	}
-	s.offers = []offer{}
-	listed := map[string]bool{}
-	if r := s.told.Followed; r != nil {
-		listed[turns.ChoiceText(*r)] = true
-	}
-	add := func(o offer) {
-		if text := turns.ChoiceText(o.Record); text != "" && !listed[text] &&
-			len(s.offers) < OffersMax {
-			listed[text], s.offers = true, append(s.offers, o)
-		}
-	}
-	for _, group := range s.told.Question.Harms {
-		add(offer{Record: conversation.HarmedBy(&group[0]), harm: string(group[0].Kind)})
-	}
-	for _, r := range s.told.Known(OffersMax + 1) {
-		add(offer{Record: r})
-	}
-	return s.offers
 }
 
-// Offer names one of the listed records, counted from 1. It is false if there is no such record.
-// Number 0 is the empty name, which returns to the first question.
-func (s *Stepper) Offer(n int) (follow string, isOffered bool) {
-	if n < 1 || n > len(s.offered()) {
-		return "", n == 0
+// readFates reads the table of fates, or begins to, unless that is there.
+func (s *Stepper) readFates() {
+	if texts, r, steps := s.texts, s.Head.Run, s.steps; steps.Fates == nil && s.reading == nil {
+		s.begin(func(read *reading, goOn func(int) bool) {
+			read.fates = turns.ReadFates(texts, r, steps, goOn)
+		})
 	}
-	return turns.ChoiceText(s.offers[n-1].Record), true
 }
 
-// addRecords offers the listed records, and the latest of every log for a press in the picture.
+// Fates waits for the table of fates.
+func (s *Stepper) Fates() *turns.Fates {
+	s.Finish()
+	s.readFates()
+	s.Finish()
+	return s.steps.Fates
+}
+
+// ShowRows opens the table of fates at a row.
+func (s *Stepper) ShowRows(first int) {
+	if s.firstRow = first; s.sheet != stepview.Records {
+		s.Toggle(stepview.Records)
+	}
+}
+
+// addRecords offers the table, and the latest records of every log for a press in the picture.
+// A "What if" has its own question.
 func (w writer) addRecords(v *stepview.View) {
 	const latestMax = 12
-	if w.told == nil || w.Parent != nil {
+	if w.told == nil && !w.isTable || w.Parent != nil {
 		return
 	}
-	if w.steps.Follow != "" {
+	sheet := stepview.Fates{First: w.firstRow, IsHome: w.isTable}
+	if w.sheet == stepview.Records && w.IsReading() {
+		sheet.Progress = w.in.Say("steps.reading", "n", w.reading.percent)
+	} else if w.sheet == stepview.Records {
+		sheet.Table = w.steps.Fates.View(w.in.Lang)
+	}
+	stepview.SetFates(v, sheet)
+	if v.Follow = []ui.Say{}; w.steps.Follow != "" {
 		v.Follow = []ui.Say{{Line: "steps record=0", Name: w.in.Say("steps.unfollow")}}
 	}
-	for i, o := range w.offered() {
-		name := w.in.Say("steps.follow", "record", turns.Name(o.Record))
-		if turns.Name(o.Record) == "" {
-			name = w.in.Say("steps.follow-offset", "n", o.Offset)
-		}
-		if o.harm != "" {
-			name += ": " + w.in.Say("steps.harm-"+o.harm)
-		}
-		v.Follow = append(v.Follow,
-			ui.Say{Line: fmt.Sprint("steps record=", i+1), Name: markup.Plain(name)})
+	if w.isTable {
+		return
 	}
 	p := w.current()
 	for b := range p.After.AllBrokers() {
 		for _, r := range b.Replicas {
 			part := p.After.PartName(r.Topic, r.Part)
-			for _, record := range conversation.RecordsIn(p.After, b.ID, r.TP(),
+			for _, record := range w.told.Question.RecordsIn(p.After, b.ID, r.TP(),
 				r.Log.EndOffset-latestMax, r.Log.EndOffset) {
 				v.Pressable = append(v.Pressable, stepview.Pressable{
 					Mark: stepview.Mark{Node: w.node(p, b.ID), Partition: part,

@@ -33,6 +33,9 @@ func (s *Stepper) KeyLine(chord string) string {
 	if n, isDigit := strings.CutPrefix(chord, "Digit"); isDigit && s.sheet == stepview.Records {
 		return "steps record=" + n
 	}
+	if s.isTable && chord != "ArrowRight" && chord != "Space" {
+		return ""
+	}
 	switch chord {
 	case "ArrowRight", "Shift+ArrowRight", "ArrowDown", "PageDown", "Space":
 		return nextLine

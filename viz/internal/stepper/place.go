@@ -12,7 +12,8 @@ import (
 )
 
 // The places that are no turn. Here is the playhead's, unless the scene has been played to its end.
-const Start, Here = "start", "on"
+// AtTable is a history's table of fates.
+const Start, Here, AtTable = "start", "on", "records"
 
 // A folded turn shares its address with the groups and the fold that end with it. The place of the
 // turn ends in inner, and that of a fold or a group in folded and its depth.
@@ -22,7 +23,9 @@ const inner, folded = "-in", "-fold"
 // is opened, so there it is a time and a count of the turns at that time, as 12003ms~2.
 func (s *Stepper) Place() string {
 	p := s.current()
-	if s.at == 0 {
+	if s.isTable {
+		return AtTable
+	} else if s.at == 0 {
 		return Start
 	}
 	place := p.Address.String()
@@ -46,7 +49,7 @@ func (p *press) depth() int {
 
 // Open goes to a place, and opens the folds around it. Without such a turn it goes to the next.
 func (s *Stepper) Open(place string) error {
-	if place == Start || place == Here {
+	if place == Start || place == Here || place == AtTable {
 		if s.GoTo(0); place == Here && s.isUnderWay() {
 			s.goWhile(func(next *press) bool { return next.Address.Step <= s.Head.Told() })
 		}
@@ -57,7 +60,7 @@ func (s *Stepper) Open(place string) error {
 	if isFold && err != nil {
 		return err
 	}
-	s.readAll()
+	s.Finish()
 	address, err := s.addressOf(place)
 	for err == nil {
 		s.goWhile(func(*press) bool { return s.current().Address.Compare(address) < 0 })

@@ -8,14 +8,17 @@ import (
 	"highwater/viz/internal/words/turns"
 )
 
-// longClock is the length of a running clock from which it is read a piece at each frame.
-const longClock = 5 * api.Minute
+// From this length of a running clock on, or from so many records of a history, it is read a piece
+// at each frame.
+const longClock, manyRecords = 5 * api.Minute, 500
 
-// reading is a long conversation that is being read. Meanwhile its stepper has only the start.
+// reading is a long conversation or table that is being read.
 type reading struct {
-	next    func() (percent int, goesOn bool)
-	stop    func()
-	told    *turns.Told // set at the end
+	next func() (percent int, goesOn bool)
+	stop func()
+	// One of these is set at the end.
+	told    *turns.Told
+	fates   *turns.Fates
 	percent int
 	// leadsToEnd says that the reader waits for the last press.
 	leadsToEnd bool
@@ -24,19 +27,31 @@ type reading struct {
 // read tells the range at once, or begins to.
 func (s *Stepper) read() {
 	r, texts, steps := s.Head.Run, s.texts, s.steps
-	clock := api.Span(0)
-	for step := steps.First; step <= steps.Last; step++ {
+	s.begin(func(read *reading, goOn func(int) bool) {
+		read.told = turns.Tell(texts, i18n.EN, r, steps, goOn)
+	})
+}
+
+func (s *Stepper) isLong() bool {
+	r, clock, sent := s.Head.Run, api.Span(0), int64(0)
+	for step := s.steps.First; step <= s.steps.Last; step++ {
 		clock += r.Timeline.ClockSpan(step)
 	}
-	if clock < longClock {
-		s.take(turns.Tell(texts, i18n.EN, r, steps, nil))
+	for _, p := range s.presses[len(s.presses)-1].After.Producers {
+		sent += p.Sent
+	}
+	return clock >= longClock || r.Lesson.History != nil && sent >= manyRecords
+}
+
+// begin does some work at once, or its first piece.
+func (s *Stepper) begin(work func(read *reading, goOn func(int) bool)) {
+	read := &reading{}
+	if s.reading = read; !s.isLong() {
+		work(read, nil)
+		s.take()
 		return
 	}
-	long := &reading{}
-	long.next, long.stop = iter.Pull(func(yield func(int) bool) {
-		long.told = turns.Tell(texts, i18n.EN, r, steps, yield)
-	})
-	s.reading = long
+	read.next, read.stop = iter.Pull(func(yield func(int) bool) { work(read, yield) })
 	s.readOn()
 }
 
@@ -46,12 +61,13 @@ func (s *Stepper) readOn() {
 	for i := 0; i < callsPerPiece && s.reading != nil; i++ {
 		percent, goesOn := s.reading.next()
 		if s.reading.percent, s.presses[0].lang = percent, ""; !goesOn {
-			s.take(s.reading.told)
+			s.take()
 		}
 	}
 }
 
-func (s *Stepper) readAll() {
+// Finish waits for the rest of a reading.
+func (s *Stepper) Finish() {
 	for s.reading != nil {
 		s.readOn()
 	}
@@ -66,7 +82,7 @@ func (s *Stepper) GoToEnd() {
 
 // Check returns an error if the followed record has turned out not to be in the history.
 func (s *Stepper) Check(lang i18n.Lang) error {
-	if s.reading != nil {
+	if s.told == nil {
 		return nil
 	}
 	s.told.Lang = lang
@@ -80,26 +96,34 @@ func (s *Stepper) Close() {
 	}
 }
 
-// IsReading reports whether the presses are still to come.
+// IsReading reports whether the presses or the table are still to come.
 func (s *Stepper) IsReading() bool { return s.reading != nil }
 
-func (s *Stepper) take(told *turns.Told) {
-	start := s.presses[0]
+func (s *Stepper) take() {
+	start, told := s.presses[0], s.reading.told
+	if told == nil {
+		s.steps.Fates, s.reading = s.reading.fates, nil
+		return
+	}
 	start.Address.Step, start.state = min(told.First-1, told.Last), nil
 	start.After, start.World = told.Start, told.Start
 	for _, t := range told.Turns {
 		s.presses = append(s.presses, &press{Turn: t})
 	}
-	if s.reading != nil && s.reading.leadsToEnd {
+	if s.reading.leadsToEnd {
 		s.GoTo(s.Count())
 	}
-	s.told, s.reading = told, nil
+	s.told, s.reading, s.steps.Fates = told, nil, told.Table
+	s.nameFollowed()
 	s.written = s.appended()
 }
 
 // Lines prints the conversation.
 func (s *Stepper) Lines(lang i18n.Lang) ([]string, error) {
-	s.readAll()
+	if s.isTable {
+		s = s.Following("")
+	}
+	s.Finish()
 	if err := s.Check(lang); err != nil {
 		return nil, err
 	}

@@ -27,7 +27,7 @@ func (s *Stepper) Source() int {
 
 // Sentences words every press after the start, with the test that decides it.
 func (s *Stepper) Sentences(lang i18n.Lang) (list []Sentence) {
-	s.readAll()
+	s.Finish()
 	for i := 1; i < len(s.presses); i++ {
 		at := s.RestingAt(i)
 		text := at.Caption(lang)

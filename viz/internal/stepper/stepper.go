@@ -30,11 +30,13 @@ type Stepper struct {
 	fault   string // the place in the Parent and the name of the fault, as a link has them
 	presses []*press
 	written []conversation.Record
-	offers  []offer // once asked for
 	at      int
 	// asked are the presses that the reader has left by "Why?", the latest last.
 	asked []*press
 	sheet stepview.Sheet
+	// firstRow is where the table of fates is shown from. isTable says that there is nothing else.
+	firstRow int
+	isTable  bool
 	motion
 	// isBeforeArrival marks the Middle of a Way.
 	isBeforeArrival bool
@@ -64,13 +66,18 @@ func New(texts *i18n.Texts, head player.Playhead, figure *player.Figure, follow 
 }
 
 func open(texts *i18n.Texts, head player.Playhead, steps turns.Range) *Stepper {
+	s := unread(texts, head, steps)
+	s.read()
+	return s
+}
+
+// unread has only its start, which is in the last world until the turns are known.
+func unread(texts *i18n.Texts, head player.Playhead, steps turns.Range) *Stepper {
 	w := head.Run.World(steps.Last)
 	start := &conversation.Turn{Address: conversation.Address{Step: steps.Last}, After: w, World: w,
 		Event: event.Event{Topic: -1}}
-	s := &Stepper{Head: head, texts: texts, steps: steps, presses: []*press{{Turn: start}},
+	return &Stepper{Head: head, texts: texts, steps: steps, presses: []*press{{Turn: start}},
 		motion: motion{progress: 1}, longest: map[i18n.Lang][]stepview.Sentences{}}
-	s.read()
-	return s
 }
 
 // Range is what it tells of its run.
@@ -86,7 +93,7 @@ func (s *Stepper) GoTo(index int) {
 	for len(s.asked) > 0 && s.wayBack() <= s.at {
 		s.asked = s.asked[:len(s.asked)-1]
 	}
-	if s.sheet != stepview.List {
+	if s.sheet != stepview.List && !s.isTable {
 		s.sheet = stepview.NoSheet
 	}
 }
@@ -96,10 +103,12 @@ func (s *Stepper) Toggle(sheet stepview.Sheet) {
 	t := s.current()
 	if sheet == s.sheet || sheet == stepview.Fields && t.Message == nil ||
 		sheet == stepview.Faults && len(t.Faults) == 0 ||
-		sheet == stepview.Records && len(s.offered()) == 0 {
+		sheet == stepview.Records && (s.Parent != nil || s.told == nil && !s.isTable) {
 		sheet = stepview.NoSheet
 	}
-	s.sheet, s.progress = sheet, 1
+	if s.sheet, s.progress = sheet, 1; sheet == stepview.Records {
+		s.readFates()
+	}
 }
 
 func (p *press) hasFold() bool { return len(p.Folded) > 0 && !p.isOpen }

@@ -88,6 +88,9 @@ func (s *Stepper) opening(lang i18n.Lang) (headline, explanation string) {
 	switch err := s.Check(lang); {
 	case s.IsReading():
 		return s.texts.Say(lang, "steps.reading", "n", s.reading.percent), ""
+	case s.isTable:
+		table := s.steps.Fates.View(lang)
+		return table.Title + ".", table.Moment
 	case err != nil:
 		return markup.Escape(err.Error()), ""
 	case len(s.presses) == 1 && s.Head.Run.Lesson.History != nil:
@@ -215,10 +218,15 @@ func (w writer) addBar(v *stepview.View) {
 	} else if w.isAtEnd() {
 		v.Next.Line, v.Next.Name = offLine, say("steps.done")
 	}
-	if w.isAtEnd() && w.Head.Run.Lesson.History != nil { // nothing lies behind its steps
-		v.Next = ui.Say{Line: nextLine, Name: say("steps.next"), Off: true}
+	if w.Head.Run.Lesson.History != nil { // only its table lies behind its steps
+		if v.Leave = (ui.Say{Line: stepview.Records.Line(), Name: say("fate.open")}); w.isAtEnd() {
+			v.Next = ui.Say{Line: nextLine, Name: say("steps.next"), Off: true}
+		}
 	}
-	v.Position = say("steps.position", "n", w.at, "of", len(w.presses)-1)
+	if v.Position = say("steps.position", "n", w.at, "of", len(w.presses)-1); w.isTable {
+		v.Next = ui.Say{Line: nextLine, Name: say("page.steps"), On: true}
+		v.Leave, v.Position = ui.Say{Line: offLine, Name: say("steps.leave")}, ""
+	}
 	if w.IsReading() {
 		v.Position = fmt.Sprint(w.reading.percent, "%")
 		v.Next = ui.Say{Line: nextLine, Name: say("steps.next"), Off: true}

@@ -51,7 +51,9 @@ func (v *View) DrawFigure(k ui.Kit, area draw.Box, picture func(draw.Box)) (lack
 	if area.H < least {
 		return least - area.H
 	}
-	v.Figure.Control.draw(k, control)
+	if v.Sheet != Records {
+		v.Figure.Control.draw(k, control)
+	}
 	v.drawIn(k, area, p, picture)
 	return 0
 }

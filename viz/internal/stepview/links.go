@@ -27,7 +27,8 @@ func (v *View) fieldsLink() ui.Say {
 
 // Menu lists a turn's rarer actions, which stand in a figure's menu or in the sheet More.
 func Menu(v *View) []ui.Say {
-	return offered([]ui.Say{v.fieldsLink(), v.Unfold, v.sheetLink(Records, v.Follow != nil)})
+	return offered([]ui.Say{v.fieldsLink(), v.Unfold, v.sheetLink(Records, v.Follow != nil)},
+		v.Follow)
 }
 
 // linkRows lists the ways to word the links in view, from the fullest to the briefest.

@@ -19,6 +19,8 @@ type Report struct {
 	Facts []string `json:"facts"`
 	Links []Button `json:"links"`
 	Rows  []Button `json:"rows"`
+	// Fates is the table of fates while that is open, for JSON.
+	Fates any `json:"fates,omitempty"`
 }
 
 // Button is a command with its words.
@@ -36,7 +38,9 @@ func (v *View) Report() *Report {
 		Next: buttonOf(v.Next), Leave: buttonOf(v.Leave), Facts: v.facts()}
 	links := slices.Concat(v.Why, []ui.Say{v.Return}, v.WhatIf, []ui.Say{v.Fold}, Menu(v))
 	if v.Sheet == Records {
-		links = append(links, v.Follow...)
+		if r.Fates, links = v.fates.report(), v.Follow; !v.fates.IsHome {
+			links = append(links, ui.Say{Line: Records.Line(), Name: v.Say("ui.close")})
+		}
 	}
 	for _, link := range links {
 		if link.Line != "" {

@@ -12,7 +12,6 @@ import (
 
 // drawSheet draws what the reader has opened, under a title that closes it.
 func (v *View) drawSheet(k ui.Kit, b draw.Box) {
-	const titleRow, iconSize = 40, 14
 	if ground(k, b); v.Sheet == List { // its link closes it
 		v.drawAround(k, b.Inset(gap/2))
 		return
@@ -28,9 +27,6 @@ func (v *View) drawSheet(k ui.Kit, b draw.Box) {
 		case Faults:
 			name = v.Say("steps.faults")
 			drawButtons(k, body, v.WhatIf)
-		case Records:
-			name = v.Say("steps.records")
-			drawButtons(k, body, v.Follow)
 		case More:
 			name = v.Say("steps.more")
 			drawButtons(k, body, Menu(v))
@@ -38,11 +34,19 @@ func (v *View) drawSheet(k ui.Kit, b draw.Box) {
 			name = v.Say("steps.terms")
 			drawDefinitions(k, body, v.definitions())
 		}
-		icon, words := title.CutRight(iconSize, gap)
-		k.TextIn(words, name, k.T.Words(theme.Lead).Bold())
-		k.Icon(ui.Cross, icon.Mid(), iconSize, k.T.Ink)
-		press(k, title.Pad(-margin, 0), ui.Say{Line: v.Sheet.Line(), Name: v.Say("ui.close")})
+		v.drawTitle(k, title, name)
 	})
+}
+
+const titleRow = 40
+
+func (v *View) drawTitle(k ui.Kit, row draw.Box, name string) {
+	const iconSize = 14
+	icon, words := row.CutRight(iconSize, gap)
+	if k.TextIn(words, name, k.T.Words(theme.Lead).Bold()); !v.fates.IsHome {
+		k.Icon(ui.Cross, icon.Mid(), iconSize, k.T.Ink)
+		press(k, row.Pad(-margin, 0), ui.Say{Line: v.Sheet.Line(), Name: v.Say("ui.close")})
+	}
 }
 
 // definitions explains each underlined term of the turn, in markup.

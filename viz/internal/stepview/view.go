@@ -160,6 +160,7 @@ type View struct {
 	IsMoving bool
 
 	traffic Traffic
+	fates   Fates
 	front   *View   // see Behind
 	motion  *Motion // that leads here
 
@@ -184,7 +185,10 @@ func (v *View) Draw(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 func (v *View) drawIn(k ui.Kit, area draw.Box, p plan, picture func(draw.Box)) {
 	front := cmp.Or(v.front, v)
 	opened := v.Sheet != NoSheet && (v.Sheet != List || p.diagram.Empty())
-	v.tokens, v.spare, v.endsHeight = nil, 0, 0
+	if v.tokens, v.spare, v.endsHeight = nil, 0, 0; v.Sheet == Records {
+		v.drawFates(k, area, picture)
+		return
+	}
 	if !opened || p.sheet == p.diagram {
 		v.drawPicture(k, area, p, picture)
 	}

@@ -132,7 +132,7 @@ func checkAccident(t *testing.T, r *player.Run, told *turns.Told) bool {
 	} {
 		isOwn := func(o *conversation.Turn) bool {
 			return is(o) && slices.ContainsFunc(o.Records.Named, func(r conversation.Record) bool {
-				return r.Text() == told.Followed.Text() && r.Timestamp == told.Followed.Timestamp
+				return r.ID == told.Followed.ID
 			})
 		}
 		hadIt := what == "write" && told.Followed.Offset >= 0 || slices.ContainsFunc(told.Turns,
@@ -169,4 +169,18 @@ func checkNecessaryMoves(t *testing.T, r *player.Run, told *turns.Told) {
 				harm.Kind)
 		}
 	}
+}
+
+func TestWhyFollowsTheHarmThatTheSentenceNames(t *testing.T) {
+	s, err := app.New(app.Options{Lessons: []app.Source{source(t, "machine-two-sites")},
+		Texts: assets.Texts})
+	require.NoError(t, err)
+	g := game{keys: "#v=13&lesson=machine-two-sites", moves: strings.Fields("800ms cut~a-to-b 3s " +
+		"heal~a-to-b 3s cut~a-to-b 3s off~cluster:1 2s fail-over~cluster:2 5s100ms")}
+	_, told := g.play(t, s)
+	assert.Equal(t, "#8", told.Followed.Value, "billing has repeated #8, #9 and #10")
+
+	g.moves = append(g.moves, "20s")
+	_, told = g.play(t, s)
+	assert.Equal(t, "#11", told.Followed.Value, "what had not crossed is stranded")
 }

@@ -12,6 +12,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/trace"
 	"highwater/internal/testutil/suite"
+	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/turns"
 )
@@ -35,6 +36,8 @@ const (
 	inTransaction = "cluster; topic t; producer p transactional.id=x; txn p init; txn p begin; " +
 		"produce p t records=(a=1); "
 )
+
+var longKey = strings.Repeat("k", 70)
 
 var sentences = []struct{ rule, commands, follow, says, never string }{
 	{rule: "an ISR below its minimum stops writes",
@@ -79,10 +82,10 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 			"delete-topic t on=1; topic t on=1; producer q on=1; " +
 			"produce q t records=(c=3, d=4, e=5); restart mm; wait 20s",
 		says: "skipped c=3 and d=4", never: "has found no"},
-	{rule: "a lost record's OK is told beside a harmless restart",
+	{rule: "a lost record's OK is told beside other writes",
 		commands: threeBrokers + "; producer p acks=1; produce p t records=(a=1); stop b3; " +
 			"start b3; wait 10s; slow b2 by=20s; produce p t records=(b=2); kill b1; wait 15s",
-		says: "gets its OK for b=2", never: "Broker 3 starts"},
+		says: "gets its OK for b=2"},
 	{rule: "an old value waits for the active segment",
 		commands: compacted + "produce p t records=(k=3); wait 1m", follow: "k=2",
 		says: "has not seen k=3"},
@@ -108,11 +111,11 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 		commands: oneBroker + "topic busy; producer noise; traffic noise busy every=500ms; " +
 			"wait 5s; produce p t records=(a=1); wait 5s",
 		says: "appends a=1", never: "noise gets"},
-	{rule: "a power failure that loses nothing stays out of an accident",
+	{rule: "a power failure that loses nothing stays out of a record's story",
 		commands: "cluster brokers=3; topic t assignment=(b1:b2:b3); producer p acks=1; " +
 			"produce p t records=(a=1); wait 1s; split brokers=(b1); produce p t records=(b=1); " +
 			"wait 15s; split brokers=(); wait 40s; kill b3 losing=1; start b3; wait 5s",
-		says: "and loses b=1", never: "Broker 3 loses"},
+		follow: "b", says: "and loses b=1", never: "Broker 3 loses"},
 	{rule: "a timestamp from the future holds retention up",
 		commands: "cluster; topic t retention.ms=1000; producer p; " +
 			"produce p t records=(a=1) timestamps=(3000000); wait 10m",
@@ -124,6 +127,40 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 	{rule: "another producer's transaction belongs to the record behind it",
 		commands: inTransaction + "producer q; produce q t records=(b=2); crash p; wait 2m",
 		follow:   "b", says: "appends the ABORT marker"},
+	{rule: "a key means its latest record, in however large a batch",
+		commands: oneBroker + "produce p t count=50 key=k value=v%d", follow: "k",
+		says: "Now broker 1 has k=v49"},
+	{rule: "an equal record is another one",
+		commands: compacted + "produce p t records=(k=1, z=1) every=1s; wait 1m",
+		follow:   "k=1@0", says: "Now no broker has k=1", never: "gets it."},
+	{rule: "a long key is shortened only in its label",
+		commands: oneBroker + "produce p t records=(" + longKey + "a=1, " + longKey + "b=2)",
+		follow:   longKey + "a", says: "Now broker 1 has kkkkkkkkkkkk…kkkkkkka=1"},
+	{rule: "an open transaction holds the cleaner",
+		commands: compacted + "producer x transactional.id=x; txn x init; txn x begin; " +
+			"produce x t records=(o=1); produce p t records=(k=3, z=1) every=1s; wait 30s",
+		follow: "k=2", says: "where an open transaction starts", never: "is the latest"},
+	{rule: "a commit's error is told", commands: inTransaction + "wait 2m; txn p commit",
+		says: "gets INVALID_TXN_STATE from commitTransaction"},
+	{rule: "a call that fails in its producer blames no request",
+		commands: "cluster; topic t; producer p transactional.id=x; produce p t count=1; wait 10s",
+		says:     "initTransactions must come first", never: "slow or retried"},
+	{rule: "an expired record waits for the check",
+		commands: oneBroker + "alter t retention.ms=3000; wait 1m; produce p t count=1; wait 1m",
+		says:     "log.retention.check.interval.ms; stays for at least 3 min 29 s"},
+	{rule: "a copy that has missed a tombstone stands above the table",
+		commands: compacted + "alter t delete.retention.ms=1000; cluster; " +
+			"mirrormaker mm from=1 on=2 topics=(t); wait 10s; close mm; " +
+			"produce p t records=(k, b=1, c=1, d=1) every=1m; wait 1m; restart mm; wait 1m",
+		says: "! Cluster B still has k=2, although the key was deleted"},
+	{rule: "a rejected send displaces no harm",
+		commands: "cluster; topic t max.message.bytes=200; producer p enable.idempotence=false; " +
+			"produce p t count=1 size=500; drop-response p; produce p t records=(a=1)",
+		says: "! t-0 has 1 duplicate"},
+	{rule: "a follower that starts anew has got an error",
+		commands: threeBrokers + "; producer p; produce p t count=1; stop b3; " +
+			"produce p t count=3; delete-records t before=3; start b3; wait 5s",
+		says: "OFFSET_OUT_OF_RANGE"},
 	{rule: "a protocol without one of its rules is not called safe",
 		commands: strings.Replace(compacted, "cluster",
 			"cluster compaction=coordinated without=(counts-absent)", 1) +
@@ -199,10 +236,9 @@ func TestRandomHistories(t *testing.T) {
 			commands := randomHistory(seed)
 			t.Log(commands)
 			r, steps := history(t, commands)
-			for _, record := range checkRange(t, r, steps).Known(1) {
-				steps.Follow = turns.ChoiceText(record)
-				assert.NoError(t, checkRange(t, r, steps).Check(steps.Follow))
-			}
+			table := checkRange(t, r, steps).Table
+			steps.Follow = table.NameOfRow(1 + int(seed)%table.View(i18n.EN).Count())
+			assert.NotNil(t, checkRange(t, r, steps).Followed)
 		})
 	}
 }

@@ -3,7 +3,6 @@ package turns
 import (
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"highwater/core/api"
@@ -15,6 +14,7 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/events"
+	"highwater/viz/internal/words/fates"
 )
 
 // NamesClusters reports whether a cluster stands for its brokers, as it does in the picture.
@@ -158,7 +158,7 @@ const recordsNamedMax = 4
 func (c *Told) records(t *conversation.Turn, all conversation.Records) string {
 	var names []string
 	for _, r := range all.Named {
-		isFollowed := c.Followed != nil && r.Text() == c.Followed.Text() && names == nil
+		isFollowed := c.Followed != nil && r.ID == c.Followed.ID && names == nil
 		isBrief := all.Count == 1 || r.Marker != "" || r.Tombstone || readable(r.Value)
 		if name := c.record(t, r); name != "" &&
 			(all.Count <= recordsNamedMax && isBrief || isFollowed) {
@@ -185,7 +185,7 @@ func (c *Told) records(t *conversation.Turn, all conversation.Records) string {
 	return events.List(c.texts, c.Lang, names)
 }
 
-// record is empty for one that has no readable key, or that stands for many.
+// record is empty for one that has no key, or that stands for many.
 func (c *Told) record(t *conversation.Turn, r conversation.Record) string {
 	key := "turn.record"
 	switch {
@@ -193,14 +193,14 @@ func (c *Told) record(t *conversation.Turn, r conversation.Record) string {
 		key = "turn.record-control"
 	case r.Marker != "":
 		key, r.Key = "turn.record-marker", r.Marker
-	case !readable(r.Key) || c.scale(t) > 1:
+	case r.Key == "" || c.scale(t) > 1:
 		return ""
 	case r.Tombstone:
 		key = "turn.record-tombstone"
 	case !readable(r.Value):
 		key = "turn.record-key"
 	}
-	return c.say(key, "key", r.Key, "value", r.Value)
+	return c.say(key, "key", fates.Label(r.Key), "value", r.Value)
 }
 
 // Offsets lists those of the records in a Fetch response, as 3–4, 7. It is empty for other turns.
@@ -225,8 +225,5 @@ func Offsets(t *conversation.Turn) string {
 
 // readable reports whether a key or a value can stand in a sentence, and stays text there.
 func readable(text string) bool {
-	const lengthMax = 24
-	letters := []rune(text)
-	return text != "" && len(letters) <= lengthMax && strconv.CanBackquote(text) &&
-		!slices.ContainsFunc(letters, func(r rune) bool { return !strconv.IsPrint(r) })
+	return text != "" && fates.Label(text) == text
 }

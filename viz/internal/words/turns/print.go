@@ -7,6 +7,7 @@ import (
 
 	"highwater/internal/base/markup"
 	"highwater/internal/model/conversation"
+	"highwater/internal/model/fate"
 	"highwater/internal/model/protocol"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
@@ -40,9 +41,22 @@ func (c *Told) Lines() (lines []string) {
 		}
 	}
 	if lines == nil {
-		return []string{c.say("turn.nothing")}
+		lines = []string{c.say("turn.nothing")}
+	}
+	if c.Table != nil && isHistory(c.run) {
+		lines = append(append(lines, ""), c.tableLines()...)
 	}
 	return lines
+}
+
+// tableLines prints the table of fates, or only the followed record's row.
+func (c *Told) tableLines() []string {
+	if c.Followed == nil {
+		return c.Table.View(c.Lang).Lines()
+	}
+	row := c.Table.words(c.Lang).View([]fate.Section{c.Table.SectionOf(c.Table.Row(c.Followed.ID))})
+	_, row.Notes = c.Table.Notes(c.Lang)
+	return row.Lines()
 }
 
 func (c *Told) lines(t *conversation.Turn, w *Words) []string {

@@ -9,6 +9,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/world"
 	"highwater/internal/model/conversation"
+	"highwater/internal/model/fate"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/damage"
 )
@@ -20,7 +21,8 @@ func (c *Told) ask(steps Range) (first int) {
 	c.drawsSites = r.ScreenAt(stop) == "mirror" || r.IsMachine() && len(end.Clusters) > 1
 	c.namesClusters = c.drawsSites && len(r.SceneAt(stop).Cast.Brokers) == 0
 	c.isChosen = steps.Follow != ""
-	q.Branch, q.Record, q.WithRest = steps.Branch, ParseChoice(steps.Follow), steps.Follow == ""
+	q.Branch, q.WithRest, q.WithMoves = steps.Branch, !c.isChosen, isHistory(r)
+	q.Walker = fate.NewWalker(end)
 	q.Harms = damage.Groups(conversation.HarmBetween(r.World(min(steps.First-1, steps.Last)), end))
 	if len(q.Harms) > 1 || c.account(end) == "" {
 		q.Harms = slices.DeleteFunc(q.Harms, isIntended)
@@ -33,32 +35,104 @@ func (c *Told) ask(steps Range) (first int) {
 		})
 	}
 	hasScene := len(r.Stops) > 0 && r.Lesson.History == nil
-	if hasScene && !r.Live() && (!r.Forked || q.Branch != nil) && q.Record == nil {
+	if hasScene && !r.Live() && (!r.Forked || q.Branch != nil) && !c.isChosen {
 		c.askScene(steps, r.SceneAt(stop).Name)
 	}
 	switch {
-	case q.Record != nil && !r.Live():
+	case c.isChosen:
 		q.Harms = damage.Groups(end.Damage())
-		return min(steps.First, max(r.SceneAt(stop).From+1, 1))
-	case q.Record != nil:
+		if row := c.Table.Find(steps.Follow, c.Table.isOwn); row != nil {
+			return c.askRow(steps, row)
+		}
 	case c.closingStop != nil:
 		q.Harms = nil // the scene has its own last words
-	case len(q.Harms) > 0 && (q.Harms[0][0].Kind != "reread" || q.Scene != nil || q.Branch != nil ||
-		end.Outcome().Stranded == 0):
-		q.Record, q.WithRest = conversation.ChoiceOf(&q.Harms[0][0]), q.Scene != nil ||
-			q.Branch != nil
-		q.WithMishaps = !r.Live()
+	case isHistory(r) && q.Branch == nil:
+		c.askHistory()
 	case q.Scene == nil && q.Branch == nil:
-		if q.Record = conversation.Waiting(end); q.Record == nil && c.account(end) != "" {
-			q.Record = conversation.Forgotten(end)
-		}
+		q.Record = c.harmedIn(end, steps.Last)
 		q.WithRest = q.Record == nil || !r.Live() // there every line is the reader's
+	case len(q.Harms) > 0:
+		q.Record = q.ChoiceOf(&q.Harms[0][0])
 	}
 	if r.Live() && q.Branch == nil {
 		first, q.Since = opening(r, steps, q)
 		return first
 	}
 	return steps.First
+}
+
+// choiceOf is a row's record, with the tombstones that some log has missed.
+func (c *Told) choiceOf(row *fate.Row) *conversation.Choice {
+	choice := &conversation.Choice{ID: row.ID}
+	for _, l := range c.Table.SectionOf(row).Logs {
+		for _, cell := range l.Cells(row) {
+			if cell.Missed != nil {
+				choice.Related = append(choice.Related, cell.Missed.ID)
+			}
+		}
+	}
+	return choice
+}
+
+// askRow follows a record from its call, or from the first move if that is earlier.
+func (c *Told) askRow(steps Range, row *fate.Row) (first int) {
+	r, q := c.run, &c.Question
+	if q.Record = c.choiceOf(row); !r.Live() {
+		return min(steps.First, row.Step, r.SceneAt(stopAt(r, steps.Last)).From+1)
+	}
+	moved := firstMove(r, steps)
+	q.Since = min(r.TimeAfter(moved).Add(-quietReach), row.At)
+	return min(max(r.Timeline.StepAt(q.Since), steps.First), row.Step)
+}
+
+// askHistory asks for all commands, and for the first record of each harm and each conflict.
+func (c *Told) askHistory() {
+	q := &c.Question
+	for _, group := range q.Harms {
+		q.Harmed = append(q.Harmed, q.ChoiceOf(&group[0]))
+	}
+	for i := range c.Table.Sections {
+		for _, conflict := range c.Table.Sections[i].Conflicts() {
+			q.Harmed = append(q.Harmed, c.choiceOf(conflict.Rows[0]))
+		}
+	}
+}
+
+// harmedIn is the record of the harm that a game's sentence names. Without one it is that of the
+// worst damage, or else one that is held up. It may be nil.
+func (c *Told) harmedIn(end *world.World, step int) *conversation.Choice {
+	q, named := &c.Question, ""
+	if game := c.game(); game != nil {
+		named = game.NamedHarm(end, c.run.Timeline, step)
+	}
+	var latest *world.Damage
+	for _, group := range q.Harms {
+		for i := range group {
+			if d := &group[i]; string(d.Kind) == named && (latest == nil || d.At > latest.At) {
+				latest = d
+			}
+		}
+	}
+	switch stranded, waiting := q.Stranded(end), q.Waiting(end); {
+	case latest != nil:
+		return q.ChoiceOf(latest)
+	case named == "stranded" && stranded != nil:
+		return stranded
+	case len(q.Harms) > 0 && (named != "waiting" || waiting == nil):
+		return q.ChoiceOf(&q.Harms[0][0])
+	case waiting == nil && c.account(end) != "":
+		return q.Forgotten(end)
+	default:
+		return waiting
+	}
+}
+
+// game is that of a machine or a level, or nil.
+func (c *Told) game() *lesson.Game {
+	if len(c.run.Stops) == 0 {
+		return nil
+	}
+	return c.run.Stops[len(c.run.Stops)-1].Game
 }
 
 // isIntended reports whether records are read again because somebody has asked for that.
@@ -107,25 +181,31 @@ func (c *Told) askScene(steps Range, name string) {
 // quietReach is how much of a running clock is told before the first move, or without any.
 const quietReach = 3 * api.Second
 
+// firstMove is the step before the reader's first move on a running clock, or else the last.
+func firstMove(r *player.Run, steps Range) int {
+	for _, entry := range r.Timeline.Journal().Lines {
+		if !entry.RunOn && steps.First-1 <= entry.At && entry.At < steps.Last &&
+			(r.IsMachine() || !strings.HasPrefix(entry.Text, "wait")) {
+			return entry.At
+		}
+	}
+	return steps.Last
+}
+
 // opening is the step and the time from which to read a running clock: that of the reader's first
 // move, or of the followed record's sending if that is earlier.
 func opening(r *player.Run, steps Range, q *conversation.Question) (first int, at api.Time) {
-	moved := steps.Last
-	for _, entry := range slices.Backward(r.Timeline.Journal().Lines) {
-		if !entry.RunOn && steps.First-1 <= entry.At && entry.At < steps.Last &&
-			(r.IsMachine() || !strings.HasPrefix(entry.Text, "wait")) {
-			moved = entry.At
-		}
-	}
+	moved := firstMove(r, steps)
 	if at = r.TimeAfter(moved); q.Record == nil && moved < steps.Last {
 		return moved + 1, 0
 	}
 	if at = at.Add(-quietReach); q.Record != nil {
-		written, isKept := conversation.WrittenAt(r.World(moved), q.Record)
-		if isKept && written < max(at, r.TimeAfter(steps.First-1)) { // perhaps by the lesson itself
-			return sendingStep(r, written), written
-		} else if !isKept && (steps.Follow != "" || moved == steps.Last) {
+		switch kept := fate.NewLedger(q.Walker, r.World(moved)).Row(q.Record.ID); {
+		case kept == nil && moved == steps.Last:
 			return steps.First, 0
+		case kept != nil && api.FromMS(kept.Timestamp) < max(at, r.TimeAfter(steps.First-1)):
+			written := api.FromMS(kept.Timestamp) // perhaps by the lesson itself
+			return sendingStep(r, written), written
 		}
 	}
 	return max(r.Timeline.StepAt(at), steps.First), at

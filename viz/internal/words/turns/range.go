@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/event"
 	"highwater/internal/model/conversation"
+	"highwater/internal/model/fate"
 	"highwater/viz/internal/player"
 )
 
@@ -15,6 +16,10 @@ type Range struct {
 	Follow string
 	// Branch is set if the range is that of a "What if".
 	Branch *conversation.Branch
+	// IsWhole says that it is a whole lesson, whatever its scenes are.
+	IsWhole bool
+	// Fates is its table, or nil until that has been needed.
+	Fates *Fates
 }
 
 // RangeAt is what to step through from a moment: a figure's range, the scene around the moment, or
@@ -67,7 +72,7 @@ func concernsRecords(r *player.Run, first, last int) bool {
 	for step := first; step <= last; step++ {
 		for _, e := range r.Timeline.Step(step).Events {
 			if slices.Contains(kinds, e.Kind) &&
-				!conversation.IsInternal(r.World(last), e.Topic) {
+				!fate.IsInternal(r.World(last), e.Topic) {
 				return true
 			}
 		}

@@ -9,10 +9,10 @@ import (
 	"highwater/core/world"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
+	"highwater/internal/model/fate"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/incident"
 	"highwater/viz/internal/words/damage"
-	"highwater/viz/internal/words/events"
+	"highwater/viz/internal/words/fates"
 )
 
 // result says what a history has come to, and no more than its last world shows.
@@ -35,25 +35,17 @@ func (c *Told) result(t *conversation.Turn) (headline, explanation string) {
 			summary, cause = account, summary
 		}
 		say(summary, cause)
+	case o.Row == nil && c.account(w) == "":
+		say(c.findings(t)...)
 	case o.Caveat != nil && c.account(w) == "":
-		action, reason := c.stay(o.Caveat)
-		say(cmp.Or(c.textOf(o.Caveat, "-result", c.args(o.Caveat)), action), reason)
-	case o.Record != nil && o.Record.IsUncopied:
-		say(c.say("turn.result-uncopied", "records", c.records(t, t.Records),
-			"letter", cluster.Letter(o.Record.Holders[0].Cluster())),
-			c.say("turn.result-uncopied-basis"), c.account(w))
-	case c.isChosen && o.Record != nil && o.Record.HasFailed && o.Record.Leader != 0:
-		say(c.say("turn.result-failed-written"))
-	case c.isChosen && o.Record != nil:
+		say(c.caveat(o.Caveat))
 	case c.account(w) != "":
 		say(c.account(w))
-	case t.Stay != nil && o.Record == nil:
-		say(c.stay(t.Stay))
-	default:
-		say(c.standing(t)...)
+	case o.Row.Answer.Told == fate.Failed && isReadable(o):
+		say(c.say("turn.result-failed-written"))
 	}
-	if o.Record != nil {
-		say(c.whereabouts(t)...)
+	if o.Row != nil {
+		say(c.row(t)...)
 	}
 	for _, other := range c.Question.Harms {
 		isAlike := o.Harm != nil && other[0].Kind == o.Harm[0].Kind
@@ -69,22 +61,35 @@ func (c *Told) result(t *conversation.Turn) (headline, explanation string) {
 	return said[0], sentences(said[1:]...)
 }
 
-// standing sums up a world to which the conversation has added no damage.
-func (c *Told) standing(t *conversation.Turn) []string {
-	w := t.World
-	outcome := w.Outcome()
-	card := incident.Words{Texts: c.texts, Lang: c.Lang, World: w}.Card(&outcome, nil)
-	switch {
-	case !card.Harmless():
-		return append([]string{card.Headline + "."}, card.Causes[:min(len(card.Causes), 1)]...)
-	case len(w.Damage()) > 0:
-		return []string{c.say("turn.result-earlier"), c.standingHarm(w)}
-	case t.Event.Node != 0:
-		args := c.args(t)
-		return []string{c.say("turn.result-log", args...), c.say("turn.result-files", args...),
-			c.say("turn.result"), c.say("turn.result-basis")}
+func (c *Told) caveat(t *conversation.Turn) (headline, explanation string) {
+	action, reason := c.stay(t)
+	return cmp.Or(c.textOf(t, "-result", c.args(t)), action), reason
+}
+
+func (c *Told) fateWords() fates.Words {
+	return fates.Words{Table: c.Fates, Texts: c.texts, Lang: c.Lang}
+}
+
+// findings has the first of what stands above the table of fates. It gives no all-clear.
+func (c *Told) findings(t *conversation.Turn) (said []string) {
+	const notesMax = 3
+	notes := c.fateWords().Findings(c.Question.Harms, c.Fates.Sections(nil))
+	if caveat := t.Outcome.Caveat; caveat != nil && len(c.Question.Harms) == 0 {
+		headline, explanation := c.caveat(caveat)
+		said = []string{headline, explanation}
 	}
-	return []string{c.say("turn.result"), c.say("turn.result-basis")}
+	for _, note := range notes[:min(len(notes), notesMax)] {
+		if said = append(said, note.Text); len(said) == 1 {
+			said = append(said, note.Detail)
+		}
+	}
+	if said == nil {
+		said = []string{c.say("turn.result")}
+	}
+	if len(notes) == 0 || len(notes) > notesMax {
+		said = append(said, c.say("turn.result-table"))
+	}
+	return said
 }
 
 func (c *Told) standingHarm(w *world.World) string {
@@ -97,11 +102,8 @@ func (c *Told) standingHarm(w *world.World) string {
 
 // account is what a game says of its accident: a level's broken promise, or a machine's bad row.
 func (c *Told) account(w *world.World) string {
-	if len(c.run.Stops) == 0 || c.Question.Branch != nil || c.isChosen {
-		return ""
-	}
-	game := c.run.Stops[len(c.run.Stops)-1].Game
-	if game == nil {
+	game := c.game()
+	if game == nil || c.Question.Branch != nil || c.isChosen {
 		return ""
 	}
 	rows := game.Rows(w, c.run.Timeline, string(c.Lang))
@@ -119,36 +121,6 @@ func (c *Told) account(w *world.World) string {
 		}
 	}
 	return ""
-}
-
-// whereabouts says who has the followed record, what a consumer gets, and what holds it there.
-func (c *Told) whereabouts(t *conversation.Turn) []string {
-	at, records := t.Outcome.Record, c.records(t, t.Records)
-	if records == c.say("turn.record-unnamed") {
-		records = c.say("turn.record-this")
-	}
-	standing := c.say("turn.where-"+string(at.Standing), "records", records,
-		"leader", c.name(t, at.Leader, "-gen"))
-	if at.Standing == conversation.Gone || at.Standing == conversation.OnlyRemote {
-		return []string{standing}
-	}
-	holders := c.nodeNames(t, at.Holders)
-	if t.Stay != nil {
-		_, reason := c.stay(t.Stay)
-		standing = sentences(standing, reason)
-	} else if at.Standing == conversation.Readable && t.Outcome.Harm != nil {
-		if standing = ""; t.Outcome.Harm[0].Kind == "resurrected" {
-			standing = c.say("turn.where-revived", "leader", c.name(t, at.Leader, "-gen"))
-		} else if harm := &t.Outcome.Harm[0]; harm.Kind == "lost" && slices.ContainsFunc(at.Holders,
-			func(id api.NodeID) bool {
-				return cluster.Up(t.World, id) &&
-					id.Cluster() == harm.Cluster
-			}) {
-			standing = c.say("turn.where-regained")
-		}
-	}
-	return []string{c.say("turn.where-held", "nodes", events.List(c.texts, c.Lang, holders),
-		"n", len(holders), "records", records), standing}
 }
 
 func (c *Told) nodeNames(t *conversation.Turn, nodes []api.NodeID) (names []string) {

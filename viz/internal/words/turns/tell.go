@@ -1,18 +1,16 @@
 package turns
 
 import (
-	"errors"
-	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/world"
 	"highwater/internal/model/conversation"
+	"highwater/internal/model/fate"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/words/fates"
 )
 
 // Told is a conversation with its words. Turns are worded on demand, so Lang may be changed.
@@ -20,6 +18,8 @@ type Told struct {
 	*conversation.Conversation
 	Question conversation.Question
 	Lang     i18n.Lang
+	// Table is nil unless this is a history, or the reader has chosen a record.
+	Table *Fates
 
 	run   *player.Run
 	texts *i18n.Texts
@@ -39,13 +39,16 @@ type Told struct {
 func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range,
 	goOn func(percent int) bool) *Told {
 	c := &Told{Lang: lang, run: r, texts: r.Reworded(texts)}
+	if c.Table = steps.Fates; c.Table == nil &&
+		(steps.Follow != "" || isHistory(r) && steps.Branch == nil) {
+		if c.Table = ReadFates(texts, r, steps, goOn); c.Table == nil {
+			return nil
+		}
+	}
 	first := c.ask(steps)
-	from, to := max(c.Question.Since, r.TimeAfter(min(first-1, steps.Last))),
-		r.TimeAfter(steps.Last)
+	from := max(c.Question.Since, r.TimeAfter(min(first-1, steps.Last)))
 	c.Conversation = conversation.Read(r.Timeline, first, steps.Last, c.Question,
-		func(at api.Time) bool {
-			return goOn == nil || goOn(int(100*max(at-from, 0)/max(to-from, 1)))
-		})
+		percentOf(from, r.TimeAfter(steps.Last), goOn))
 	if c.Conversation == nil {
 		return nil
 	}
@@ -66,67 +69,33 @@ func (c *Told) Branch(head player.Playhead, f conversation.Fault) (player.Playhe
 	return head, Range{First: b.Step + 1, Last: b.Timeline.Len(), Branch: b}, nil
 }
 
-// ParseChoice reads KEY[=VALUE][@OFFSET]. It returns nil for the empty text.
-func ParseChoice(text string) *conversation.Choice {
-	if text == "" {
-		return nil
+// NameAt names the record at an offset of a replica, or the one that was there.
+func NameAt(w *world.World, node api.NodeID, tp api.TP, offset int64) string {
+	q := conversation.Question{Walker: fate.NewWalker(w)}
+	if list := q.RecordsIn(w, node, tp, offset, offset); len(list) > 0 {
+		return fate.ExactName(w, list[0].ID)
 	}
-	if i := strings.LastIndex(text, "@"); i >= 0 {
-		if offset, err := strconv.ParseInt(text[i+1:], 10, 64); err == nil {
-			return &conversation.Choice{Text: text[:i], Offset: max(offset, -1)}
-		}
-	}
-	return &conversation.Choice{Text: text, Offset: -1}
-}
-
-// ChoiceText names a record as ParseChoice reads it.
-func ChoiceText(r conversation.Record) string {
-	text := ""
-	if readable(r.Key) && (r.Tombstone || readable(r.Value)) {
-		text = r.Text()
-	} else if readable(r.Key) {
-		text = r.Key
-	}
-	if r.Offset < 0 && !strings.Contains(text, "@") {
-		return text
-	}
-	return text + "@" + strconv.FormatInt(r.Offset, 10)
-}
-
-// ChoiceAt names the record at an offset of a replica, or the one that was there.
-func ChoiceAt(w *world.World, node api.NodeID, tp api.TP, offset int64) string {
-	var gone conversation.Record
-	gone.Offset = offset
-	return ChoiceText(append(conversation.RecordsIn(w, node, tp, offset, offset), gone)[0])
+	return fate.ExactName(w, q.Walker.At(node.Cluster(), tp, offset))
 }
 
 // Check returns an error that lists some known records, if the reader has asked for an unknown one.
 func (c *Told) Check(follow string) error {
-	const listed, quotedMax = 5, 40
 	if follow == "" || c.Followed != nil {
 		return nil
 	}
-	var known []string
-	for _, r := range c.Known(listed) {
-		known = append(known, ChoiceText(r))
-	}
-	key := "turn.unknown-record"
-	if known == nil {
-		key += "-none"
-	}
-	return errors.New(c.say(key, "record", fmt.Sprintf("%.*q", quotedMax, follow),
-		"list", strings.Join(known, ", ")))
+	return c.Table.unknown(c.Lang, follow)
 }
 
-// Name is a record's key and value for a sentence, or "" if they cannot stand in one.
+// Name is a record's key and value for a sentence, or "" if it has no key.
 func Name(r conversation.Record) string {
 	switch {
-	case !readable(r.Key):
+	case r.Key == "":
 		return ""
 	case r.Tombstone || readable(r.Value):
+		r.Key = fates.Label(r.Key)
 		return "`" + r.Text() + "`"
 	}
-	return "`" + r.Key + "`"
+	return "`" + fates.Label(r.Key) + "`"
 }
 
 // Heading is the question about a record, or empty if the conversation tells more than that.

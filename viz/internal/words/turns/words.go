@@ -12,6 +12,7 @@ import (
 	"highwater/core/world"
 	"highwater/internal/base/markup"
 	"highwater/internal/model/conversation"
+	"highwater/internal/model/fate"
 	"highwater/internal/model/protocol"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/words/events"
@@ -67,6 +68,10 @@ func (c *Told) Words(t *conversation.Turn) Words {
 		w.Headline = story.Sentence(c.texts, c.Lang, t.World, t.Event)
 	case t.Name == conversation.Consume && c.Question.Scene != nil && repeatsKey(t.Records):
 		w.Explanation = sentences(w.Explanation, c.say("turn.last-values"))
+	case t.Name == conversation.RemoveSegment && c.Question.Scene == nil && t.Repeats == 0 &&
+		policyOf(t) == "delete":
+		w.Explanation = sentences(w.Explanation, c.say("turn.check-interval",
+			"span", t.World.Broker(t.From).Config.RetentionCheckMS))
 	case t.Name == conversation.Drop && t.Others.Count > 0:
 		w.Explanation = sentences(w.Explanation, c.say("turn.drop-others", args...))
 	}
@@ -231,7 +236,7 @@ func conditionsOf(t *conversation.Turn) (list []string) {
 func (c *Told) args(t *conversation.Turn) []any {
 	args := []any{"records", c.records(t, t.Records), "others", c.records(t, t.Others),
 		"span", rounded(t.Span), "value", t.Test.Value, "limit", t.Test.Limit, "added",
-		t.Test.Added}
+		t.Test.Added, "error", fate.ErrorName(t.Event.Code, t.Event.Why)}
 	for _, n := range t.Numbers {
 		args = append(args, n.Name, n.Value)
 	}

@@ -1,0 +1,174 @@
+package fate
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/broker"
+	"highwater/core/event"
+	"highwater/core/log"
+	"highwater/core/record"
+	"highwater/core/why"
+	"highwater/core/world"
+)
+
+// closeLogs reads from the last world what each log has, and what holds it there.
+func (l *Ledger) closeLogs(end *world.World) {
+	for b := range end.AllBrokers() {
+		for _, own := range b.Replicas {
+			id := replicaID{broker: b.ID, TP: own.TP()}
+			present := l.written(end, id, 0, math.MaxInt64, 0)
+			if present == nil {
+				continue
+			}
+			judge(present, own.Log)
+			for _, hold := range b.Holds(end.Now, own) {
+				for _, held := range l.logOf[id].between(hold.Offsets[0], hold.Offsets[0]+1) {
+					if held.Hold = &hold; hold.Others != nil {
+						held.Successor = l.logOf[id].rowAt(hold.Others[0])
+					}
+				}
+			}
+		}
+	}
+	slices.SortStableFunc(l.table.logs, func(a, b *replica) int {
+		return cmp.Or(cmp.Compare(a.broker.Cluster(), b.broker.Cluster()), a.TP.Compare(b.TP),
+			cmp.Compare(a.broker, b.broker))
+	})
+	l.commitFollowers(end)
+	l.compareLogs(end)
+}
+
+// judge gives each record of a log the state in which a consumer would find it.
+func judge(present []*write, l *log.Log) {
+	isGiven := map[int64]bool{}
+	world.Poll(l, true, l.LogStart, func(r *record.Record) bool {
+		isGiven[r.Offset] = true
+		return true
+	})
+	aborted := l.CollectAborted(0, l.LogStart, l.EndOffset)
+	for _, w := range present {
+		switch {
+		case w.Offset < l.LogStart:
+			w.IsOnDisk = true
+			continue
+		case isGiven[w.Offset], w.row.Marker != "" && w.Offset < l.HW:
+			w.State = Readable
+		case w.Offset >= l.HW:
+			w.State = Uncommitted
+		case w.Offset >= l.LastStableOffset() && !isAborted(l, aborted, w.Offset):
+			w.State = Undecided
+		case l.OnlyRemote(w.Offset) && w.row.ProducerID < 0: // the poll has stopped at a gap
+			w.State = Readable
+		default:
+			w.State = Aborted
+		}
+		w.Removal, w.Successor, w.IsRemote = nil, nil, l.OnlyRemote(w.Offset)
+	}
+}
+
+func isAborted(l *log.Log, aborted []log.AbortedTxn, offset int64) bool {
+	s := l.Holding(offset)
+	b := s.Batch(s.Find(offset))
+	return b.Transactional() && slices.ContainsFunc(aborted, func(t log.AbortedTxn) bool {
+		return t.ProducerID == b.ProducerID && t.FirstOffset <= offset && offset <= t.LastOffset
+	})
+}
+
+// commitFollowers takes a record for committed if any replica knows that. A follower learns the
+// high watermark only with its next fetch, which is no fate of the record.
+func (l *Ledger) commitFollowers(end *world.World) {
+	type placed struct {
+		Place
+		row    *Row
+		offset int64
+	}
+	isCommitted := map[placed]bool{}
+	for _, r := range l.table.logs {
+		for _, w := range r.byOffset {
+			if w.State != Uncommitted {
+				isCommitted[placed{Place: r.place(), row: w.row, offset: w.Offset}] = true
+			}
+		}
+	}
+	for _, r := range l.table.logs {
+		leader, _ := end.ActiveLeader(r.broker.Cluster(), r.TP)
+		if leader == r.broker || r.in(end) == nil {
+			continue
+		}
+		informed := r.in(end).Log.Clone()
+		for _, w := range r.between(informed.HW, informed.EndOffset) {
+			if !isCommitted[placed{Place: r.place(), row: w.row, offset: w.Offset}] {
+				break
+			}
+			informed.SetHW(w.Offset + 1)
+		}
+		if informed.HW > r.in(end).Log.HW {
+			judge(slices.DeleteFunc(slices.Clone(r.byOffset),
+				func(w *write) bool { return !w.IsThere() }), informed)
+		}
+	}
+}
+
+// compareLogs completes the cells that depend on another log.
+func (l *Ledger) compareLogs(end *world.World) {
+	type placed struct {
+		Place
+		row *Row
+	}
+	deletedBy, startMovedBy := map[*Row]*Row{}, map[placed]*event.Event{}
+	for _, r := range l.table.logs {
+		for _, w := range r.byOffset {
+			if w.Removal != nil && w.Successor != nil && w.Successor.Tombstone {
+				deletedBy[w.row] = w.Successor
+			} else if w.Removal != nil && w.Removal.Why != why.LeaderStartMoved &&
+				w.Removal.Kind != event.RecordRemoved {
+				startMovedBy[placed{r.place(), w.row}] = w.Removal
+			}
+		}
+	}
+	for _, r := range l.table.logs {
+		leader, _ := end.ActiveLeader(r.broker.Cluster(), r.TP)
+		isSettled := r.isSettled(end)
+		for _, w := range r.byOffset {
+			if cause := startMovedBy[placed{r.place(), w.row}]; cause != nil && w.Removal != nil &&
+				w.Removal.Why == why.LeaderStartMoved { // a follower has only followed that
+				w.Removal = cause
+			}
+			if by := deletedBy[w.row]; by != nil && w.IsThere() && w.Successor == nil &&
+				r.of[by] == nil && by.Step > 0 && !w.row.Tombstone {
+				w.Missed = by
+			}
+			if w.Hold != nil && !isSettled {
+				w.Hold.Event.Time = 0
+			} else if w.Hold != nil && leader != r.broker && r.in(end).Log.Config.Delete {
+				w.followTime(l.logOf[replicaID{broker: leader, TP: r.TP}])
+			}
+		}
+	}
+}
+
+// isSettled reports whether only time will change a log. Otherwise no hold's end is known: a write
+// may be under way, or the replica may have yet to catch up.
+func (r *replica) isSettled(end *world.World) bool {
+	_, leader := end.ActiveLeader(r.broker.Cluster(), r.TP)
+	own := r.in(end)
+	return own != nil && leader != nil && end.Broker(r.broker).Life.Phase == broker.Running &&
+		own.LeaderEpoch == leader.LeaderEpoch && slices.Contains(leader.ISR, r.broker) &&
+		own.Log.EndOffset == leader.Log.EndOffset && own.Log.LogStart >= leader.Log.LogStart &&
+		leader.Log.LastStableOffset() == leader.Log.EndOffset && len(end.Traffic) == 0 &&
+		!slices.ContainsFunc(end.Producers, func(p *world.Producer) bool { return p.Pending() > 0 })
+}
+
+// followTime lets a follower's hold end no later than its leader's, whose log start it takes over.
+func (w *write) followTime(leader *replica) {
+	var until api.Time
+	for _, own := range leader.between(w.Offset, w.Offset+1) {
+		if own.Hold != nil && own.IsThere() {
+			until = own.Hold.Event.Time
+		}
+	}
+	w.Hold.Event.Time = min(w.Hold.Event.Time, until)
+}

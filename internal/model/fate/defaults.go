@@ -1,0 +1,75 @@
+package fate
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/line"
+	"highwater/core/trace"
+)
+
+// Default is a setting whose default differs here from Kafka's. Released files depend on ours.
+type Default struct {
+	// Verb is the command that takes it.
+	Verb              string
+	Name, Kafka, Ours string
+	// matters lists the events without which it has no effect.
+	matters []event.Kind
+}
+
+var defaults = []Default{
+	{Verb: "cluster", Name: "auto.leader.rebalance.enable", Kafka: "true", Ours: "false",
+		matters: []event.Kind{event.LeaderChanged, event.Reassigned}},
+	{Verb: "consumer", Name: "group.protocol", Kafka: "classic", Ours: "consumer",
+		matters: []event.Kind{event.MemberJoined}},
+}
+
+// In returns a command with Kafka's value, if it takes the setting and leaves it unset.
+func (d Default) In(command string) string {
+	l, err := line.Parse(command)
+	if err != nil || l.Verb != d.Verb || strings.Contains(command, d.Name) {
+		return command
+	}
+	return command + " " + d.Name + "=" + d.Kafka
+}
+
+// DecidingDefaults plays a whole timeline again with each of Kafka's defaults, and lists those that
+// change its table. goOn is as in Read.
+func (t *Table) DecidingDefaults(tl *trace.Timeline, goOn func(api.Time) bool) (list []Default) {
+	for _, d := range defaults {
+		entries := slices.Clone(tl.Journal().Lines)
+		for i := range entries {
+			entries[i].Text = d.In(entries[i].Text)
+		}
+		if slices.Equal(entries, tl.Journal().Lines) || !d.canMatter(tl) {
+			continue
+		}
+		p := trace.NewPlayer(tl, 0)
+		for _, entry := range entries {
+			// A command that is no longer possible, such as an election, shows in the table or not.
+			_ = p.Again(entry, trace.StepsMax)
+		}
+		if len(p.World().Members) < len(t.World.Members) { // its other settings rule that value out
+			continue
+		}
+		other := Read(p.Timeline(), 1, p.Len(), goOn)
+		if other == nil {
+			return nil
+		} else if !t.IsLike(other) {
+			list = append(list, d)
+		}
+	}
+	return list
+}
+
+func (d Default) canMatter(tl *trace.Timeline) bool {
+	for step := 1; step <= tl.Len(); step++ {
+		if slices.ContainsFunc(tl.Step(step).Events,
+			func(e event.Event) bool { return slices.Contains(d.matters, e.Kind) }) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,157 @@
+package fate_test
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/trace"
+	"highwater/core/world"
+	"highwater/internal/model/fate"
+)
+
+// play runs commands, with semicolons between them.
+func play(t testing.TB, commands string) (*trace.Timeline, *fate.Table) {
+	p := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
+	for command := range strings.SplitSeq(commands, ";") {
+		require.NoError(t, p.Do(strings.TrimSpace(command), trace.StepsMax), command)
+	}
+	return p.Timeline(), fate.Read(p.Timeline(), 1, p.Len(), nil)
+}
+
+func TestARunNeverHidesAnotherFate(t *testing.T) {
+	_, table := play(t, "cluster brokers=3; topic t replicas=3; "+
+		"producer p enable.idempotence=false; produce p t count=20; drop-response p; "+
+		"produce p t count=1; produce p t count=30")
+	section := table.Sections(nil)[0]
+	var lengths []int
+	for _, line := range section.Lines {
+		lengths = append(lengths, len(line))
+	}
+	assert.Equal(t, []int{20, 1, 30}, lengths)
+	assert.Equal(t, []string{"duplicated"}, section.Lines[1][0].Harms)
+	assert.Len(t, section.Logs, 1, "the followers only have yet to learn the high watermark")
+}
+
+func TestAnEqualRecordOfAnotherTopicIsAnotherRow(t *testing.T) {
+	_, table := play(t, "cluster brokers=3; topic orders assignment=(b1:b2); "+
+		"topic audit assignment=(b3); producer p acks=1; cut b1 b2; send p orders records=(a=1); "+
+		"send p audit records=(a=1); wait 1s; kill b1; wait 20s; heal b1 b2; start b1; wait 20s")
+	lost, kept, sections := table.Rows[0], table.Rows[1], table.Sections(nil)
+	assert.Equal(t, []string{"lost"}, lost.Harms)
+	assert.Empty(t, sections[0].Holders(lost))
+	assert.Empty(t, kept.Harms)
+	assert.Equal(t, "@p/1/1", table.Name(lost), "a=1@0 fits both")
+}
+
+func TestOnlyADefaultThatDecidesIsNamed(t *testing.T) {
+	const (
+		reads = "cluster; topic t; producer p; produce p t count=5; " +
+			"consumer c t group=g auto.offset.reset=earliest "
+		slowly  = "processing=5s max.poll.interval.ms=10000; wait 1m"
+		returns = "cluster brokers=2; topic t assignment=(b1:b2) cleanup.policy=compact " +
+			"segment.ms=1000 delete.retention.ms=1000 min.cleanable.dirty.ratio=0.01; producer " +
+			"p; " +
+			"produce p t records=(a=1); stop b1; produce p t records=(%s) every=1m; start b1; " +
+			"wait 10m; consume c t"
+	)
+	for commands, want := range map[string]string{
+		reads + "; wait 1m": "",
+		reads + slowly:      "group.protocol",
+		reads + "group.protocol=consumer " + slowly: "",
+		fmt.Sprintf(returns, "b=1"):                 "",
+		fmt.Sprintf(returns, "b=1, b=2, b=3, b=4"):  "",
+		fmt.Sprintf(returns, "a, b=1, c=1, d=1"):    "auto.leader.rebalance.enable",
+	} {
+		tl, table := play(t, commands)
+		var named string
+		for _, d := range table.DecidingDefaults(tl, nil) {
+			named += d.Name
+		}
+		assert.Equal(t, want, named, commands)
+	}
+}
+
+func TestAnIdleProducerHasRefreshedItsMetadata(t *testing.T) {
+	_, table := play(t, "cluster; topic t partitions=2; producer p; produce p t "+
+		"records=(alice=1); "+
+		"alter t partitions=5; wait 1h; produce p t records=(alice)")
+	assert.EqualValues(t, 1, table.Rows[0].Partition.Index)
+	assert.EqualValues(t, 4, table.Rows[1].Partition.Index)
+
+	_, table = play(t, "cluster brokers=2; topic t assignment=(b1:b2); producer p acks=0; "+
+		"produce p t count=1; wait 1s; stop b1; start b1; wait 1h; produce p t count=1; wait 1s")
+	assert.EqualValues(t, 1, table.Rows[1].Offset)
+}
+
+var exceptions = map[errcode.Code]string{errcode.InvalidTimestamp: "InvalidTimestampException",
+	errcode.InvalidRecord:   "(?i)invalid ?record",
+	errcode.MessageTooLarge: "RecordTooLargeException",
+	errcode.PolicyViolation: "PolicyViolationException",
+	errcode.InvalidTxnState: "InvalidTxnStateException"}
+
+// Each file has commands, and under each what a Java client got from one broker of Kafka 4.2.0.
+func TestTheTableHasWhatKafkaAnswered(t *testing.T) {
+	files, err := filepath.Glob("testdata/*.txt")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		var commands, answers, failures []string
+		reads := map[string][]string{}
+		for _, block := range regexp.MustCompile(`(?m)^\d+s > `).Split(string(text), -1)[1:] {
+			command, result, _ := strings.Cut(strings.TrimSpace(block), "\n")
+			commands = append(commands, command)
+			switch words := strings.Fields(command); {
+			case words[0] == "produce":
+				answers = append(answers, strings.Split(result, "\n")...)
+			case words[0] == "consume":
+				reads[words[1]] = strings.Fields(result)
+			case strings.Contains(result, "!!"):
+				failures = append(failures, result)
+			}
+		}
+		t.Run(file, func(t *testing.T) {
+			_, table := play(t, strings.Join(commands, ";"))
+			checkAnswers(t, table, answers, failures)
+			assert.Equal(t, reads, readsOf(table.World, table.Sections(nil)[0]))
+		})
+	}
+}
+
+func checkAnswers(t *testing.T, table *fate.Table, answers, failures []string) {
+	rows := slices.Concat(table.Sections(nil)[0].Lines...)
+	require.Len(t, rows, len(answers))
+	for i, row := range rows {
+		assert.Regexp(t, cmp.Or(exceptions[row.Answer.Code], fmt.Sprint("@", row.Offset, "$")),
+			answers[i])
+	}
+	others := slices.DeleteFunc(slices.Clone(table.Errors),
+		func(e fate.Error) bool { return e.Event.Kind == event.SendDone })
+	require.Len(t, others, len(failures))
+	for i, e := range others {
+		assert.Contains(t, failures[i], cmp.Or(exceptions[e.Event.Code], e.Event.Code.String()))
+	}
+}
+
+func readsOf(w *world.World, s fate.Section) map[string][]string {
+	reads := map[string][]string{}
+	for _, r := range s.Readers {
+		for _, row := range slices.Concat(s.Lines...) {
+			reads[w.Name(r.Client)] = append(reads[w.Name(r.Client)],
+				slices.Repeat([]string{fmt.Sprint(row.Text(), "@", row.Offset)}, r.Times(row))...)
+		}
+	}
+	return reads
+}

@@ -1,0 +1,231 @@
+package fate
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/trace"
+	"highwater/core/why"
+	"highwater/core/world"
+	"highwater/internal/base/decision"
+)
+
+// Ledger fills a Table during a replay, which may serve something else too. It has to be given
+// every happening in order, and keeps no world.
+type Ledger struct {
+	walk       *Walker
+	table      *Table
+	logOf      map[replicaID]*replica
+	rejections map[rejection]event.Event // the latest
+}
+
+type rejection struct {
+	client api.NodeID
+	topic  int32
+	code   errcode.Code
+}
+
+// reader is what a consumer has got from one partition.
+type reader struct {
+	Place
+	client api.NodeID
+	got    map[*Row]int
+	// isDirty says that one of its reads was with read_uncommitted.
+	isDirty bool
+}
+
+// NewLedger begins with the records that a world has.
+func NewLedger(walk *Walker, start *world.World) *Ledger {
+	l := &Ledger{walk: walk, table: &Table{byID: map[ID]*Row{}}, logOf: map[replicaID]*replica{},
+		rejections: map[rejection]event.Event{}}
+	for b := range start.AllBrokers() {
+		for _, r := range b.Replicas {
+			l.written(start, replicaID{broker: b.ID, TP: r.TP()}, 0, math.MaxInt64, 0)
+		}
+	}
+	for _, p := range start.Producers {
+		walk.Pending(start, p.ID, func(r Record) { l.row(r, p.Cluster).Answer.Told = Waiting })
+	}
+	return l
+}
+
+// row finds a record's row, or adds it.
+func (l *Ledger) row(r Record, cluster int) *Row {
+	t := l.table
+	if t.byID[r.ID] == nil {
+		t.byID[r.ID] = &Row{Record: r, Cluster: cluster, Answer: Answer{Told: Unknown}}
+		t.Rows = append(t.Rows, t.byID[r.ID])
+	}
+	return t.byID[r.ID]
+}
+
+// Row is what is known of a call so far, or nil.
+func (l *Ledger) Row(id ID) *Row { return l.table.byID[id] }
+
+// Note takes a happening, and the world after it.
+func (l *Ledger) Note(h *trace.Happening, w *world.World) {
+	for i := range h.Decisions {
+		switch d := &h.Decisions[i]; {
+		case IsInternal(w, d.Event.Topic):
+		case d.Verdict == decision.Sends:
+			row := l.row(l.walk.Sent(w, d), w.ClusterOf(d.Event.Node))
+			row.Step, row.At, row.Answer.Told = h.Step, h.At, Waiting
+		case d.Log != nil &&
+			(d.Event.Kind == event.ConsumerRead || d.Event.Kind == event.MemberFetched):
+			l.noteRead(w, d)
+		}
+	}
+	for i := range h.Events {
+		e := &h.Events[i]
+		if IsError(e) {
+			l.noteError(h, e)
+		} else if e.Kind == event.Refused {
+			l.rejections[rejection{client: e.Peer, topic: e.Topic, code: e.Code}] = *e
+		}
+		switch {
+		case e.Kind == event.ConfigWarning && !slices.Contains(l.table.Warnings, *e):
+			l.table.Warnings = append(l.table.Warnings, *e)
+		case e.Node.IsClient() && (e.Kind == event.ClientAppended || e.Kind == event.SendDone):
+			l.noteCall(w, e)
+		case e.Node.IsBroker() && e.Topic >= 0 && !IsInternal(w, e.Topic):
+			l.noteLog(w, h.Step, e)
+		}
+	}
+}
+
+// noteCall gives a row its partition or its answer.
+func (l *Ledger) noteCall(w *world.World, e *event.Event) {
+	switch row := l.table.byID[l.walk.InProducer(w, e.Node, e.A)]; {
+	case row == nil:
+	case e.Kind == event.ClientAppended:
+		row.Partition.Index = e.Part
+	case e.Code != errcode.None:
+		row.Answer = Answer{Told: Failed, Code: e.Code, Why: e.Why}
+	case w.Producer(w.Name(e.Node)).Client.Config.Acks == 0:
+		row.Answer = Answer{Told: Unacknowledged}
+	default:
+		row.Answer = Answer{Told: OK}
+	}
+}
+
+func (l *Ledger) reader(w *world.World, client api.NodeID, at Place) *reader {
+	m := w.MemberByID(client)
+	if m != nil && m.CopyOf != 0 { // it is one application
+		client = m.CopyOf
+	}
+	for _, r := range l.table.readers {
+		if r.client == client && r.Place == at {
+			return r
+		}
+	}
+	l.table.readers = append(l.table.readers,
+		&reader{Place: at, client: client, got: map[*Row]int{},
+			isDirty: m != nil && !m.Config.ReadCommitted})
+	return l.table.readers[len(l.table.readers)-1]
+}
+
+func (l *Ledger) noteRead(w *world.World, d *trace.Decision) {
+	e := &d.Event
+	by := l.reader(w, e.Node, Place{Cluster: e.Peer.Cluster(), TP: partitionOf(e)})
+	if c := w.Consumer(w.Name(e.Node)); c != nil && !c.Committed {
+		by.isDirty = true
+	}
+	l.walk.Log(by.Place, d.Log, e.From, e.To-1, func(r Record) {
+		if _, isGiven := slices.BinarySearch(d.Offsets, r.Offset); isGiven {
+			by.got[l.row(r, by.Cluster)]++
+		}
+	})
+}
+
+// IsError reports whether an event is an error that an application or an operator's command gets.
+func IsError(e *event.Event) bool {
+	switch e.Kind {
+	case event.SendDone, event.TxnCallDone, event.OffsetCommitted:
+		return e.Node.IsClient() && e.Code != errcode.None
+	case event.Refused: // a client asks again by itself after these two
+		return (e.Group != "" || e.Peer == 0 || !e.Node.IsBroker()) && !e.Node.IsMaker() &&
+			e.Msg == 0 && e.Code != errcode.OffsetNotAvailable &&
+			e.Code != errcode.UnstableOffsetCommit &&
+			(e.Why != why.GroupHasMembers || !e.Node.IsBroker())
+	}
+	return e.Kind == event.PollFailed || e.Kind == event.ConfigRefused
+}
+
+func (l *Ledger) noteError(h *trace.Happening, e *event.Event) {
+	for i := range l.table.Errors {
+		if old := &l.table.Errors[i].Event; old.Kind == e.Kind && old.Node == e.Node &&
+			old.Code == e.Code && old.Why == e.Why && old.Topic == e.Topic &&
+			(old.A == e.A || e.Kind == event.SendDone) {
+			l.table.Errors[i].Count++
+			return
+		}
+	}
+	next := Error{Event: *e, Count: 1}
+	if e.Kind == event.SendDone && (e.Why == why.FailDefinite || e.Why == why.FailRetries) {
+		next.Cause = l.rejections[rejection{client: e.Node, topic: e.Topic, code: e.Code}]
+	} else if !e.Node.IsClient() {
+		if h.Cause.Kind != event.CauseLine { // a broker's own work, of which nobody is told
+			return
+		}
+		next.Command, _, _ = strings.Cut(h.Cause.Line, " ")
+	}
+	l.table.Errors = append(l.table.Errors, next)
+}
+
+// Close completes the table from the last world. The Ledger must not be used again.
+func (l *Ledger) Close(end *world.World) *Table {
+	t := l.table
+	t.World = end
+	l.closeLogs(end)
+	l.addRoutes(end)
+	isCounted := map[api.TP]bool{}
+	for _, r := range t.logs {
+		if !isCounted[r.TP] {
+			isCounted[r.TP] = true
+			l.markHarms(end.DamagedRuns(r.TP))
+		}
+		for i := range end.Members { // a member that has got nothing has a column too
+			if m := &end.Members[i]; m.Cluster == r.broker.Cluster() && m.Topic == r.Topic {
+				l.reader(end, m.ID, r.place())
+			}
+		}
+	}
+	for _, row := range t.Rows {
+		sender, c := row.ID.Producer, &end.Clusters[row.Cluster]
+		if row.Answer.Told == Waiting && (end.Producer(end.Name(sender)).Client.Closed ||
+			l.walk.InProducer(end, sender, row.ID.Send) != row.ID) {
+			row.Answer.Told = Abandoned
+		}
+		if row.Partition.Index < 0 && c.Partition(row.Partition.Topic, 1) == nil {
+			row.Partition.Index = 0 // it has no other
+		}
+	}
+	return t
+}
+
+func (l *Ledger) markHarms(runs []world.DamagedRun) {
+	for i := range runs {
+		kind := string(runs[i].Kind)
+		for _, id := range l.walk.InRun(&runs[i]) {
+			if row := l.table.byID[id]; row != nil && !slices.Contains(row.Harms, kind) {
+				row.Harms = append(row.Harms, kind)
+			}
+		}
+	}
+}
+
+// route is a partition that is copied to another cluster, or has been.
+type route struct{ source, target Place }
+
+func (l *Ledger) addRoutes(end *world.World) {
+	for _, m := range end.Mirroring() {
+		for _, p := range m.Partitions {
+			l.table.routes = append(l.table.routes,
+				route{source: Place(p.Source), target: Place(p.Target)})
+		}
+	}
+}

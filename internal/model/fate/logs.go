@@ -1,0 +1,157 @@
+package fate
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/broker"
+	"highwater/core/event"
+	"highwater/core/why"
+	"highwater/core/world"
+)
+
+type replicaID struct {
+	broker api.NodeID
+	api.TP
+}
+
+func (id replicaID) place() Place { return Place{Cluster: id.broker.Cluster(), TP: id.TP} }
+
+func (id replicaID) in(w *world.World) *broker.Replica {
+	if b := w.Broker(id.broker); b != nil {
+		return b.Replica(id.Topic, id.Partition)
+	}
+	return nil
+}
+
+// replica has every write that a broker's log has taken, also those that it no longer has.
+type replica struct {
+	replicaID
+	of map[*Row][]*write
+	// byOffset leaves out those whose offsets were truncated.
+	byOffset []*write
+	// startMove is the latest move of its log start, or nil. One fetch can bring records below
+	// that.
+	startMove *event.Event
+}
+
+// write is a Cell in the making. It is Removed until the last world shows otherwise.
+type write struct {
+	Cell
+	row *Row
+}
+
+func (l *Ledger) replica(id replicaID) *replica {
+	if l.logOf[id] == nil {
+		l.logOf[id] = &replica{replicaID: id, of: map[*Row][]*write{}}
+		l.table.logs = append(l.table.logs, l.logOf[id])
+	}
+	return l.logOf[id]
+}
+
+func (r *replica) search(offset int64) (index int, isFound bool) {
+	return slices.BinarySearchFunc(r.byOffset, offset,
+		func(w *write, offset int64) int { return cmp.Compare(w.Offset, offset) })
+}
+
+// between are the writes from one offset up to another.
+func (r *replica) between(from, to int64) []*write {
+	first, _ := r.search(from)
+	end, _ := r.search(to)
+	return r.byOffset[first:max(first, end)]
+}
+
+func (r *replica) rowAt(offset int64) *Row {
+	if i, isFound := r.search(offset); isFound {
+		return r.byOffset[i].row
+	}
+	return nil
+}
+
+// written notes the records at some offsets of a log, and returns them.
+func (l *Ledger) written(w *world.World, id replicaID, from, last int64, step int) (list []*write) {
+	if IsInternal(w, id.Topic) || id.in(w) == nil {
+		return nil
+	}
+	r := l.replica(id)
+	l.walk.Log(id.place(), id.in(w).Log, from, last, func(got Record) {
+		isHandBuilt := l.table.byID[got.ID] == nil && !got.ID.Producer.IsClient()
+		row := l.row(got, id.broker.Cluster())
+		if isHandBuilt {
+			row.Step, row.At = step, w.Now
+		} else if row.Offset < 0 {
+			row.Offset, row.Timestamp, row.ProducerID = got.Offset, got.Timestamp, got.ProducerID
+		}
+		i, isKnown := r.search(got.Offset)
+		if !isKnown || r.byOffset[i].row != row {
+			next := &write{row: row, Cell: Cell{State: Removed, Offset: got.Offset}}
+			if got.Offset < id.in(w).Log.LogStart {
+				next.Removal = r.startMove
+			}
+			r.byOffset = slices.Insert(r.byOffset, i, next)
+			r.of[row] = append(slices.DeleteFunc(r.of[row], wasTruncated), next)
+		}
+		list = append(list, r.byOffset[i])
+	})
+	return list
+}
+
+// wasTruncated matches a write that a later one of the same record makes good.
+func wasTruncated(w *write) bool { return w.Removal != nil && w.Removal.Kind == event.Truncated }
+
+// noteLog takes an event of a replica.
+func (l *Ledger) noteLog(w *world.World, step int, e *event.Event) {
+	id := replicaID{broker: e.Node, TP: partitionOf(e)}
+	if e.Kind == event.Appended || e.Kind == event.Fetched {
+		l.written(w, id, e.From, e.To, step)
+	}
+	r := l.replica(id)
+	var affected []*write
+	switch e.Kind {
+	case event.RecordRemoved:
+		affected = r.between(e.From, e.From+1)
+	case event.SegmentRemoved, event.RemoteRemoved:
+		affected = r.between(e.From, e.To+1)
+	case event.LogStartMoved:
+		affected = r.between(e.From, e.To)
+	case event.Truncated:
+		kept, _ := r.search(e.To)
+		if now := id.in(w); now == nil || e.To > e.From || now.Log.LogStart >= e.To {
+			kept = 0
+		}
+		affected, r.byOffset = r.byOffset[kept:], slices.Clip(r.byOffset[:kept])
+	case event.FileSettled, event.RemoteState: // these name no records
+		affected = without(r.byOffset, l.written(w, id, 0, math.MaxInt64, step))
+	default:
+		return
+	}
+	removal := *e
+	if removal.Time = w.Now; e.Kind == event.LogStartMoved {
+		r.startMove = &removal
+	}
+	for _, gone := range affected {
+		if gone.Removal == nil || yields(gone.Removal, &removal) {
+			if gone.Removal = &removal; e.Why == why.RecordSuperseded {
+				gone.Successor = r.rowAt(e.A)
+			}
+		}
+	}
+}
+
+func without(all, some []*write) (rest []*write) {
+	isListed := map[*write]bool{}
+	for _, w := range some {
+		isListed[w] = true
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(w *write) bool { return isListed[w] })
+}
+
+// yields reports whether a later event says better what has removed a record. The first may have
+// deleted only a local copy, and a move of the log start names only its first segment's reason.
+func yields(first, later *event.Event) bool {
+	return first.Why == why.LocalRetentionMs || first.Why == why.LocalRetentionBytes ||
+		first.Kind == event.LogStartMoved && later.Kind == event.SegmentRemoved &&
+			first.Time == later.Time && later.Why != why.BelowLogStart
+}

@@ -1,0 +1,143 @@
+package fate
+
+import (
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/trace"
+	"highwater/core/why"
+	"highwater/core/world"
+)
+
+// Table has the fates at the end of some steps. It is only to be read.
+type Table struct {
+	World *world.World
+	// Rows are in the order of their calls. Markers are among them, and in no Sections.
+	Rows []*Row
+	// Errors are those that an application or an operator's command got, in the order of the first.
+	Errors []Error
+	// Warnings are about the settings that the simulator has taken otherwise than Kafka would.
+	Warnings []event.Event
+
+	byID    map[ID]*Row
+	logs    []*replica
+	readers []*reader
+	routes  []route
+}
+
+// Row is one call of send. Its Offset is that of its first write, or -1.
+type Row struct {
+	Record
+	// Cluster is the one that it was sent to.
+	Cluster int
+	// Step and At are those of its call. Step is 0 if that was before the steps that were read, so
+	// that only a part of its fate is known.
+	Step   int
+	At     api.Time
+	Answer Answer
+	// Harms are the kinds of damage that the audit has counted for it.
+	Harms []string
+}
+
+// Answer is what an application was told. Only Failed has a Code and a Why.
+type Answer struct {
+	Told Told
+	Code errcode.Code
+	Why  why.Why
+}
+
+// Told is the kind of an Answer.
+type Told string
+
+// The kinds.
+const (
+	OK             Told = "ok"
+	Unacknowledged Told = "unacknowledged" // acks=0: it has left the producer
+	Failed         Told = "failed"
+	Waiting        Told = "waiting"
+	Abandoned      Told = "abandoned" // its process has ended first
+	Unknown        Told = "unknown"   // a hand-built batch, or a call before the first step
+)
+
+// ErrorName is what an application gets: the exception that its client throws by itself, or else
+// the broker's code.
+func ErrorName(c errcode.Code, reason why.Why) string {
+	switch reason {
+	case why.TxnWrongState, why.TxnCallPending, why.FailClosed:
+		return "IllegalStateException"
+	case why.FailDeadline, why.MaxBlockMetadata, why.PartitionUnknown, why.TxnCallTimeout:
+		return "TimeoutException"
+	case why.MaxBlockMemory:
+		return "BufferExhaustedException"
+	case why.RecordOverRequestSize, why.RecordOverBuffer:
+		return "RecordTooLargeException"
+	}
+	return c.String()
+}
+
+// Error stands for Count equal ones, of which Event is the first.
+type Error struct {
+	Event event.Event
+	Count int
+	// Cause is the leader's rejection that a failed send reports, or zero.
+	Cause event.Event
+	// Command is the verb of an operator's command that was rejected, or empty.
+	Command string
+}
+
+// State is what a log has done with a record.
+type State string
+
+// The states. A log has the record in the first four.
+const (
+	Readable    State = "readable"
+	Uncommitted State = "uncommitted" // at or above the high watermark
+	Undecided   State = "undecided"   // at or above the last stable offset
+	Aborted     State = "aborted"
+	Removed     State = "removed"
+	Never       State = "never"
+	Absent      State = "absent" // removed before the first step, or never there
+)
+
+// Cell is one write of a record to a log. A Never or an Absent has nothing but its State.
+type Cell struct {
+	State  State
+	Offset int64
+	// IsRemote says that only remote storage has it, and IsOnDisk that a segment's file still has a
+	// Removed record, below the log start offset.
+	IsRemote, IsOnDisk bool
+	// Removal is the event that has removed it, with its Time, or nil.
+	Removal *event.Event
+	// Hold is what keeps an obsolete or expired record, or nil.
+	Hold *trace.Decision
+	// Successor is the newer record of its key that the Removal or the Hold names, or nil.
+	Successor *Row
+	// Missed is the tombstone that has removed it from another log, if this one has never had that,
+	// and has no newer record of its key.
+	Missed *Row
+}
+
+// IsThere reports whether the log has the record.
+func (c *Cell) IsThere() bool { return c.State != Removed && c.State != Never && c.State != Absent }
+
+// Row finds a call, or returns nil.
+func (t *Table) Row(id ID) *Row { return t.byID[id] }
+
+// Read plays steps first to last again. It calls goOn now and then, unless that is nil, with the
+// time that it has reached, and returns nil if that says no.
+func Read(tl *trace.Timeline, first, last int, goOn func(api.Time) bool) *Table {
+	const happeningsPerCall = 2000
+	end := tl.World(last)
+	l := NewLedger(NewWalker(end), tl.World(min(first-1, last)))
+	count, goesOn := 0, true
+	tl.Observe(first, last, nil, func(h trace.Happening, w *world.World) bool {
+		l.Note(&h, w)
+		count++
+		goesOn = goOn == nil || count%happeningsPerCall != 0 || goOn(h.At)
+		return goesOn
+	})
+	if !goesOn {
+		return nil
+	}
+	return l.Close(end)
+}

@@ -1,0 +1,78 @@
+package app
+
+import (
+	"highwater/core/lesson"
+	"highwater/core/line"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
+	"highwater/viz/internal/stepper"
+	"highwater/viz/internal/stepview"
+	"highwater/viz/internal/words/turns"
+)
+
+// opensOnTable reports whether the table of fates is the home of the steps, and not a sheet in
+// them.
+func (s *snapshot) opensOnTable() bool {
+	return s.run().Lesson.History != nil && !s.figure.IsBare()
+}
+
+// useTable performs those forms of steps that concern the table of fates, and reports whether the
+// line was one.
+func (s *Session) useTable(l line.Line, firstRow int) (isDone bool, err error) {
+	shows := l.Value("action") == string(stepview.Records)
+	if !shows && l.Value("record")+l.Value("default") == "" {
+		return false, nil
+	}
+	if shows && s.opensOnTable() && !s.steps.IsTable() {
+		err = s.openSteps(stepper.AtTable, "")
+	} else if s.steps == nil {
+		err = s.needSteps()
+	}
+	switch {
+	case err != nil:
+	case l.Value("record") != "":
+		err = s.followRow(int(l.Number("record", 0)))
+	case l.Value("default") != "":
+		err = s.useDefault(int(l.Number("default", 1)))
+	case l.Value("to") != "" || s.steps.IsTable():
+		s.steps.ShowRows(firstRow)
+	default:
+		s.steps.Toggle(stepview.Records)
+	}
+	return true, err
+}
+
+// followRow follows the record of a row, counted from 1. Number 0 returns to the first question.
+func (s *Session) followRow(n int) error {
+	var name string
+	if n > 0 {
+		if name = s.steps.Root().Fates().NameOfRow(n); name == "" {
+			return s.refuse("steps.no-record")
+		}
+	}
+	return s.openSteps(stepper.Start, name)
+}
+
+// useDefault writes a default of Kafka into the history, and plays that.
+func (s *Session) useDefault(n int) error {
+	text := s.steps.Root().Fates().WithDefault(n)
+	if text == "" {
+		return s.refuse("fate.no-default")
+	}
+	return s.OpenLesson(Source{Name: s.run().Lesson.Name, Text: text})
+}
+
+// FateNotes words what stands above a whole run's table of fates: its harms and errors, and where
+// it would go otherwise in Kafka.
+func FateNotes(texts *i18n.Texts, lang i18n.Lang, played *lesson.Run) (found, differs []string) {
+	findings, differences := turns.ReadFates(texts, player.RunOf(played),
+		turns.Range{First: 1, Last: played.Timeline.Len(), IsWhole: true}, nil).Notes(lang)
+	found, differs = []string{}, []string{}
+	for _, note := range findings {
+		found = append(found, plain(note.Sentences()))
+	}
+	for _, note := range differences {
+		differs = append(differs, plain(note.Sentences()))
+	}
+	return found, differs
+}

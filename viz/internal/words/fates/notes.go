@@ -1,0 +1,102 @@
+package fates
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/event"
+	"highwater/core/why"
+	"highwater/core/world"
+	"highwater/internal/model/fate"
+	"highwater/viz/internal/fateview"
+	"highwater/viz/internal/incident"
+	"highwater/viz/internal/words/damage"
+	"highwater/viz/internal/words/events"
+	"highwater/viz/story"
+)
+
+// Findings has some groups of damage, the conflicts between logs, what else the outcome counts, and
+// the errors. A cause is given only if the core has found one.
+func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes []fateview.Note) {
+	for _, group := range harms {
+		summary, cause := damage.Worst(w.Texts, w.Lang, w.World, group)
+		notes = append(notes, fateview.Note{Text: summary, Detail: cause, Tone: fateview.Bad})
+	}
+	for i := range sections {
+		for _, c := range sections[i].Conflicts() {
+			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad})
+		}
+	}
+	for cost, cause := range incident.Costs(
+		incident.Words{Texts: w.Texts, Lang: w.Lang, World: w.World}) {
+		notes = append(notes, fateview.Note{Text: cost, Detail: cause, Tone: fateview.Warn})
+	}
+	for _, e := range w.Errors {
+		next := w.failure(e)
+		if slices.ContainsFunc(notes, func(n fateview.Note) bool {
+			return n.Detail == next.Detail
+		}) {
+			next.Detail = ""
+		}
+		notes = append(notes, next)
+	}
+	return notes
+}
+
+func (w Words) conflict(c fate.Conflict) string {
+	records := Name(&c.Rows[0].Record)
+	if len(c.Rows) > 1 {
+		records = w.say("turn.records-more", "list", records, "n", len(c.Rows)-1)
+	}
+	if c.Aborting == nil {
+		return events.Capital(w.say("fate.conflict-missed", "records", records,
+			"log", w.LogName(c.Giving), "n", w.Number(c.Giving)))
+	}
+	return events.Capital(w.say("fate.conflict-aborted", "records", records,
+		"log", w.LogName(c.Giving), "n", w.Number(c.Giving),
+		"other", w.LogName(c.Aborting), "m", w.Number(c.Aborting)))
+}
+
+func (w Words) failure(failed fate.Error) fateview.Note {
+	e, n := failed.Event, fateview.Note{Tone: fateview.Warn}
+	args := story.LocalArgs(w.Texts, w.Lang, w.World, e)
+	if key := "fate.error-" + e.Kind.String(); w.Texts.Has(key) &&
+		(e.Kind != event.Refused || e.Node.IsClient()) {
+		n.Text = events.Capital(w.say(key,
+			append([]any{"error", fate.ErrorName(e.Code, e.Why), "n", failed.Count}, args...)...))
+	} else {
+		n.Text = story.Sentence(w.Texts, w.Lang, w.World, e)
+	}
+	if failed.Count > 1 && e.Kind != event.SendDone {
+		n.Text += " " + w.say("fate.error-times", "n", failed.Count)
+	}
+	if failed.Command != "" {
+		n.Text = code(strings.ReplaceAll(failed.Command, "`", "'")) + ": " + n.Text
+	}
+	if cause := failed.Cause; cause.Why != why.None {
+		n.Detail = w.why(cause)
+	} else if e.Why != why.None {
+		n.Detail = w.why(e)
+	}
+	return n
+}
+
+func (w Words) why(e event.Event) string {
+	text, _ := story.Sourced(w.say("why."+e.Why.Key(),
+		story.LocalArgs(w.Texts, w.Lang, w.World, e)...))
+	return text
+}
+
+// Differences says where this history would go otherwise in Kafka. The defaults come first.
+func (w Words) Differences(deciding []fate.Default) (notes []fateview.Note) {
+	for _, d := range deciding {
+		notes = append(notes, fateview.Note{Tone: fateview.Warn,
+			Text: w.say("fate.default", "name", d.Name, "kafka", d.Kafka, "ours", d.Ours),
+			Link: fateview.Link{Label: w.say("fate.use-default")}})
+	}
+	for _, e := range w.Warnings {
+		notes = append(notes, fateview.Note{Tone: fateview.Warn,
+			Text: code(e.Group) + ": " + w.why(e)})
+	}
+	return notes
+}
