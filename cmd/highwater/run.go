@@ -296,6 +296,9 @@ func (o runOptions) print(out io.Writer, name string, r *lesson.Run, broken erro
 	} else if err := printTrace(out, r, r.Timeline.Len(), o.until, o.lang); err != nil {
 		return exitUsage, cmp.Or(broken, err)
 	}
+	if broken == nil && isLessonFile(name) {
+		broken = checkEdits(r)
+	}
 	var warnings []*lesson.Error
 	if isLessonFile(name) && r.Lesson.ID != lesson.LinesID {
 		warnings = r.Warnings

@@ -28,6 +28,14 @@ func (o runOptions) printSteps(out io.Writer, r *lesson.Run) error {
 	return err
 }
 
+func checkEdits(r *lesson.Run) error {
+	texts, err := i18n.Parse(assets.Texts)
+	if err != nil {
+		return err
+	}
+	return app.CheckEdits(texts, r)
+}
+
 // printLinkSteps prints the conversation of the scene or the accident that a link opens.
 func printLinkSteps(out io.Writer, link, follow string, overrides []string) error {
 	s, err := openLink(link, app.Canvas, overrides)

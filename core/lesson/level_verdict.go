@@ -59,7 +59,7 @@ func (l *Lesson) rulesChecksum() string {
 		words := strings.Fields(shownOnly.ReplaceAllString(b.Text, ""))
 		isPromised := func(word string) bool { return slices.Contains(promised, word) }
 		if slices.Contains([]string{"lesson", "claim", "sandbox", "verdict", "configs"}, b.Verb) ||
-			b.Verb == "outcome" && !slices.ContainsFunc(words, isPromised) {
+			b.isEdit() || b.Verb == "outcome" && !slices.ContainsFunc(words, isPromised) {
 			continue
 		}
 		rules = append(rules, words...)

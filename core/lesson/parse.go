@@ -220,6 +220,8 @@ func (l *Lesson) take(b *Block, i int) error {
 		return err
 	case ln.Verb == "scene" && len(b.Says) == 0: // its claim is optional
 		return nil
+	case b.isEdit():
+		return l.checkEdit(b, ln)
 	case ln.Verb == "verdict":
 		return l.takeVerdict(b, ln)
 	case v.Group == line.OnStory && !isTiming(ln):

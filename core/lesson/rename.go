@@ -223,7 +223,7 @@ func renameInText(text string, list []renaming) string {
 // namesOfTheStory are the arguments whose values name stops, parts, reasons and parameters.
 var namesOfTheStory = []string{"at", "was", "outcome", "show", "hide", "why", "if", "cure", "task",
 	"slider", "tone", "screen", "large", "play", "control", "as", "icon", "card", "account",
-	"worlds", "cause"}
+	"worlds", "cause", "harm", "kind", "stop", "for", "test", "steps", "steps-show"}
 
 // renameInCommand renames in a command's arguments, or anywhere in what is not a command.
 func renameInCommand(text string, list []renaming) string {

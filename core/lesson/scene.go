@@ -66,6 +66,8 @@ func (l *Lesson) parseScene(ln line.Line) (subject.Scene, error) {
 	large, _ := ln.Get("large")
 	scene := subject.Scene{Name: ln.Value("name"), Screen: ln.Value("screen"), Play: play.Vals,
 		Large: large.Vals, Control: ln.Value("control"), Form: subject.Form(ln.Value("as"))}
+	inSteps, _ := ln.Get("steps-show")
+	scene.HasNoSteps, scene.StepParts = ln.Value("steps") == "off", inSteps.Vals
 	if scene.Control != "" {
 		scene.Form = cmp.Or(scene.Form, subject.Handle)
 	}
@@ -80,6 +82,7 @@ func (l *Lesson) parseScene(ln line.Line) (subject.Scene, error) {
 	return scene, cmp.Or(
 		allAmong(scene.Play, kinds, "play=: there is no event"),
 		allAmong(scene.Large, parts, "large=: this screen has no part"),
+		allAmong(scene.StepParts, parts[:len(parts)-1], "steps-show=: this screen has no part"),
 		l.checkControl(&scene))
 }
 

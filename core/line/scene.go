@@ -10,7 +10,8 @@ func sceneVerb() Verb {
 		Help: "Begins a scene, whose stops share one layout. cast= is who is on stage, large= " +
 			"the parts that get the spare room, play= the events that get playback time, and " +
 			"control= the parameter that the reader changes. if= limits the mark to certain " +
-			"conditions.",
+			"conditions. steps=off offers no steps, and steps-show= lists parts that only they " +
+			"draw.",
 		Args: []Spec{
 			place("name", IsName),
 			screenSpec(),
@@ -20,7 +21,20 @@ func sceneVerb() Verb {
 			{Name: "control", Kind: IsName},
 			choice("as", "handle", "switch", "buttons", "arrows"),
 			{Name: "if", Kind: IsList},
+			choice("steps", "off"),
+			{Name: "steps-show", Kind: IsList},
 		}}
+}
+
+// editVerb is tell or fold, which pick turns in the same way.
+func editVerb(name, help string, more ...Spec) Verb {
+	return Verb{Name: name, Group: OnStory,
+		Help: help + " They are picked by kind=, record=, node= and the stop= that they lead to, " +
+			"as run -steps names them. nth= takes one of those, and for= lists further " +
+			"parameters and variants for which its texts hold.",
+		Args: append([]Spec{{Name: "kind", Kind: IsList}, {Name: "record", Kind: IsText},
+			{Name: "node", Kind: IsText}, {Name: "stop", Kind: IsList}, number("nth", -999, 999),
+			{Name: "if", Kind: IsList}, {Name: "for", Kind: IsList}}, more...)}
 }
 
 func moveVerb() Verb {

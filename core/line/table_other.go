@@ -54,6 +54,8 @@ func storyVerbs() []Verb {
 				Spec{Name: "advice", Kind: IsFlag}, Spec{Name: "cure", Kind: IsList},
 				Spec{Name: "slider", Kind: IsName})},
 		outcomeVerb(),
+		editVerb("tell", "Gives turns a step each.", Spec{Name: "test", Kind: IsName}),
+		editVerb("fold", "Folds turns, or with a text makes one step of them."),
 		{Name: "clock", Group: OnStory,
 			Help: "Lets time pass as the running clock does: in a few steps, however much happens.",
 			Args: []Spec{place("time", IsSpan)}},

@@ -65,7 +65,9 @@ func (v figureView) drawStepControls(row draw.Box) {
 }
 
 // offersSteps is false for a figure that is nothing but steps.
-func (v figureView) offersSteps() bool { return !v.ShowsSteps() || v.HasOpenedSteps() }
+func (v figureView) offersSteps() bool {
+	return !v.ShowsSteps() && !v.Report.Offer.HasNoSteps || v.HasOpenedSteps()
+}
 
 func (v figureView) stepsLabel() string {
 	if v.ShowsSteps() {

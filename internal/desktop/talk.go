@@ -243,7 +243,7 @@ func (a *App) drawSlide(p *page, area draw.Box) {
 	case f == nil || f.player == nil:
 	case f.player.HasOpenedSteps():
 		link("steps", a.say("embed.close-steps")+" (Esc)", f.player.ToggleSteps)
-	case !f.player.ShowsSteps():
+	case !f.player.ShowsSteps() && !f.player.Report.Offer.HasNoSteps:
 		link("steps", a.say("embed.lesson")+" (S)", f.player.ToggleSteps)
 	}
 	a.kit.TextIn(top, s.heading, t.Words(slideHeading).Bold())

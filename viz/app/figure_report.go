@@ -33,6 +33,7 @@ func (s *Session) FigureReport() bare.Report {
 	} else {
 		report.Offer.Picture = s.sceneInWords(f)
 	}
+	report.Offer.HasNoSteps = s.offersNoSteps()
 	decisions, span := s.decisions(), s.figure.Span(r)
 	for _, i := range span.Stops {
 		report.Stops = append(report.Stops, bare.Stop{ID: r.Stops[i].ID, Beat: r.StopBeat(i),

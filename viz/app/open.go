@@ -9,6 +9,7 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/game"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/words/turns"
 	"highwater/viz/view"
 )
 
@@ -72,8 +73,13 @@ func (s *Session) OpenLesson(src Source) error {
 			return err != nil
 		})
 	}
-	library := *s.library
-	*s.library = library.With(l)
+	library, extended := *s.library, s.library.With(l)
+	if r, err := extended.Play(l, variant, params); err != nil {
+		return err
+	} else if err := turns.CheckEdits(s.texts, r.Played); err != nil {
+		return err
+	}
+	*s.library = extended
 	if err := s.open(l.ID, variant, params); err != nil {
 		*s.library = library
 		return err

@@ -9,7 +9,9 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/viz/i18n"
 	"highwater/viz/internal/actions"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/stepper"
@@ -242,6 +244,17 @@ func (s *Session) stepKey(chord string) bool {
 		return false
 	}
 	return s.Do(s.steps.KeyLine(chord)) == nil
+}
+
+// offersNoSteps reports whether the scene has steps=off. A link or a command still opens them.
+func (s *snapshot) offersNoSteps() bool {
+	r := s.run()
+	return !r.Forked && r.SceneAt(r.StopAhead(s.playhead.Beat)).HasNoSteps
+}
+
+// CheckEdits returns an error with its line for each tell or fold that does nothing in a run.
+func CheckEdits(texts *i18n.Texts, played *lesson.Run) error {
+	return turns.CheckEdits(texts, played)
 }
 
 // stepsControl begins "Step by step".

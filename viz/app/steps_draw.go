@@ -68,6 +68,8 @@ func (s *snapshot) fitForTurn(in *view.Input) {
 // the same at every press, so a scene's layout can be kept.
 func (s *snapshot) fitForSteps(in *view.Input) {
 	s.steps.Widen(&in.Cue)
+	r := s.steps.Head.Run
+	s.figure.AddParts(&in.Cue, r.SceneAt(r.StopAhead(s.steps.Head.Beat)).StepParts)
 	in.Callouts, in.Moves, in.Panel = nil, nil, &view.Panel{}
 	if in.Cue.Question, in.InSteps = false, true; in.Machine != nil {
 		kept := &machine.Panel{}

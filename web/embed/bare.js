@@ -358,7 +358,7 @@ export class Bare extends View {
     this.controls.show({ language, position, href: this.#href, count: (status?.stops ?? this.stops)?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
       pointsToQuestion: this.#rules.pointsToQuestion, isBranch: !!status?.offer?.steps?.isBranch,
-      shownStep: this.#rules.shownStep, offersSteps: !showsSteps || hasOpenedSteps,
+      shownStep: this.#rules.shownStep, offersSteps: showsSteps ? hasOpenedSteps : !status?.offer?.hasNoSteps,
       hasMovesAhead: this.#rules.hasMovesAhead,
       steps: showsSteps ? status?.stops.map(({ title }) => title) ?? [] : null,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,

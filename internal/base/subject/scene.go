@@ -19,6 +19,9 @@ type Scene struct {
 	// Control is the parameter that the reader can change at every stop, in the given Form.
 	Control string
 	Form    Form
+	// HasNoSteps says that it offers no "Step by step". StepParts are drawn only there.
+	HasNoSteps bool
+	StepParts  []string
 }
 
 // Cast is who is on stage, in the author's order. Clients includes groups.

@@ -20,7 +20,7 @@ func (p *Player) IsGame() bool {
 func (p *Player) ToggleSteps() {
 	if p.Refusal = ""; p.ShowsSteps() {
 		p.closeSteps()
-	} else {
+	} else if !p.Report.Offer.HasNoSteps {
 		p.run("steps on")
 	}
 }

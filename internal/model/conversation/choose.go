@@ -45,6 +45,8 @@ func (r *reader) answer(c *Conversation) {
 		ch.tellNews(func(t *Turn) bool { return t.role == move && t.Name != Consume })
 	}
 	ch.foldLoops()
+	ch.applyEdits()
+	ch.bringMessages()
 	ch.mentionFolded()
 	c.Turns = ch.presses(c, results, tellsRest)
 }
@@ -95,11 +97,6 @@ func (ch *chooser) isInScene(t *Turn) bool {
 		return false
 	case t.role >= mishap:
 		return true
-	case t.Name == FetchedMirror && s.explains(why.MetadataOlder, why.MirrorRaised):
-		return false // a scene about epochs needs only what the copy has appended
-	case s.Play != nil && s.stopAfter(t) == 0 && s.Stops[0].Step < ch.at.Step &&
-		called(Append, Copy, CopyMirror, FetchedMirror)(t):
-		return false // the scene begins with those records
 	case s.namesRecords() && len(t.Records.Named) > 0 &&
 		!t.Records.any(func(r Record) bool { return s.Subject.HasRecord(r.Record) }):
 		return false
@@ -301,6 +298,23 @@ func (ch *chooser) trace(t *Turn) {
 			ch.tell(cause)
 			if t.Name == Lost && cause.Event.Kind == event.Appended && len(cause.after) > 0 {
 				ch.tell(cause.after[0]) // a lost response needs its request
+			}
+		}
+	}
+}
+
+// testsMessage lists the decisions that compare a field of the message which has set them off.
+var testsMessage = called(CaughtUp, Duplicate, Refuse)
+
+// bringMessages tells the message whose field a told decision tests.
+func (ch *chooser) bringMessages() {
+	for _, t := range ch.turns {
+		if !ch.told[t] || t.Test.Rule == "" || !testsMessage(t) && t.Event.Kind != event.Appended {
+			continue
+		}
+		for _, m := range t.after {
+			if m.Kind == Message && m.To == t.From && !m.isFoldedByAuthor() {
+				ch.told[m] = true
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func (ch *chooser) presses(c *Conversation, results []*Turn, tellsRest bool) []*
 		for next < len(all) && !ch.told[all[next]] && all[next].Kind != Result {
 			next++
 		}
-		t.Folded, from = f.pause(f.foldVisible(all[from:i]), t), i+1
+		t.Folded, from = f.pause(f.foldVisible(f.sumUp(all[from:i])), t), i+1
 		if t.Leg != Departure {
 			f.finishHappening(t, all[i+1:])
 			t.After = stateApplied(t, all[i+1:next])
@@ -81,7 +81,8 @@ func (t *Turn) onlyArrives() bool {
 }
 
 // withDepartures tells a message in two legs if something else is told on its way. A response
-// needs no press for its departure if the decision that sends it has one.
+// needs no press for its departure if the decision that sends it has one, or if nothing goes wrong
+// on its way.
 func (ch *chooser) withDepartures() []*Turn {
 	all, count := slices.Clone(ch.turns), len(ch.told)
 	told := slices.DeleteFunc(slices.Clone(all), func(t *Turn) bool { return !ch.told[t] })
@@ -116,7 +117,7 @@ func (ch *chooser) withDepartures() []*Turn {
 			if t.Leg = Arrival; t.Wire.Answer && !ch.told[d] && n > 0 && told[n-1].From == t.From &&
 				told[n-1].Address.SharesHappening(d.Address) {
 				t.Left = told[n-1].Address
-			} else {
+			} else if !t.Wire.Answer || ch.told[d] || crossesMishap(told[n:], t) {
 				t.Left, ch.told[d], all = d.Address, true, append(all, d)
 			}
 		}
@@ -126,6 +127,12 @@ func (ch *chooser) withDepartures() []*Turn {
 	}
 	slices.SortFunc(all, byAddress)
 	return all
+}
+
+// crossesMishap reports whether a move or a mishap is told before a message has arrived.
+func crossesMishap(told []*Turn, message *Turn) bool {
+	return slices.ContainsFunc(told[:slices.Index(told, message)+1],
+		func(t *Turn) bool { return t.role >= mishap })
 }
 
 func isRunning(w *world.World, id api.NodeID) bool {
@@ -208,6 +215,9 @@ func (f *folder) pause(untold []*Turn, next *Turn) []*Turn {
 			wait.Test, wait.Lit = wait.Stay.Test, wait.Stay.Lit
 		}
 	}
+	if !f.admits(wait) {
+		return untold
+	}
 	f.press(wait)
 	return untold[n:]
 }
@@ -218,17 +228,14 @@ func (f *folder) foldVisible(untold []*Turn) []*Turn {
 	last := latest(untold, func(t *Turn) bool {
 		return f.tellsRest && t.Shows() && !t.has(replicates) && t.IsAtLeader() &&
 			t.Records.any(f.isWanted) && (!t.has(early) || t.Events != nil) &&
-			(f.Scene == nil || f.Scene.Casts(t) && !f.copiesBacklog(t))
+			(f.Scene == nil || f.Scene.Casts(t)) && !t.isFoldedByAuthor()
 	})
 	n := slices.Index(untold, last) + 1
 	if n > 0 {
-		f.press(foldOf(untold[:n]))
+		if total := foldOf(untold[:n]); f.admits(total) {
+			f.press(total)
+			return untold[n:]
+		}
 	}
-	return untold[n:]
-}
-
-// copiesBacklog reports whether a mirror only catches up on what an earlier scene has written.
-func (f *folder) copiesBacklog(t *Turn) bool {
-	return t.Name == CopyMirror && !f.Scene.plays(t) &&
-		!t.Records.any(func(r Record) bool { return r.Timestamp >= f.start.Now.MS() })
+	return untold
 }

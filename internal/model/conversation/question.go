@@ -26,6 +26,8 @@ type Question struct {
 	WithMoves bool
 	// Scene, unless it is nil, asks for what a lesson has declared, and not for all commands.
 	Scene *Scene
+	// Edits are those of the scene or the game.
+	Edits []*Edit
 	// Harms are the damage that the history ends with, in groups of one kind and cause.
 	Harms [][]world.Damage
 	// Branch is set if the history is a "What if".
@@ -43,6 +45,7 @@ type Scene struct {
 
 // Stop is a moment of a scene, with the reasons that its why= names.
 type Stop struct {
+	Name string
 	Step int
 	Why  []why.Why
 }

@@ -116,6 +116,8 @@ type Turn struct {
 	// that of a Result. Each may be nil.
 	Awaited, Stay *Turn
 	Outcome       *Outcome
+	// Edit is the last one that matches it, or nil.
+	Edit *Edit
 	// Folded are the turns since the previous press.
 	Folded  []*Turn
 	Omitted Omitted

@@ -27,10 +27,8 @@ func (ch *chooser) chooseWords() {
 		slices.ContainsFunc(ch.turns, func(t *Turn) bool {
 			return t.turnsOnSequence() && (ch.followed == nil || ch.WithRest || ch.carries(t))
 		})
-	byEpoch := ch.Scene.explains(why.MetadataOlder, why.MirrorRaised) ||
-		slices.ContainsFunc(ch.turns, called(MetadataRefused))
+	byEpoch := slices.ContainsFunc(ch.turns, called(MetadataRefused))
 	byISR := ch.Scene == nil || slices.ContainsFunc(ch.turns, called(LeavesISR))
-	byMarkers := ch.Scene.explains(why.MarkerAboveLimit, why.MarkersHeld)
 	for _, t := range ch.turns {
 		if !bySequence {
 			t.dropSequence()
@@ -39,11 +37,6 @@ func (ch *chooser) chooseWords() {
 		}
 		if d := t.report(decision.EnoughISR); d != nil && t.Case == Plain && byISR {
 			t.Case, t.Test = d.Verdict, d.Test
-		}
-		if d := t.report(decision.MXRO); d != nil && byMarkers {
-			if t.Case, t.Test, t.Lit = OfMarkers, d.Test, nil; t.Name == LimitHeld {
-				t.Event.Why, t.partOf, t.role = why.MarkersHeld, nil, mishap
-			}
 		}
 		if byEpoch {
 			t.nameEpoch()
@@ -83,6 +76,21 @@ func (ch *chooser) mergeVerdicts() {
 			}
 		}
 		earlier = t
+	}
+}
+
+// showTest tells a turn by another of the comparisons that the core has reported for it.
+func (t *Turn) showTest(rule decision.Rule) {
+	if t.Test = (decision.Test{}); rule != NoTest {
+		t.Test = t.report(rule).Test
+	}
+	switch rule {
+	case decision.MXRO:
+		if t.Case, t.Lit = OfMarkers, nil; t.Name == LimitHeld {
+			t.Event.Why = why.MarkersHeld
+		}
+	case decision.FreshEpoch:
+		t.Case = WithEpoch
 	}
 }
 
@@ -162,7 +170,7 @@ func (ch *chooser) mentionFolded() {
 		if before := ch.turns[max(i-1, 0)]; t.Name == Append && before.Name == Roll &&
 			before.Address.SharesHappening(t.Address) {
 			if ch.told[before] {
-				ch.told[t] = true
+				ch.told[t] = !t.isFoldedByAuthor()
 			} else if t.Case == Plain {
 				t.Case = ClosesSegment
 			}

@@ -39,6 +39,8 @@ type Offer struct {
 	Facts string `json:"facts,omitempty"`
 	// TimeBar is where a machine with cards has drawn its own. The play button goes to its left.
 	TimeBar *Box `json:"timeBar,omitempty"`
+	// HasNoSteps says that its scene offers no "Step by step".
+	HasNoSteps bool `json:"hasNoSteps,omitempty"`
 	// Steps is nil unless the figure shows them. Moves then has their links.
 	Steps *Steps `json:"steps,omitempty"`
 }

@@ -129,3 +129,10 @@ func (r *Run) kindsOf(name string, w *world.World, step int) (kinds []view.Subje
 	}
 	return kinds
 }
+
+// AddParts lets a cue show more parts, unless the figure hides them.
+func (f *Figure) AddParts(c *view.Cue, names []string) {
+	if len(names) > 0 {
+		applyParts(c, f.override((&Figure{Show: names}).override(c.Parts)))
+	}
+}

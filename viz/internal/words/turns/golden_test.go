@@ -1,6 +1,7 @@
 package turns_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,9 +39,14 @@ func printedFigures(t *testing.T, doc *article.Document) string {
 			continue
 		}
 		require.NoError(t, live.Session.OpenLink(live.Link))
+		if live.Session.FigureReport().Offer.HasNoSteps {
+			continue
+		}
 		require.NoError(t, live.Session.Do("steps on"))
-		figures = append(figures, "== "+f.Scene()+"\n"+
-			strings.Join(live.Session.ConversationLines(), "\n")+"\n")
+		lines := slices.DeleteFunc(live.Session.ConversationLines(), func(line string) bool {
+			return strings.HasPrefix(strings.TrimSpace(line), "[") // for authors
+		})
+		figures = append(figures, "== "+f.Scene()+"\n"+strings.Join(lines, "\n")+"\n")
 	}
 	return strings.Join(figures, "\n")
 }

@@ -75,7 +75,14 @@ func (c *Told) lines(t *conversation.Turn, w *Words) []string {
 		details = append(details, "+ "+c.say("turn.folded", "what", w.Folded))
 	}
 	const row = "%-10s %s"
-	lines := []string{fmt.Sprintf(row, t.Address, markup.Plain(w.Headline))}
+	var lines []string
+	if folded, own := c.pickers(t); !isHistory(c.run) {
+		for _, kinds := range folded {
+			lines = append(lines, fmt.Sprintf(row, "", kinds))
+		}
+		details = append(details, own)
+	}
+	lines = append(lines, fmt.Sprintf(row, t.Address, markup.Plain(w.Headline)))
 	for _, detail := range details {
 		if detail != "" {
 			lines = append(lines, fmt.Sprintf(row, "", detail))

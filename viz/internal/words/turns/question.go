@@ -38,6 +38,9 @@ func (c *Told) ask(steps Range) (first int) {
 	if hasScene && !r.Live() && (!r.Forked || q.Branch != nil) && !c.isChosen {
 		c.askScene(steps, r.SceneAt(stop).Name)
 	}
+	if !c.isChosen && (q.Scene != nil || !hasScene || r.Live()) {
+		c.askEdits(r.SceneAt(stop).Name)
+	}
 	switch {
 	case c.isChosen:
 		q.Harms = damage.Groups(end.Damage())
@@ -161,7 +164,8 @@ func (c *Told) askScene(steps Range, name string) {
 		Subject: home.SceneSubject(last, c.run.World(steps.Last))}
 	for _, i := range stops {
 		stop := &home.Stops[i]
-		scene.Stops = append(scene.Stops, conversation.Stop{Step: stop.Step, Why: stop.Why})
+		scene.Stops = append(scene.Stops, conversation.Stop{Name: stop.ID, Step: stop.Step,
+			Why: stop.Why})
 		if steps.Branch == nil && player.InStory(stop) && stop.Line != (lesson.Say{}) &&
 			steps.First <= stop.Step && stop.Step <= steps.Last {
 			c.stops = append(c.stops, stop)

@@ -27,6 +27,7 @@ type Told struct {
 	// closingStop, unless it is nil, gives the result the scene's own last words.
 	stops       []*lesson.Stop
 	closingStop *lesson.Stop
+	edits       map[*conversation.Edit]lesson.Edit
 	// isChosen says that the reader has asked about the record, and about nothing else.
 	isChosen bool
 	// drawsSites says that the picture counts real records, and namesClusters that it has a box

@@ -88,6 +88,7 @@ func (c *Told) Words(t *conversation.Turn) Words {
 		w.Headline = c.say(key, append(args, "text", w.Headline, "policy", policyOf(t),
 			"letter", cluster.Letter(t.From.Cluster()))...)
 	}
+	_ = c.reword(t, &w) // CheckEdits reports it to the author, and a reader gets the usual words
 	w.Formula = c.test(t.Test)
 	for _, f := range t.Faults {
 		w.WhatIf = append(w.WhatIf, c.say("turn.if-"+f.Name, "actor", c.ownName(t, f.Node)))

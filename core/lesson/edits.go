@@ -1,0 +1,146 @@
+package lesson
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"highwater/core/line"
+	"highwater/core/trace"
+	"highwater/core/world"
+)
+
+// Edit is a tell or a fold: an author's correction of the steps that a scene would get. It picks
+// turns by what they are, because an address would not survive the scene's control.
+type Edit struct {
+	// Line is its number in the file.
+	Line  int
+	Folds bool
+	// A turn has one of the Kinds, the Record and the Node, and leads to one of the Stops. Whatever
+	// is empty allows all. Nth, unless it is 0, counts such turns from 1, or from -1 backwards.
+	Kinds, Stops []string
+	Record, Node string
+	Nth          int
+	// Test names the comparison to show, or is "none" or empty.
+	Test string
+	// IsMeant says that it was written for the run's values. Only then must it match something, and
+	// only then has it any texts. Their facts are not filled in yet.
+	IsMeant                      bool
+	Headline, Explanation, Label Say
+}
+
+func (b *Block) isEdit() bool { return b.Verb == "tell" || b.Verb == "fold" }
+
+func listIn(ln line.Line, name string) []string {
+	list, _ := ln.Get(name)
+	return list.Vals
+}
+
+// checkEdit finds the mistakes that need no run.
+func (l *Lesson) checkEdit(b *Block, ln line.Line) error {
+	var names []string
+	for _, p := range l.Params {
+		names = append(names, p.Name)
+	}
+	for _, v := range l.Variants {
+		names = append(names, v.ID)
+	}
+	tested, _ := stopConditions(ln) // checkShownIf reports its error
+	for _, c := range b.Says {
+		tested = append(tested, c.When...)
+	}
+	for _, c := range tested {
+		if name, _ := c.parts(); l.param(name) == nil {
+			return fmt.Errorf("%s: a condition of %s needs a param that is declared above", name,
+				b.Verb)
+		}
+	}
+	switch stops := listIn(ln, "stop"); {
+	case listIn(ln, "kind") == nil && b.Verb == "tell":
+		return errors.New("tell needs kind=; highwater run -steps prints the kinds")
+	case len(listIn(ln, "kind"))+len(stops) == 0 && ln.Value("record")+ln.Value("node") == "":
+		return errors.New("fold needs kind=, record=, node= or stop=")
+	case ln.Value("nth") != "" && (len(stops) != 1 || ln.Number("nth", 0) == 0):
+		return errors.New("nth= counts from 1, or from -1 backwards, and needs one stop=")
+	case len(b.Says) > 0 && l.declaresClock:
+		return errors.New("on a running clock the reader makes the history, so a step has no text")
+	case len(b.Says) > 0 && b.Verb == "fold" && b.Says[0].Say == (Say{}):
+		return errors.New("a fold's because or note needs a ru: or en: text before it")
+	case len(b.Says) > 0 && len(b.Says[0].When) > 0:
+		return errors.New("the first text cannot have a when condition; write if= in the line")
+	}
+	return cmp.Or(l.checkShownIf(b, ln), l.known(b, ln),
+		allAmong(listIn(ln, "for"), names, "for=: there is no param or variant"))
+}
+
+// Edits lists those between a scene's mark and the next whose conditions hold, after those that
+// stand before the first mark. The error has a line for each that cannot be read.
+func (r *Run) Edits(scene string) (edits []Edit, err error) {
+	l, within := r.Lesson, ""
+	holds, found := l.assuming(r.Set, true), problems{file: l.Name}
+	for i := range l.Blocks {
+		b := &l.Blocks[i]
+		if b.Verb != "scene" && (!b.isEdit() || within != "" && within != scene) {
+			continue
+		}
+		text, fillErr := l.fillCommand(b.Text, r.Set)
+		ln, parseErr := line.Parse(text)
+		conditions, err := stopConditions(ln)
+		switch err = cmp.Or(fillErr, parseErr, err); {
+		case err != nil:
+			found.add(b.At, err)
+		case b.Verb == "scene":
+			within = ln.Value("name")
+		case holds.all(conditions):
+			edit, err := r.edit(b, ln, scene)
+			edits = append(edits, edit)
+			found.add(b.At, err)
+		}
+	}
+	return edits, found.err()
+}
+
+func (r *Run) edit(b *Block, ln line.Line, scene string) (e Edit, err error) {
+	e = Edit{Line: b.At, Folds: b.Verb == "fold", Kinds: listIn(ln, "kind"),
+		Stops: listIn(ln, "stop"), Record: ln.Value("record"), Node: ln.Value("node"),
+		Nth: int(ln.Number("nth", 0)), Test: ln.Value("test"), IsMeant: r.isMeant(b, ln, scene)}
+	if len(b.Says) == 0 || !e.IsMeant {
+		return e, nil
+	}
+	var errs [3]error
+	texts := b.say(r.Lesson.assuming(r.Set, true))
+	e.Headline, errs[0] = r.withParams(texts.Say)
+	e.Explanation, errs[1] = r.withParams(texts.Because)
+	e.Label, errs[2] = r.withParams(texts.Note)
+	return e, cmp.Or(errs[:]...)
+}
+
+// isMeant reports whether each parameter of a scene has the value of the first variant, or of one
+// that for= names, unless the block names that parameter in for= or in a condition.
+func (r *Run) isMeant(b *Block, ln line.Line, scene string) bool {
+	l, named := r.Lesson, listIn(ln, "for")
+	written, _ := l.Variant("")
+	if slices.Contains(named, r.Variant.ID) {
+		written = r.Variant
+	}
+	tested, _ := stopConditions(ln)
+	for _, c := range b.Says {
+		tested = append(tested, c.When...)
+	}
+	for _, c := range tested {
+		name, _ := c.parts()
+		named = append(slices.Clip(named), name)
+	}
+	return !slices.ContainsFunc(l.Params, func(p Param) bool {
+		now, _ := l.value(p.Name, r.Set)
+		then, _ := l.value(p.Name, written.Set)
+		return p.compare(now, then) != 0 && !slices.Contains(named, p.Name) &&
+			r.SceneUses(scene, p.Name)
+	})
+}
+
+// WithFacts fills in the facts of a text in one language. w is a world within or after a step.
+func (s Say) WithFacts(w *world.World, tl *trace.Timeline, step int, lang string) (string, error) {
+	return facts(w, timelinePrefix{tl, step}, s.In(lang), lang)
+}

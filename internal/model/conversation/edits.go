@@ -1,0 +1,173 @@
+package conversation
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/why"
+	"highwater/internal/base/decision"
+)
+
+// Edit is an author's correction of the choice. Of several that match a turn, the last one counts.
+type Edit struct {
+	Folds bool
+	// A turn has one of the Kinds, the Record and the Node, and leads to one of the Stops. Whatever
+	// is empty allows all. Nth, unless it is 0, counts such turns from 1, or from -1 backwards.
+	Kinds, Stops []string
+	Record, Node string
+	Nth          int
+	// Test is the comparison to show, NoTest, or empty for the usual one.
+	Test decision.Rule
+	// HasWords gives a fold one press, after the last of its turns.
+	HasWords bool
+	// Matched counts its turns, once it has been read.
+	Matched int
+
+	met int // pauses and totals, which are made one by one
+}
+
+// NoTest leaves a turn's comparison out.
+const NoTest decision.Rule = "none"
+
+// KindNames lists all that an Edit can name before a slash.
+func KindNames() []string {
+	list := []string{string(Pause), string(Group)}
+	for _, row := range kindRows {
+		for _, name := range row.names {
+			list = append(list, string(name))
+		}
+	}
+	return list
+}
+
+// Detail tells a turn from others of its name: a command's verb, or else a reason, or else a case.
+func (t *Turn) Detail() string {
+	switch {
+	case called(Command, Call, Setup, Repair)(t):
+		return t.Event.Group
+	case t.Event.Why != why.None:
+		return t.Event.Why.Key()
+	case t.Case == ClosesSegment: // it depends on what is folded
+		return ""
+	}
+	return string(t.Case)
+}
+
+// Nodes are the two ends of a message, or else the node that a turn is about.
+func (t *Turn) Nodes() (names []string) {
+	for _, id := range []api.NodeID{cmp.Or(t.Event.Node, t.From), t.To} {
+		if id != 0 {
+			names = append(names, t.World.Name(id))
+		}
+	}
+	return names
+}
+
+// Tests are the comparisons that an Edit can show in place of the turn's own.
+func (t *Turn) Tests() (rules []string) {
+	for _, d := range t.reports {
+		if d.Test.Rule != "" && d.Test.Rule != t.Test.Rule {
+			rules = append(rules, string(d.Test.Rule))
+		}
+	}
+	return rules
+}
+
+// StopOf names the stop that a turn leads to, or is empty. The Scene may be nil.
+func (s *Scene) StopOf(t *Turn) string {
+	if i := s.stopAfter(t); s != nil && i >= 0 {
+		return s.Stops[i].Name
+	}
+	return ""
+}
+
+// CanBeEdited reports whether a turn can have a press of its own.
+func (t *Turn) CanBeEdited() bool {
+	return t.partOf == nil && !t.has(forgotten) && t.Kind != Result &&
+		(!t.IsInternal() || t.role > housekeeping) &&
+		(kinds[t.Name].role > housekeeping || t.Kind == Time || t.Kind == Fold)
+}
+
+func (e *Edit) fits(t *Turn, s *Scene) bool {
+	isKind := func(kind string) bool {
+		name, detail, hasDetail := strings.Cut(kind, "/")
+		return Name(name) == t.Name && (!hasDetail || detail == t.Detail())
+	}
+	isRecord := func(r Record) bool {
+		return slices.Contains([]string{r.Key, r.Text(), r.Marker,
+			"@" + strconv.FormatInt(r.Offset, 10)}, e.Record)
+	}
+	return t.CanBeEdited() && (e.Kinds == nil || slices.ContainsFunc(e.Kinds, isKind)) &&
+		(e.Stops == nil || slices.Contains(e.Stops, s.StopOf(t))) &&
+		(e.Record == "" || t.Records.any(isRecord)) &&
+		(e.Node == "" || slices.Contains(t.Nodes(), e.Node)) &&
+		(e.Test == "" || e.Test == NoTest || t.report(e.Test) != nil)
+}
+
+// applyEdits overrules the choice. What goes wrong in a "What if" is no author's routine.
+func (ch *chooser) applyEdits() {
+	for _, e := range ch.Edits {
+		matched := slices.DeleteFunc(slices.Clone(ch.turns), func(t *Turn) bool {
+			return !e.fits(t, ch.Scene) || ch.Branch != nil && t.role >= mishap
+		})
+		if i := e.Nth - 1; e.Nth != 0 {
+			if e.Nth < 0 {
+				i = len(matched) + e.Nth
+			}
+			matched = matched[min(max(i, 0), len(matched)):min(max(i+1, 0), len(matched))]
+		}
+		for _, t := range matched {
+			if t.Edit, ch.told[t] = e, !e.Folds; t.departure != nil {
+				t.departure.Edit = e
+			}
+		}
+		e.Matched += len(matched)
+	}
+	for _, t := range ch.turns {
+		if t.Edit != nil && t.Edit.Test != "" {
+			t.showTest(t.Edit.Test)
+		}
+	}
+}
+
+// isFoldedByAuthor also holds of a turn that is a part of such a one.
+func (t *Turn) isFoldedByAuthor() bool { return t.whole().Edit != nil && t.whole().Edit.Folds }
+
+// admits applies the edits to a pause or to a total of folded turns, and reports whether it stays.
+func (ch *chooser) admits(t *Turn) bool {
+	for _, e := range ch.Edits {
+		if !e.fits(t, ch.Scene) || e.Nth != 0 && e.Kinds == nil {
+			continue
+		}
+		if e.met++; e.Nth == 0 || e.Nth == e.met {
+			t.Edit = e
+			e.Matched++
+		}
+	}
+	if t.Edit != nil && t.Edit.Test == NoTest {
+		t.showTest(NoTest)
+	}
+	return !t.isFoldedByAuthor()
+}
+
+// sumUp gives a press to each fold with words that ends among some untold turns, and returns the
+// turns after the last.
+func (f *folder) sumUp(untold []*Turn) []*Turn {
+	for i, t := range untold {
+		if e := t.Edit; e != nil && e.Folds && e.HasWords &&
+			t == latest(f.turns, func(o *Turn) bool { return o.Edit == e }) {
+			sum := foldOf(untold[:i+1])
+			if sum.Edit, sum.Lit = e, t.Lit; first(f.turns, func(o *Turn) bool {
+				return f.told[o] && o.Address.SharesHappening(t.Address)
+			}) == nil {
+				sum.After = t.World
+			}
+			f.press(sum)
+			return f.sumUp(untold[i+1:])
+		}
+	}
+	return untold
+}
