@@ -82,7 +82,8 @@ func (b *block) names(l Lang) string {
 	for _, f := range b.forms[index(l)] {
 		for _, p := range f.parts {
 			if p.name != "" {
-				list = append(list, p.name)
+				// Each language declines a noun as its own sentence needs.
+				list = append(list, strings.TrimSuffix(strings.TrimSuffix(p.name, "-gen"), "-dat"))
 			}
 		}
 	}

@@ -28,7 +28,7 @@ var aboutBroker = []conversation.Name{conversation.Leader, conversation.Down, co
 	conversation.Fenced, conversation.ShuttingDown, conversation.LeavesISR, conversation.JoinsISR,
 	conversation.NotRegistered}
 
-// name calls a broker as the picture does. form is "" or, for the genitive, "-gen".
+// name calls a broker as the picture does. form is "", "-gen" or "-dat".
 func (c *Told) name(t *conversation.Turn, id api.NodeID, form string) string {
 	isAboutBroker := slices.Contains(aboutBroker, t.Name) || t.Event.Node.IsBroker() &&
 		t.Event.Peer.IsBroker() && t.Event.Node.Cluster() == t.Event.Peer.Cluster() &&

@@ -60,5 +60,5 @@ func (c *Told) test(t decision.Test) string {
 		span += " + " + i18n.Duration(c.Lang, value-t.Limit)
 	}
 	return c.say("turn.test-"+string(t.Rule), "set", strings.Join(set, ", "), "value", value,
-		"span", span, "limit", t.Limit, "added", t.Added)
+		"span", span, "limit", t.Limit, "added", t.Added, "last", t.Value-1)
 }

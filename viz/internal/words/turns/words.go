@@ -3,6 +3,7 @@ package turns
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"highwater/core/api"
@@ -76,8 +77,9 @@ func (c *Told) Words(t *conversation.Turn) Words {
 		w.Explanation = sentences(w.Explanation, c.say("turn.drop-others", args...))
 	}
 	if t.Likewise != nil && t.Others.Count == 0 && !c.NamesClusters() {
-		w.Explanation = sentences(w.Explanation, c.say("turn.likewise", "n", len(t.Likewise),
-			"nodes", events.List(c.texts, c.Lang, c.nodeNames(t, t.Likewise))))
+		w.Explanation = sentences(w.Explanation, events.Capital(c.say("turn.likewise",
+			"n", len(t.Likewise), "nodes", events.List(c.texts, c.Lang,
+				c.nodeNames(t, t.Likewise)))))
 	}
 	w.Explanation = sentences(w.Explanation, c.meanwhile(t))
 	w.Label = cmp.Or(w.Label, strings.TrimSuffix(w.Headline, "."))
@@ -243,13 +245,30 @@ func (c *Told) args(t *conversation.Turn) []any {
 	}
 	node, peer := t.Event.Node, t.Event.Peer
 	args = append(args, "actor", c.name(t, node, ""), "actor-gen", c.name(t, node, "-gen"),
-		"other", c.name(t, peer, ""), "other-gen", c.name(t, peer, "-gen"))
+		"other", c.name(t, peer, ""), "other-gen", c.name(t, peer, "-gen"),
+		"other-dat", c.name(t, peer, "-dat"))
+	if list := gappedOffsets(t.Records); list != nil && t.Event.Kind == event.Fetched {
+		args = append(args, "offsets", c.say("fate.offsets", "n", len(list), "list",
+			strings.Join(list, ", ")))
+	}
 	if t.Message != nil {
 		args = append(args, "title", c.title(t.Message), "code", t.Field("errorCode"),
 			"mcco", t.Field("MCCO"), "mtro", t.Field("MTRO"), "last", t.Field("lastMirrorOffset"),
 			"hw", t.Field("highWatermark"), "last-epoch", t.Field("lastFetchedEpoch"))
 	}
 	return append(args, story.LocalArgs(c.texts, c.Lang, t.World, t.Event)...)
+}
+
+// gappedOffsets lists those of a few records, if a range would hide a gap between them.
+func gappedOffsets(all conversation.Records) (list []string) {
+	if !all.IsWhole() || all.Count > recordsNamedMax ||
+		all.Named[all.Count-1].Offset-all.Named[0].Offset < all.Count {
+		return nil
+	}
+	for _, r := range all.Named {
+		list = append(list, strconv.FormatInt(r.Offset, 10))
+	}
+	return list
 }
 
 func (c *Told) title(m *protocol.Message) string {
