@@ -26,13 +26,14 @@ type Conversation struct {
 	// Fates has what these steps show of each record. It is nil if there are none.
 	Fates *fate.Table
 
-	all []*Turn
+	all      []*Turn
+	timeline *trace.Timeline
 }
 
 // Read answers a question about steps first to last. It calls goOn now and then, unless that is
 // nil, with the time that it has reached, and returns nil if that says no.
 func Read(tl *trace.Timeline, first, last int, q Question, goOn func(api.Time) bool) *Conversation {
-	c := &Conversation{First: max(first, 1), Last: min(last, tl.Len())}
+	c := &Conversation{First: max(first, 1), Last: min(last, tl.Len()), timeline: tl}
 	if c.Start = tl.World(min(c.First-1, c.Last)); c.First > c.Last {
 		return c
 	}

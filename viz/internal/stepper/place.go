@@ -62,6 +62,7 @@ func (s *Stepper) Open(place string) error {
 	}
 	s.Finish()
 	address, err := s.addressOf(place)
+	s.told.Reveal(address)
 	for err == nil {
 		s.goWhile(func(*press) bool { return s.current().Address.Compare(address) < 0 })
 		p := s.current()
