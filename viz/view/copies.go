@@ -53,6 +53,7 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 	c := &Copies{}
 	for n := 1; n <= src.Len(); n++ {
 		st := src.Step(n)
+		isBurst := quiet(&st)
 		var w *world.World
 		for i := range st.Events {
 			e := &st.Events[i]
@@ -75,7 +76,7 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 			}
 			from := len(c.Held)
 			c.hold(n, e, cluster.Log(w, e.Node, e.Topic, e.Part), cache)
-			if e.Peer.IsClient() && quiet(&st) { // a burst lasts until all is answered
+			if e.Peer.IsClient() && isBurst { // a burst lasts until all is answered
 				c.Acks = append(c.Acks, c.Held[from:]...)
 			}
 			if len(c.Held) > copiesMax {
