@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -147,15 +148,26 @@ func (a *Audit) MakerAssigned(source, target Place) { a.route(source, target, tr
 // MakerSent notes a batch that is on its way.
 func (a *Audit) MakerSent(b MakerBatch) { a.makerBatches = append(a.makerBatches, b) }
 
+// makerBatch finds a batch, or returns nil. A long burst keeps them all, in the order of their
+// messages.
+func (a *Audit) makerBatch(message int64, tp api.TP) *MakerBatch {
+	i, _ := slices.BinarySearchFunc(a.makerBatches, message,
+		func(b MakerBatch, message int64) int { return cmp.Compare(b.Message, message) })
+	for ; i < len(a.makerBatches) && a.makerBatches[i].Message == message; i++ {
+		if a.makerBatches[i].Target.TP == tp {
+			return &a.makerBatches[i]
+		}
+	}
+	return nil
+}
+
 // MakerAppended notes that a request of MirrorMaker 2 has reached a leader's log. A record is a
 // duplicate if that log has it already, outside an aborted transaction.
 func (a *Audit) MakerAppended(now api.Time, message int64, at Range, l *log.Log) {
-	i := slices.IndexFunc(a.makerBatches,
-		func(b MakerBatch) bool { return b.Message == message && b.Target.TP == at.TP })
-	if i < 0 {
+	b := a.makerBatch(message, at.TP)
+	if b == nil {
 		return // it is for one of MirrorMaker's own topics
 	}
-	b := &a.makerBatches[i]
 	a.WroteIn(b.Target.Cluster, at.TP, at.Epoch)
 	r := a.route(b.Source, b.Target, true)
 	for n, x := range b.Origins {

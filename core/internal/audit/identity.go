@@ -89,13 +89,11 @@ func RunningCall(a *Audit, producer api.NodeID, send int64) Call {
 // InRequest names the records of a batch in a message. now is an audit of the time of its journey.
 func (x *Index) InRequest(now *Audit, producer api.NodeID, message int64,
 	part *api.RequestPart) (calls []Call) {
-	for _, b := range now.makerBatches {
-		if b.Message == message && b.Target.TP == part.TP {
-			for _, origin := range b.Origins {
-				calls = append(calls, x.At(b.Source, origin))
-			}
-			return calls
+	if b := now.makerBatch(message, part.TP); b != nil {
+		for _, origin := range b.Origins {
+			calls = append(calls, x.At(b.Source, origin))
 		}
+		return calls
 	}
 	for _, send := range part.Sends {
 		calls = append(calls, x.audit.callOf(producer, message, send))
