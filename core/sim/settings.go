@@ -52,6 +52,7 @@ func (s *step) commandWithSettings(c *world.Command) error {
 		s.warnAll(left.ignored, why.ConfigIgnored)
 		s.warnAll(left.librdkafka, why.ConfigLibrdkafka)
 		s.warnAll(left.needAlias, why.ConfigNeedsAlias)
+		s.observeIgnored(modelled)
 	}
 	return err
 }

@@ -29,7 +29,9 @@ var warningTexts = map[why.Why]string{
 var (
 	compressionLevels = []string{"compression.gzip.level", "compression.lz4.level",
 		"compression.zstd.level"}
-	brokerOnly = []string{"producer.id.expiration.ms", "transaction.max.timeout.ms",
+	// ignoredSilently have no effect, and no warning in the released traces.
+	ignoredSilently = []string{"flush.ms", "preallocate", "log.preallocate", "client.id"}
+	brokerOnly      = []string{"producer.id.expiration.ms", "transaction.max.timeout.ms",
 		"transaction.partition.verification.enable"}
 	// intSettings have type INT in Kafka 4.2 and a wider range here.
 	intSettings = []string{"producer.id.expiration.check.interval.ms", "replica.fetch.wait.max.ms",
@@ -65,6 +67,22 @@ func (s *step) warnIgnored(settings []metadata.Setting) {
 	}
 }
 
+// observeIgnored warns only the observer of the ignored settings that have got no event.
+func (s *step) observeIgnored(settings []metadata.Setting) {
+	if s.observer == nil {
+		return
+	}
+	for _, x := range metadata.InForce(settings) {
+		if (isIgnored(x.Key) || slices.Contains(ignoredSilently, x.Key)) &&
+			!slices.ContainsFunc(s.events, func(e event.Event) bool {
+				return e.Kind == event.ConfigWarning && e.Group == x.Key
+			}) {
+			s.observer.Emitted(&event.Event{Kind: event.ConfigWarning, Topic: -1, Group: x.Key,
+				Why: why.ConfigIgnored})
+		}
+	}
+}
+
 func isIgnored(key string) bool {
 	return slices.Contains(compressionLevels, key) ||
 		strings.Contains(key, "remote.copy.lag.") ||
@@ -75,7 +93,7 @@ func isIgnored(key string) bool {
 // ModelsTopicConfig reports whether the simulator knows a topic config, and acts on it.
 func ModelsTopicConfig(key string) bool {
 	_, known := new(log.Config).Get(key)
-	return known && !isIgnored(key) && key != "flush.ms" && key != "preallocate"
+	return known && !isIgnored(key) && !slices.Contains(ignoredSilently, key)
 }
 
 func (s *step) warnTopic(settings []metadata.Setting) {

@@ -80,3 +80,18 @@ func TestTheWindowsPagesHaveEveryRow(t *testing.T) {
 		}
 	}
 }
+
+func TestIgnoredSettingsAreNamedAboveTheTableAndTheImage(t *testing.T) {
+	s := withHistory(t, "cluster log.preallocate=true\ntopic t flush.ms=1\n"+
+		"alter t preallocate=true\nproducer p client.id=x\nrestart p compression.lz4.level=3\n"+
+		"consumer c t group=g fetch.min.bytes=9\nproduce p t key=a")
+	var named []string
+	for _, e := range s.steps.Fates().Warnings {
+		named = append(named, e.Group)
+	}
+	assert.Equal(t, []string{"log.preallocate", "flush.ms", "preallocate", "client.id",
+		"compression.lz4.level", "fetch.min.bytes"}, named)
+	do(t, s, "steps on")
+	assert.Len(t, s.steps.Exchange(s.turnInput(describedSize)).Caveats, len(named)+1,
+		"with group.protocol")
+}

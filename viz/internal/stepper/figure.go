@@ -116,11 +116,17 @@ func (s *Stepper) Exchange(in *view.Input) *stepview.Exchange {
 	whole.GoTo(whole.Count())
 	v := whole.View(in)
 	whole.FitForImage(v, in.Lang)
+	e := &stepview.Exchange{Rows: v.Rows[1:]}
 	if whole.current().Kind == conversation.Result {
-		return &stepview.Exchange{Rows: v.Rows[1:v.At],
-			Result: whole.wordsOf(whole.current(), in.Lang).Headline}
+		e.Rows, e.Result = v.Rows[1:v.At], whole.wordsOf(whole.current(), in.Lang).Headline
 	}
-	return &stepview.Exchange{Rows: v.Rows[1:]}
+	if fates := s.Root().steps.Fates; fates != nil && s.Head.Run.Lesson.History != nil {
+		_, differences := fates.Notes(in.Lang)
+		for _, note := range differences {
+			e.Caveats = append(e.Caveats, note.Sentences())
+		}
+	}
+	return e
 }
 
 // FitForImage takes all that invites a press out of the stepper's view. The headline gets the

@@ -1,6 +1,8 @@
 package stepview
 
 import (
+	"fmt"
+
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -22,6 +24,8 @@ type Figure struct {
 type Exchange struct {
 	Rows   []Row
 	Result string
+	// Caveats say where Kafka would do otherwise. They stand above the diagram.
+	Caveats []string
 }
 
 // The sizes of a figure, in points.
@@ -123,6 +127,14 @@ func (e *Exchange) draw(k ui.Kit, b draw.Box, maySplit bool) (lacking float32) {
 	columns := 1
 	if maySplit && len(e.Rows) > rowsInOneColumn {
 		columns = 2
+	}
+	for i, caveat := range e.Caveats {
+		words, box := k.T.Words(theme.Body), b
+		box.H = heightOf(caveat, words, b.W-2*gap) + 2*gap
+		b.Y, b.H = b.Y+box.H+gap, b.H-box.H-gap
+		ground(k, box)
+		named(k, fmt.Sprint("caveat ", i+1), box,
+			func() { paragraph(k, box.Inset(gap), caveat, words) })
 	}
 	words, perColumn := k.T.Words(theme.Lead).Bold(), (len(e.Rows)+columns-1)/columns
 	resultHeight := heightOf(e.Result, words, b.W)
