@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/core/world"
 	"highwater/internal/base/subject"
 )
 
@@ -22,6 +23,8 @@ type usage struct {
 	// isReplicated says that a topic has several replicas, and isCleaned that one is compacted.
 	isReplicated, isCleaned      bool
 	hasTransactions, rollsBySize bool
+	// producers and consumers are the names of those that have acted.
+	producers, consumers []string
 }
 
 func (r *runner) usage() usage {
@@ -31,6 +34,7 @@ func (r *runner) usage() usage {
 	for _, step := range r.player.Last(0) {
 		for _, e := range step.Events {
 			u.hasTransactions = u.hasTransactions || e.Kind == event.TxnState
+			u.noteClient(w, &e)
 			if e.Topic >= 0 && int(e.Topic) < len(topics) && topics[e.Topic].Internal() {
 				continue
 			}
@@ -56,6 +60,22 @@ func (r *runner) usage() usage {
 	return u
 }
 
+func (u *usage) noteClient(w *world.World, e *event.Event) {
+	id, list := e.Node, &u.producers
+	switch e.Kind {
+	case event.Appended: // a burst has no events of its producer
+		id = e.Peer
+	case event.ConsumerRead, event.MemberFetched, event.MemberJoined:
+		list = &u.consumers
+	case event.ClientAppended, event.SendDone, event.TxnCallDone:
+	default:
+		return
+	}
+	if id.IsClient() && !slices.Contains(*list, w.Name(id)) {
+		*list = append(*list, w.Name(id))
+	}
+}
+
 func (u usage) has(kinds ...event.Kind) bool {
 	return slices.ContainsFunc(kinds, func(kind event.Kind) bool { return u.events[kind] })
 }
@@ -68,6 +88,7 @@ func (u usage) screen() string {
 	case u.sites > 1:
 		return "mirror"
 	case len(u.partitions) != 1:
+	case len(u.consumers) > 0, len(u.producers) > 1: // only a flow draws them all
 	case replicasDiffer && changesSegments, u.hasTransactions && !changesSegments:
 		return "replicas"
 	case changesSegments:
@@ -97,6 +118,7 @@ func (u usage) parts(screen string) (parts []string) {
 	add(u.has(event.MemberFetched), "positions")
 	add(u.has(event.MirrorState), "site-epochs")
 	add(u.has(event.LimitHeld, event.LimitsRaised), "mtro")
+	add(u.has(event.LimitHeld, event.LimitsRaised), "cleaner")
 	return parts
 }
 

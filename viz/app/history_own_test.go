@@ -156,3 +156,12 @@ func TestSegmentsThatComeAndGoInAHistoryHaveTrueLabels(t *testing.T) {
 		assert.Empty(t, labelsLike(s.Frame(390, 680), "deleted by retention"), step)
 	}
 }
+
+func TestAHistorysPictureHasTheClientsThatAct(t *testing.T) {
+	const begun = "cluster\ntopic t\nproducer old transactional.id=x\ntxn old init\n" +
+		"txn old begin\nproduce old t records=(a=1)\n"
+	for name, ending := range map[string]string{"dirty": "consume dirty t\ntxn old abort",
+		"heir": "producer heir transactional.id=x\ntxn heir init\ntxn old commit"} {
+		assert.Contains(t, withHistory(t, begun+ending).Status().Description, name)
+	}
+}
