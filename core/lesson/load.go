@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"unicode/utf8"
 
+	"highwater/core/line"
 	"highwater/core/trace"
 )
 
@@ -127,7 +128,7 @@ func (r *runner) checkLimits() error {
 	switch {
 	case !r.Lesson.limited:
 	case r.player.Len() >= trace.StepsMax:
-		return fmt.Errorf("too many steps: a lesson must have fewer than %d", trace.StepsMax)
+		return &line.Error{Key: line.ErrManySteps}
 	case r.player.Work()+r.player.Sent()/bytesPerWork > workMax:
 		return ErrTooSlow
 	case len(r.Stops) > 0:

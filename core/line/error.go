@@ -197,7 +197,7 @@ var sentences = [...]struct{ key, says string }{
 	{ErrManyReplicas, "too many replicas for this cluster: {n}"},
 	{ErrManyBytes, "too many bytes for one command: {n}"},
 	{ErrManySent, "the scenario would exceed its data limit: {n} bytes"},
-	{ErrManySteps, "this scenario has too many steps"},
+	{ErrManySteps, "this scenario has too many steps (shorten its waits, or send less often)"},
 	{ErrManyLines, "this scenario has too many commands"},
 	{ErrManyBrokers, "too many brokers"},
 	{ErrNotMember, "{got} is not a group member; start one with consumer"},
