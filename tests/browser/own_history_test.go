@@ -6,11 +6,9 @@ import (
 	"encoding/base64"
 	"fmt"
 	"image/png"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/performance"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -53,6 +51,7 @@ func TestAHistoryIsPastedEditedSharedAndReopened(t *testing.T) {
 	p.await("the first error", `highwater.last.console.line === "wiat" && highwater.last.canUndo`)
 	p.pasteIntoConsole("```\n" + markedUpLines + "\n```")
 	p.awaitText("#title", markedUpTitle)
+	p.awaitText("#fates table", "<s>=1")
 	p.click("#steps-next")
 	p.await("the step's line", `document.querySelector("#history .current")?.textContent
 		.includes("<s>=1")`)
@@ -105,35 +104,4 @@ func TestTheBoxOpensAComplaintsSymptomsAndAHistory(t *testing.T) {
 		document.getElementById("history-errors").textContent.includes("Line 7")`)
 	p.runHistory(markedUpLines)
 	p.awaitText("#title", markedUpTitle)
-}
-
-// BenchmarkHistoryExamples measures from "Run" to the picture, for each example in turn.
-func BenchmarkHistoryExamples(b *testing.B) {
-	p := newTab(b, setup{pixels: true}).open("en/open/#lesson=lines")
-	p.await("the examples", "!!highwater.last?.history")
-	times := make([][]float64, status[int](p, "history.examples.length"))
-	call(p, performance.Enable, performance.EnableParams{})
-	var mostCPU float64
-	for b.Loop() {
-		for i := range slices.Backward(times) { // the first is on screen already
-			p.await("rest", "highwater.resting()")
-			before := p.cpuMS()
-			times[i] = append(times[i], eval[float64](p, fmt.Sprintf(`new Promise((done) => {
-				%s = highwater.last.history.examples[%d].text;
-				const start = performance.now();
-				new MutationObserver((_, watch) => {
-					watch.disconnect();
-					done(performance.now() - start);
-				}).observe(still, { subtree: true, childList: true, attributes: true });
-				document.getElementById("history-run").click();
-			})`, historyLines, i)))
-			mostCPU = max(mostCPU, p.cpuMS()-before)
-		}
-	}
-	b.ReportMetric(mostCPU, "max-cpu-ms")
-	for i, list := range times {
-		b.ReportMetric(list[0], fmt.Sprint("first-ms/example-", i+1))
-		slices.Sort(list)
-		b.ReportMetric(list[len(list)/2], fmt.Sprint("median-ms/example-", i+1))
-	}
 }

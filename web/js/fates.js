@@ -12,7 +12,8 @@ import { pieces, plain } from "./markup.js";
 
 /** @param {string} source a long name in it may break after a dot or an underscore */
 const marked = (source) => pieces(source).map(({ text, code }) => !code ? text :
-  el("code", {}, text.split(/([^._]*[._])/).flatMap((word) => word ? [word, el("wbr")] : [])));
+  el("code", {},
+    text.split(/([^._]*[._])/).flatMap((word, i) => i % 2 ? [word, el("wbr")] : word)));
 
 /** @param {Link} link */
 const buttonOf = ({ label, line }) =>
@@ -36,10 +37,28 @@ function tableOf({ head, rows }) {
           el("td", { role: "cell", class: cell.tone, "data-label": labels[i + 1] }, wordsOf(cell)))))));
 }
 
+/** @type {string | null} the words of the last row pressed, to which the reader returns */
+let followed = null;
+
+/** @param {KeyboardEvent} event while the table is open, a key that scrolls it is no shortcut */
+function scrollByKey(event) {
+  const box = byID("fates");
+  const isInside = box.contains(document.activeElement);
+  const scrolls = /^(Arrow(Up|Down)|Page(Up|Down)|Home|End)$/.test(event.code) || isInside &&
+    (event.code === "Space" || event.code.startsWith("Arrow") && box.scrollWidth > box.clientWidth);
+  if (box.hidden || !scrolls) return;
+  event.stopPropagation();
+  if (!isInside) box.focus();
+}
+
 export function wireFates() {
+  byID("player").addEventListener("keydown", scrollByKey);
   byID("fates").addEventListener("click", ({ target }) => {
-    if (target instanceof Element && !target.closest("button") && getSelection()?.isCollapsed) {
-      target.closest("tr")?.querySelector("button")?.click();
+    if (!(target instanceof Element)) return;
+    const row = target.closest("tr");
+    followed = row?.textContent ?? null;
+    if (!target.closest("button") && getSelection()?.isCollapsed) {
+      row?.querySelector("button")?.click();
     }
   });
 }
@@ -47,12 +66,22 @@ export function wireFates() {
 /** @param {Fates | undefined} fates @param {Link[]} links lead out of it */
 export function showFates(fates, links) {
   const box = byID("fates");
+  const [opens, hadFocus] = [box.hidden, box.contains(document.activeElement)];
   box.hidden = !fates;
   document.documentElement.toggleAttribute("data-fates", !!fates);
-  part(box, [fates, fates && links], () => !fates ? [] : [
+  const isNew = part(box, [fates, fates && links], () => !fates ? [] : [
     el("h2", { id: "fates-title" }, fates.title),
     el("p", { class: "moment" }, `${fates.moment} ${fates.hint} `, links.flatMap(buttonOf)),
     ...fates.notes.map(({ text, detail, tone, link }) => el("p", { class: `finding ${tone}` },
       el("strong", {}, marked(text)), " ", marked(detail), " ", buttonOf(link))),
     ...buttonOf(fates.earlier), ...fates.sections.map(tableOf), ...buttonOf(fates.later)]);
+  if (isNew) box.scrollTo(0, 0);
+  if (!fates) {
+    if (hadFocus) byID("steps-next").focus({ preventScroll: true });
+  } else if (opens && byID("player").contains(document.activeElement)) {
+    const buttons = [...box.querySelectorAll("button")];
+    (buttons.find((button) => button.closest("tr")?.textContent === followed) ?? box).focus();
+  } else if (hadFocus && !box.contains(document.activeElement)) {
+    box.focus();
+  }
 }

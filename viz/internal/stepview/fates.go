@@ -64,7 +64,7 @@ func (v *View) drawFates(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 			f.Table.Draw(k, body, f.First)
 		})
 	}
-	if rest.H >= pictureLeast {
+	if f.IsHome && rest.H >= pictureLeast {
 		hits := len(k.Hits)
 		v.declared = declared{frame: k.Frame, wires: map[int64]takenWire{}}
 		picture(centred(rest, tableWidthMost).Inset(gap))
