@@ -26,6 +26,7 @@ type bridge struct {
 	started func()        // runs after the first picture
 	idle    *time.Timer   // for the next piece of work that can wait
 	studies bool          // the trying of other settings has a timer
+	ahead   *ahead        // nil unless a long history is being played
 
 	sent     int       // version of the last status sent
 	sentAt   time.Time // and when
@@ -78,19 +79,26 @@ func (b *bridge) connect() {
 
 		"commands":        js.FuncOf(commands),
 		"isHistory":       js.FuncOf(isHistory),
+		"playAhead":       js.FuncOf(b.playFileAhead),
+		"stopAhead":       js.FuncOf(func(js.Value, []js.Value) any { return b.stopAhead() }),
 		"historyMarkdown": js.FuncOf(b.historyMarkdown),
 
 		"searched": js.FuncOf(b.searched),
 		"counted":  js.FuncOf(b.counted),
 	})
-	if link := b.host.Call("address").String(); link != "" {
+	if link := b.host.Call("address").String(); link != "" && b.ahead == nil {
 		b.openLink(link)
 	}
 	b.report(time.Now())
 }
 
 func (b *bridge) say(_ js.Value, args []js.Value) any {
-	return b.do(args[0].String())
+	line := args[0].String()
+	if file := b.session.HistoryOpenedBy(line); file.Text != "" {
+		b.playAhead(file, func() { b.do(line) })
+		return true
+	}
+	return b.do(line)
 }
 
 // do performs a line, and reports whether it could. What was wrong with it is in the status.
@@ -108,10 +116,12 @@ func (b *bridge) open(_ js.Value, args []js.Value) any {
 // openLink goes to the moment or the nearest sensible one; what could not be read is an alert in
 // the status.
 func (b *bridge) openLink(link string) {
-	if err := b.session.OpenLink(link); err != nil {
-		b.host.Call("linkError", err.Error())
-	}
-	b.stir()
+	b.playAhead(b.session.HistoryOpenedBy(link), func() {
+		if err := b.session.OpenLink(link); err != nil {
+			b.host.Call("linkError", err.Error())
+		}
+		b.stir()
+	})
 }
 
 // openLesson takes the name and the bytes of a lesson file, and returns its id or its errors.

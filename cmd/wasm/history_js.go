@@ -3,7 +3,9 @@
 package main
 
 import (
+	"iter"
 	"syscall/js"
+	"time"
 
 	"highwater/core/lesson"
 	"highwater/internal/course/lessonfile"
@@ -39,4 +41,62 @@ func commands(_ js.Value, args []js.Value) any {
 		list = append(list, b.Text)
 	}
 	return list
+}
+
+// ahead is a history that is played in pieces, between which the page takes input.
+type ahead struct {
+	text       string
+	next       func() (progress string, goesOn bool)
+	stop, then func()
+}
+
+// Most histories end within the first piece, and so show no progress.
+const firstPiece, laterPiece = 250 * time.Millisecond, 60 * time.Millisecond
+
+// playFileAhead takes the name and the bytes of a file, and a function.
+func (b *bridge) playFileAhead(_ js.Value, args []js.Value) any {
+	b.playAhead(lessonFile(args[0], args[1]), func() { args[2].Invoke() })
+	return nil
+}
+
+// playAhead calls then once a file would open at once, unless it is stopped or another comes first.
+func (b *bridge) playAhead(file app.Source, then func()) {
+	b.stopAhead()
+	b.ahead = &ahead{text: file.Text, then: then}
+	b.ahead.next, b.ahead.stop = iter.Pull(b.session.PlayAhead(file))
+	b.playPiece(b.ahead, firstPiece)
+}
+
+func (b *bridge) playPiece(a *ahead, length time.Duration) {
+	for end := time.Now().Add(length); b.ahead == a; {
+		if progress, goesOn := a.next(); !goesOn {
+			b.stopAhead()
+			a.then()
+		} else if time.Now().After(end) {
+			b.host.Call("progress", progress)
+			inNextTask(func() { b.playPiece(a, laterPiece) })
+			return
+		}
+	}
+}
+
+// inNextTask uses the browser's timer, because one of Go may fire before the page has had a turn.
+func inNextTask(work func()) {
+	var once js.Func
+	once = js.FuncOf(func(js.Value, []js.Value) any {
+		once.Release()
+		work()
+		return nil
+	})
+	js.Global().Call("setTimeout", once)
+}
+
+// stopAhead returns the text that was being played, if any.
+func (b *bridge) stopAhead() (text string) {
+	if a := b.ahead; a != nil {
+		a.stop()
+		b.ahead, text = nil, a.text
+		b.host.Call("progress", "")
+	}
+	return text
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/core/check"
 	"highwater/core/event"
 	"highwater/core/line"
@@ -88,6 +89,17 @@ func (l *Lesson) Play(variant string, own []Setting) (*Run, error) {
 // With the timeline of a similar run, it plays as trace.Player.Retrace describes.
 func (l *Lesson) PlayUntil(until, variant string, own []Setting,
 	similar *trace.Timeline) (*Run, error) {
+	return l.play(until, variant, own, similar, nil)
+}
+
+// PlayWhile plays the first variant, and calls goOn as trace.Player.While does. If that says no,
+// there is neither a run nor an error.
+func (l *Lesson) PlayWhile(goOn func(api.Time) bool) (*Run, error) {
+	return l.play("", "", nil, nil, goOn)
+}
+
+func (l *Lesson) play(until, variant string, own []Setting, similar *trace.Timeline,
+	goOn func(api.Time) bool) (*Run, error) {
 	set, displaced, err := l.settings(variant, own)
 	if err != nil {
 		return nil, err
@@ -106,7 +118,9 @@ func (l *Lesson) PlayUntil(until, variant string, own []Setting,
 	if similar != nil {
 		r.player.Retrace(similar)
 	}
-	if err := r.playBlocks(); err != nil {
+	if !r.player.While(goOn, func() { err = r.playBlocks() }) {
+		return nil, nil
+	} else if err != nil {
 		return nil, l.blameRename(variant, own, err)
 	}
 	r.Timeline = r.player.Timeline()

@@ -27,6 +27,8 @@ type Run struct {
 	KeepOffsets bool
 	// Observer is nil unless core/trace plays steps again to look inside them. A clone has none.
 	Observer *observe.Observer
+	// Pulse, unless it is nil, is told the time before each timer or message. A clone has none.
+	Pulse func(api.Time)
 
 	// waits are the members' current waits, which have been reported. Clones share the list.
 	waits []event.Event
@@ -49,7 +51,7 @@ func NewRun() *Run { return &Run{W: world.New()} }
 // Clone returns a run that goes on by itself.
 func (r *Run) Clone() *Run {
 	c := *r
-	c.Observer = nil
+	c.Observer, c.Pulse = nil, nil
 	c.W, c.History = r.W.Clone(), r.History.Clone()
 	return &c
 }

@@ -50,6 +50,7 @@ type step struct {
 	// observer is Run.Observer. It may clone the world, so nothing that an Edit method has returned
 	// may be changed after time has passed.
 	observer *observe.Observer
+	pulse    func(api.Time) // Run.Pulse
 }
 
 // Do carries out one command. An error says why it cannot be done; then nothing has changed.
@@ -58,7 +59,7 @@ func Do(r *Run, c world.Command) (event.Step, error) {
 		return event.Step{}, &line.Error{Key: line.ErrFirst, Want: "cluster brokers=1"}
 	}
 	s := step{w: r.W, sent: &r.Sent, keepOffsets: r.KeepOffsets, jumping: c.Verb == world.Jump,
-		observer: r.Observer}
+		observer: r.Observer, pulse: r.Pulse}
 	if c.Verb == world.WaitFor {
 		if err := r.beginWait(c); err != nil {
 			return event.Step{}, err

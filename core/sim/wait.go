@@ -34,7 +34,7 @@ func Next(r *Run) (event.Step, bool) {
 	if r.Wait.Kind == world.WaitNone {
 		return event.Step{}, false
 	}
-	s := step{w: r.W, fell: r.Wait.Fell, observer: r.Observer}
+	s := step{w: r.W, fell: r.Wait.Fell, observer: r.Observer, pulse: r.Pulse}
 	for ; s.fell < fallsMax && !r.waitOver(&s); s.fell++ {
 		at, ok := s.nextAt()
 		if !ok || at > r.Wait.Until {
@@ -123,6 +123,9 @@ func (s *step) nextAt() (api.Time, bool) {
 
 // fall lets happen what is due first, and returns the cause of what followed.
 func (s *step) fall() event.Cause {
+	if s.pulse != nil {
+		s.pulse(s.w.Now)
+	}
 	s.observer.End()
 	defer s.scheduleMembers()
 	d, i := s.w.Net.Next(), s.firstAlarm()

@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/internal/observe"
 	"highwater/core/internal/report"
@@ -28,11 +29,7 @@ func (t *Timeline) Observe(first, last int, before, after func(Happening, *world
 	if first > last {
 		return
 	}
-	defer func() {
-		if p := recover(); p != nil && p != (stopReplay{}) {
-			panic(p)
-		}
-	}()
+	defer recoverStop()
 	run, entry := t.run(first-1), t.entriesBefore(first-1)
 	run.Observer = &observe.Observer{World: run.W, Before: orStop(before), After: orStop(after)}
 	for n := first; n <= last; n++ {
@@ -56,9 +53,33 @@ func (t *Timeline) beginObserved(run *sim.Run, n, entry int) {
 	}
 }
 
-// stopReplay unwinds the simulator, whose commands cannot end halfway. It never leaves Observe,
-// which discards the unfinished run.
+// stopReplay unwinds the simulator, whose commands cannot end halfway. It never leaves Observe
+// or While.
 type stopReplay struct{}
+
+func recoverStop() {
+	if p := recover(); p != nil && p != (stopReplay{}) {
+		panic(p)
+	}
+}
+
+// While calls play, which gives commands to the player. Now and then, even within a command, it
+// tells goOn the time reached, unless that is nil. If goOn says no, While returns false at once,
+// and the player must be discarded. A retracing player may finish without asking.
+func (p *Player) While(goOn func(api.Time) bool, play func()) (isFinished bool) {
+	const pulsesPerCall = 500
+	if pulses := 0; goOn != nil {
+		p.run.Pulse = func(now api.Time) {
+			if pulses++; pulses%pulsesPerCall == 0 && !goOn(now) {
+				panic(stopReplay{})
+			}
+		}
+		defer func() { p.run.Pulse = nil }()
+		defer recoverStop()
+	}
+	play()
+	return true
+}
 
 func orStop(report func(Happening, *world.World) bool) func(Happening, *world.World) {
 	return func(h Happening, w *world.World) {

@@ -36,10 +36,8 @@ func (s *Session) beginSteps(before *stepper.Stepper) error {
 // one that is there, or else the first example.
 func (s *Session) addLinkedHistory(keys map[string]string) error {
 	link, isGiven := keys[historyKey]
-	if i := s.library.Index(lesson.LinesID); i >= 0 {
-		if known := s.library.Lessons[i].History; !isGiven || known != nil && known.Link == link {
-			return nil
-		}
+	if !isGiven && s.library.Index(lesson.LinesID) >= 0 || s.hasHistory(link) {
+		return nil
 	}
 	text := []byte(s.examples(s.lang)[0].Text)
 	if isGiven {
@@ -52,7 +50,10 @@ func (s *Session) addLinkedHistory(keys map[string]string) error {
 	if err != nil {
 		return err
 	}
-	library := s.library.With(l)
+	library, err := s.libraryWith(l)
+	if err != nil {
+		return err
+	}
 	if _, err = library.Play(l, "", nil); err == nil {
 		*s.library = library
 	}

@@ -73,7 +73,11 @@ func (s *Session) OpenLesson(src Source) error {
 			return err != nil
 		})
 	}
-	library, extended := *s.library, s.library.With(l)
+	library := *s.library
+	extended, err := s.libraryWith(l)
+	if err != nil {
+		return err
+	}
 	if r, err := extended.Play(l, variant, params); err != nil {
 		return err
 	} else if err := turns.CheckEdits(s.texts, r.Played); err != nil {

@@ -60,6 +60,7 @@ type Session struct {
 	notices     notices
 	output      output
 	prepared    preparedSteps
+	ahead       playedAhead
 }
 
 // notices are what the session has last said to the learner.

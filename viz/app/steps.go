@@ -111,9 +111,11 @@ func (s *Session) newSteps(place, follow string) *stepper.Stepper {
 	case isTable && isOpen:
 		return s.steps.Table()
 	case isTable:
-		return stepper.NewTable(s.texts, s.playhead)
+		return stepper.NewTable(s.texts, s.playhead, s.ahead.fatesOf(r))
 	case isOpen && (follow != "" || s.opensOnTable()):
 		return s.steps.Following(follow)
+	case s.opensOnTable() && s.ahead.run == r:
+		return stepper.NewTable(s.texts, s.playhead, s.ahead.fates).Following(follow)
 	}
 	if s.stepsThroughWholeRange() {
 		s.playhead.Rest(figure.Span(r).Last)
@@ -149,7 +151,10 @@ func (s *Session) openLinkedSteps(keys map[string]string, report reportFunc) {
 		}
 		s.steps = branch
 	}
-	if s.steps.Open(cmp.Or(keys["steps"], stepper.Start)) != nil {
+	place = cmp.Or(keys["steps"], stepper.Start)
+	if s.ahead.run == s.run() && s.steps.IsReading() { // this caller does not want to wait
+		s.steps.OpenWhenRead(place)
+	} else if s.steps.Open(place) != nil {
 		invalid("steps")
 	}
 }

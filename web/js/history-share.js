@@ -27,16 +27,15 @@ const ways = {
   },
 };
 
-/** @param {() => boolean} runEdits plays what has been typed since, and tells whether it could */
+/** @param {(then: () => void) => void} runEdits plays what was typed, and goes on if it could */
 export function wireHistorySharing(runEdits) {
   byID("history-image").hidden = !hasExporter;
   for (const [name, share] of Object.entries(ways)) {
     const button = byID(`history-${name}`);
     button.addEventListener("click", () => {
       text(byID("history-result"), "");
-      if (!runEdits()) return;
-      share(button, JSON.parse(program().status()))
-        .catch((error) => text(byID("history-result"), error.message));
+      runEdits(() => share(button, JSON.parse(program().status()))
+        .catch((error) => text(byID("history-result"), error.message)));
     });
   }
 }

@@ -2,7 +2,7 @@
 import { byID, el, part, text as setText } from "./dom.js";
 import { historyFile } from "./file-drop.js";
 import { wireHistorySharing } from "./history-share.js";
-import { openOwnLesson } from "./lesson-file.js";
+import { needHistory, openOwnLesson } from "./lesson-file.js";
 import { LineEditor } from "./line-editor.js";
 import { historyID } from "./link.js";
 import { program, say } from "./program.js";
@@ -87,7 +87,25 @@ export function showDraft(draft) {
   errors = draft.errors;
   unfold(true);
   draw();
-  editor.reveal(errors[0].line);
+  editor.reveal(errors[0]?.line ?? 1);
+}
+
+/** @param {string} progress of a long history that is being played; empty at its end */
+export function showProgress(progress) {
+  const dialog = /** @type {HTMLDialogElement} */ (byID("history-wait"));
+  setText(byID("history-progress"), progress);
+  if (!progress) dialog.close();
+  else if (!dialog.open) dialog.showModal();
+}
+
+/** Leaves the lines in the console, where they can be shortened. */
+function stop() {
+  const text = program()?.stopAhead();
+  if (!text) return;
+  needHistory();
+  showDraft({ text, errors: [] });
+  setText(byID("history-result"), t("history-stopped"));
+  byID("history-run").focus();
 }
 
 export const showsHistory = () => !!shown;
@@ -95,6 +113,7 @@ export const showsHistory = () => !!shown;
 /** @param {string} text */
 function run(text) {
   unfold(false);
+  setText(byID("history-result"), "");
   openOwnLesson(historyFile(text));
 }
 
@@ -116,6 +135,9 @@ function openPasted(event) {
 export function wireHistory() {
   byID("history-editor").prepend(editor.node);
   ownKeys(editor.node);
+  ownKeys(byID("history-wait"));
+  byID("history-wait").addEventListener("cancel", stop);
+  byID("history-stop").addEventListener("click", stop);
   unfold(location.hash === `#lesson=${historyID}`); // the reader has come to write
   editor.input.setAttribute("aria-describedby", "history-errors");
   editor.input.addEventListener("input", draw);
@@ -131,8 +153,8 @@ export function wireHistory() {
     examples.value = "";
   });
   byID("line").addEventListener("paste", openPasted);
-  wireHistorySharing(() => {
-    if (isEdited()) openOwnLesson(historyFile(editor.input.value));
-    return !isEdited();
+  wireHistorySharing((share) => {
+    if (isEdited()) openOwnLesson(historyFile(editor.input.value), () => isEdited() || share());
+    else share();
   });
 }

@@ -48,10 +48,11 @@ export function wireLessonFiles() {
 /**
  * Opens a file that exists only on the user's machine.
  * @param {LessonFile} file
+ * @param {() => void} [then] is called once it is open or refused, but not if the user stops it
  */
-export function openOwnLesson(file) {
+export function openOwnLesson(file, then) {
   polling = false;
-  open(file, "?from=tab");
+  open(file, "?from=tab", then);
 }
 
 /** Fetches the file that the address names, if any. */
@@ -114,16 +115,29 @@ async function follow(src, version) {
 /**
  * @param {LessonFile} file
  * @param {string} search the query that finds the file again
+ * @param {() => void} [then]
  */
-function open(file, search) {
+function open(file, search, then) {
+  if (!program()) pending = { file, search };
+  program()?.playAhead(file.name, file.bytes, () => {
+    openPlayed(file, search);
+    then?.();
+  });
+}
+
+/** Gives the console a history to stand beside, if there is no earlier picture to keep. */
+export function needHistory(search = "?from=tab") {
+  if (showsHistory()) return;
+  delete data.awaitingFile; // or the address would be opened again
+  openPlayed(historyFile("cluster"), search);
+}
+
+/** @param {LessonFile} file @param {string} search */
+function openPlayed(file, search) {
   const simulator = program();
-  if (!simulator) {
-    pending = { file, search };
-    return;
-  }
   const { id, isHistory, errors, draft } = simulator.openLesson(file.name, file.bytes);
   if (draft && (file.name === typedName || simulator.isHistory(draft.text))) {
-    if (!showsHistory()) open(historyFile("cluster"), search); // there is no earlier picture to keep
+    needHistory(search);
     showDraft(draft);
     return;
   }

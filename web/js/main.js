@@ -8,6 +8,7 @@ import {
 import { setExportContent } from "./export.js";
 import { showFigureMaker } from "./figure-maker.js";
 import * as frame from "./frame.js";
+import { showProgress } from "./history.js";
 import { keys } from "./keys.js";
 import { showLayoutDialog } from "./layout.js";
 import { awaitingFile, loadLessonFile, noteLinkedHistory, openPendingFile, wireLessonFiles } from "./lesson-file.js";
@@ -69,6 +70,7 @@ const host = {
   drawn: () => arrived(),
   cursor: (name) => { $("stage").dataset.cursor = name; },
   over: page.over,
+  progress: showProgress,
   turn,
   show: (changes) => still(changes),
   fallback: (why) => {
@@ -140,6 +142,7 @@ const detailed = ["build", "program"];
 // fail says why there is no simulator, and leaves the way back to this very moment.
 function fail(e) {
   const failure = e instanceof Failure ? e : new Failure("program", String(e?.message ?? e));
+  showProgress("");
   $("figure").classList.add("failed");
   $("wait").hidden = true;
   $("failure").hidden = false;

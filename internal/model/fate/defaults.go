@@ -39,17 +39,12 @@ func (d Default) In(command string) string {
 // change its table. goOn is as in Read.
 func (t *Table) DecidingDefaults(tl *trace.Timeline, goOn func(api.Time) bool) (list []Default) {
 	for _, d := range defaults {
-		entries := slices.Clone(tl.Journal().Lines)
-		for i := range entries {
-			entries[i].Text = d.In(entries[i].Text)
-		}
-		if slices.Equal(entries, tl.Journal().Lines) || !d.canMatter(tl) {
+		if !d.canMatter(tl) {
 			continue
 		}
 		p := trace.NewPlayer(tl, 0)
-		for _, entry := range entries {
-			// A command that is no longer possible, such as an election, shows in the table or not.
-			_ = p.Again(entry, trace.StepsMax)
+		if !p.While(goOn, func() { d.replay(p, tl) }) {
+			return nil
 		}
 		if len(p.World().Members) < len(t.World.Members) { // its other settings rule that value out
 			continue
@@ -64,7 +59,29 @@ func (t *Table) DecidingDefaults(tl *trace.Timeline, goOn func(api.Time) bool) (
 	return list
 }
 
+// DefaultPasses is how often DecidingDefaults goes through a timeline's time, at most.
+func DefaultPasses(tl *trace.Timeline) (passes int) {
+	for _, d := range defaults {
+		if d.canMatter(tl) {
+			passes += 2 // it plays, and then reads
+		}
+	}
+	return passes
+}
+
+func (d Default) replay(p *trace.Player, tl *trace.Timeline) {
+	for _, entry := range tl.Journal().Lines {
+		entry.Text = d.In(entry.Text)
+		// A command that is no longer possible, such as an election, shows in the table or not.
+		_ = p.Again(entry, trace.StepsMax)
+	}
+}
+
 func (d Default) canMatter(tl *trace.Timeline) bool {
+	if !slices.ContainsFunc(tl.Journal().Lines,
+		func(e trace.Entry) bool { return d.In(e.Text) != e.Text }) {
+		return false
+	}
 	for step := 1; step <= tl.Len(); step++ {
 		if slices.ContainsFunc(tl.Step(step).Events,
 			func(e event.Event) bool { return slices.Contains(d.matters, e.Kind) }) {

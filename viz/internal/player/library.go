@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/core/trace"
@@ -128,6 +129,20 @@ func (lib *Library) Play(l *lesson.Lesson, variant string, own []lesson.Setting)
 	r := lib.newRun(played, variant, own)
 	lib.played.add(key, r, lib.RunsKept)
 	return r, nil
+}
+
+// PlayWhile is lesson.PlayWhile. It does not keep the run.
+func (lib *Library) PlayWhile(l *lesson.Lesson, goOn func(api.Time) bool) (*Run, error) {
+	played, err := l.PlayWhile(goOn)
+	if played == nil {
+		return nil, err
+	}
+	return lib.newRun(played, played.Variant.ID, nil), nil
+}
+
+// Keep makes Play return a run of PlayWhile.
+func (lib *Library) Keep(r *Run) {
+	lib.played.add(runKey(r.Lesson, r.Variant, nil), r, lib.RunsKept)
 }
 
 // retraces trades memory for time: a run keeps the world of each step, and takes over the steps

@@ -13,9 +13,11 @@ import (
 )
 
 // NewTable opens a history on its table of fates, with its last picture. Such a stepper has no
-// presses, so that the table need not wait for them.
-func NewTable(texts *i18n.Texts, head player.Playhead) *Stepper {
-	return unread(texts, head, turns.RangeAt(head.Run, &player.Figure{}, head.Beat)).Table()
+// presses, so that the table need not wait for them. read is that table, or nil.
+func NewTable(texts *i18n.Texts, head player.Playhead, read *turns.Fates) *Stepper {
+	steps := turns.RangeAt(head.Run, &player.Figure{}, head.Beat)
+	steps.Fates = read
+	return unread(texts, head, steps).Table()
 }
 
 // Table is NewTable for the same range.

@@ -22,6 +22,7 @@ type reading struct {
 	percent int
 	// leadsToEnd says that the reader waits for the last press.
 	leadsToEnd bool
+	place      string // that the reader waits for, or empty
 }
 
 // read tells the range at once, or begins to.
@@ -80,6 +81,9 @@ func (s *Stepper) GoToEnd() {
 	}
 }
 
+// OpenWhenRead is Open during a reading, without the wait. An invalid place is the start.
+func (s *Stepper) OpenWhenRead(place string) { s.reading.place = place }
+
 // Check returns an error if the followed record has turned out not to be in the history.
 func (s *Stepper) Check(lang i18n.Lang) error {
 	if s.told == nil {
@@ -100,7 +104,7 @@ func (s *Stepper) Close() {
 func (s *Stepper) IsReading() bool { return s.reading != nil }
 
 func (s *Stepper) take() {
-	start, told := s.presses[0], s.reading.told
+	start, told, place := s.presses[0], s.reading.told, s.reading.place
 	if told == nil {
 		s.steps.Fates, s.reading = s.reading.fates, nil
 		return
@@ -116,6 +120,9 @@ func (s *Stepper) take() {
 	s.told, s.reading, s.steps.Fates = told, nil, told.Table
 	s.nameFollowed()
 	s.written = s.appended()
+	if place != "" && s.Open(place) != nil {
+		s.GoTo(0)
+	}
 }
 
 // Lines prints the conversation.

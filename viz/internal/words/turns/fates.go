@@ -42,16 +42,38 @@ func percentOf(from, to api.Time, goOn func(percent int) bool) func(api.Time) bo
 	}
 }
 
+// passes turns the progress of several passes into that of them all.
+type passes struct {
+	count, done, percent int
+	report               func(percent int) bool // may be nil
+	isStopped            bool
+}
+
+func (p *passes) goOn(percent int) bool {
+	if percent < p.percent {
+		p.done = min(p.done+1, p.count-1)
+	}
+	p.percent, p.isStopped = percent, p.report != nil && !p.report((100*p.done+percent)/p.count)
+	return !p.isStopped
+}
+
 // ReadFates plays a run again up to the end of a range. goOn is as in Tell.
 func ReadFates(texts *i18n.Texts, r *player.Run, steps Range, goOn func(percent int) bool) *Fates {
-	reached := percentOf(api.Start, r.TimeAfter(steps.Last), goOn)
+	progress := passes{count: 1, report: goOn}
+	triesDefaults := isHistory(r) && steps.Last == r.Timeline.Len()
+	if triesDefaults {
+		progress.count += fate.DefaultPasses(r.Timeline)
+	}
+	reached := percentOf(api.Start, r.TimeAfter(steps.Last), progress.goOn)
 	f := &Fates{Table: fate.Read(r.Timeline, 1, steps.Last, reached), run: r,
 		texts: r.Reworded(texts), views: map[i18n.Lang]*fateview.Table{}}
 	switch {
 	case f.Table == nil:
 		return nil
-	case isHistory(r) && steps.Last == r.Timeline.Len():
-		f.Defaults = f.DecidingDefaults(r.Timeline, reached)
+	case triesDefaults:
+		if f.Defaults = f.DecidingDefaults(r.Timeline, reached); progress.isStopped {
+			return nil
+		}
 	case !isHistory(r) && !r.Live() && !r.Forked && !steps.IsWhole:
 		f.isOwn = f.ownRecords(steps)
 	}

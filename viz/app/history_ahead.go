@@ -1,0 +1,98 @@
+package app
+
+import (
+	"fmt"
+	"iter"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/lesson"
+	"highwater/core/trace"
+	"highwater/internal/base/packed"
+	"highwater/internal/course/lessonfile"
+	"highwater/viz/internal/player"
+	"highwater/viz/internal/words/turns"
+)
+
+// playedAhead is the latest result of PlayAhead: a run with its table, or an error.
+type playedAhead struct {
+	lesson *lesson.Lesson
+	run    *player.Run
+	fates  *turns.Fates
+	err    error
+}
+
+// PlayAhead simulates a history and reads its table, so that OpenLesson or OpenLink need not. After
+// each piece it yields a sentence on its progress. What is on screen does not change, so the caller
+// may pause or stop at any of them. It does nothing for any other file.
+func (s *Session) PlayAhead(src Source) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		if !lessonfile.IsHistory(src.Name, []byte(src.Text)) {
+			return
+		}
+		l, err := lessonfile.Load(src.Name, []byte(src.Text))
+		if err != nil || s.ahead.isOf(l) {
+			return
+		}
+		next := playedAhead{lesson: l}
+		next.run, next.err = s.library.PlayWhile(l, func(now api.Time) bool {
+			seconds := int64(now.Since() / api.Second)
+			return yield(s.say("history.playing", "time",
+				fmt.Sprintf("%d:%02d:%02d", seconds/3600, seconds/60%60, seconds%60)))
+		})
+		if r := next.run; r != nil {
+			next.fates = turns.ReadFates(s.texts, r, turns.Range{First: 1, Last: r.Timeline.Len()},
+				func(percent int) bool { return yield(s.say("steps.reading", "n", percent)) })
+		}
+		if next.fates != nil || next.err != nil {
+			s.ahead = next
+		}
+	}
+}
+
+func (a *playedAhead) isOf(l *lesson.Lesson) bool {
+	return a.lesson != nil && l.History != nil && a.lesson.Name == l.Name &&
+		*a.lesson.History == *l.History
+}
+
+// fatesOf is nil for any other run.
+func (a *playedAhead) fatesOf(r *player.Run) *turns.Fates {
+	if a.run != r {
+		return nil
+	}
+	return a.fates
+}
+
+// libraryWith adds a lesson to a copy of the library, with what has been played of it ahead.
+func (s *Session) libraryWith(l *lesson.Lesson) (player.Library, error) {
+	library := s.library.With(l)
+	if !s.ahead.isOf(l) {
+		return library, nil
+	} else if s.ahead.err == nil {
+		library.Keep(s.ahead.run)
+	}
+	return library, s.ahead.err
+}
+
+// HistoryOpenedBy is the history that OpenLink would have to play for a link that begins with #, or
+// Do for the press of "Use Kafka's default". It is empty for any other input.
+func (s *Session) HistoryOpenedBy(input string) Source {
+	var n int
+	if _, err := fmt.Sscanf(input, "steps default=%d", &n); err == nil && s.steps != nil {
+		return Source{Name: s.run().Lesson.Name, Text: s.steps.Root().Fates().WithDefault(n)}
+	} else if !strings.HasPrefix(input, "#") {
+		return Source{}
+	}
+	carried := splitLink(input, func(string, ...any) {})[historyKey]
+	text, err := packed.Unpack(carried, trace.LinkBytesMax, lesson.BytesMax)
+	if err != nil || s.hasHistory(carried) {
+		return Source{}
+	}
+	return Source{Name: historyKey, Text: string(text)}
+}
+
+func (s *Session) hasHistory(carried string) bool {
+	i := s.library.Index(lesson.LinesID)
+	return i >= 0 && s.library.Lessons[i].History != nil &&
+		s.library.Lessons[i].History.Link == carried
+}
