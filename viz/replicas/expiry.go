@@ -16,7 +16,9 @@ import (
 // timeLeft is what remains of a record's delete.retention.ms, in ms, if the picture shows that.
 func (s *scene) timeLeft(l *lane, r *view.Record) (left int64, shown bool) {
 	isMarker := r.Kind == view.KindAbort || r.Kind == view.KindCommit
-	if !isMarker && r.Kind != view.KindTombstone || !s.playsUpClose(l, event.RecordRemoved) ||
+	isTimed := s.playsUpClose(l, event.RecordRemoved) ||
+		s.in.InSteps && s.in.Cue.Parts.Names(partRemovalTimer) && l.state != down
+	if !isMarker && r.Kind != view.KindTombstone || !isTimed ||
 		s.in.Cue.Question || slices.Contains(s.in.Cue.Parts.Hidden, "timers") {
 		return 0, false
 	}
@@ -151,4 +153,34 @@ func inWholeUnits(ms int64) int64 {
 		}
 	}
 	return ms
+}
+
+// hasProducerTimer reports whether a row takes the place of that countdown, which the steps lack.
+func (s *scene) hasProducerTimer(l *lane) bool {
+	return s.in.InSteps && s.in.Cue.Parts.Names(partProducerTimer) && l.state == leads
+}
+
+// producerTimeLeft is how long a replica still remembers the first producer that it will forget, in
+// ms. One with an open transaction has no timer.
+func (s *scene) producerTimeLeft(l *lane) (left int64, runs bool) {
+	var idle int64
+	for _, p := range l.Now.Producers.Entries {
+		if p.TxnFirstOffset < 0 {
+			idle, runs = max(idle, s.in.Clock().MS()-p.LastTimestamp), true
+		}
+	}
+	return max(l.Now.Config.ProducerIDExpirationMs-idle, 0), runs
+}
+
+func (b *broker) drawProducerTimer(row draw.Box) {
+	left, runs := b.producerTimeLeft(b.lane)
+	if !b.hasProducerTimer(b.lane) || !runs && len(b.lane.Now.Producers.Entries) > 0 {
+		return
+	}
+	tint, text := b.T.Gone, b.in.Say("replicas.producer-forgotten")
+	if runs {
+		tint, text = b.T.Wait, b.in.Say("replicas.producer-remembered", "ms", inWholeUnits(left))
+	}
+	bar := logview.Bar{ID: partProducerTimer, Labels: []string{text}, Tint: tint}
+	bar.Draw(b.Kit, barBox(row, row.X, row.X+min(row.W, statusWidth)))
 }

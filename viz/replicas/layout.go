@@ -111,7 +111,7 @@ func (n *needs) plan() {
 		Demands: n.in.Demands()}
 	stage.Demands.Large = slices.DeleteFunc(slices.Clone(stage.Demands.Large),
 		func(name string) bool { return name == partRecords }) // they grow along the axis
-	cast := view.CastClients(n.in, n.stops[0].inCluster)
+	cast := view.CastClients(n.in, n.stops[0].isOnCard)
 	apart, merged := seatsOf(n.stops, false), seatsOf(n.stops, true)
 	var owners []string
 	for i := range apart {
@@ -140,8 +140,10 @@ func (n *needs) plan() {
 	n.ax = n.offsets.Axis(n.Brokers[0].Rows[0].X+indent, max(n.Rows-n.reads-indent, 1))
 }
 
-// inCluster reports whether an action concerns the cluster on stage.
-func (s *scene) inCluster(a *view.Action) bool { return a.Broker.Cluster() == s.at }
+// isOnCard reports whether an action concerns the cluster on stage, and belongs on a client's card.
+func (s *scene) isOnCard(a *view.Action) bool {
+	return a.Broker.Cluster() == s.at && (a.Client != view.TxnCoordinator || !s.seatsCoordinator())
+}
 
 // offsets is what a stop asks of the axis.
 func (s *scene) offsets() strip.Layout {

@@ -32,6 +32,9 @@ func (s *scene) label(seat *seat) nodeview.Label {
 	} else if !s.actorOf(seat).Down() {
 		label.State = nil
 	}
+	if l != nil && l.state == node.InSync && s.stepsImply(partISR) {
+		label.State = []string{s.in.Say(l.state.Key())}
+	}
 	if l != nil && l.state == leads && slices.Contains(s.in.Cue.Parts.Hidden, partLeader) {
 		label.State = nil
 	}

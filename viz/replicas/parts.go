@@ -12,13 +12,16 @@ import (
 const (
 	partAcks           = "acks"
 	partConfigs        = "configs"
+	partCoordinator    = "coordinator"
 	partDisks          = "disks"
 	partEpochs         = "epochs"
 	partFetches        = "fetches"
+	partISR            = "isr"
 	partLeader         = "leader"
 	partMTRO           = "mtro"
 	partMXRO           = "mxro"
 	partProducerEpochs = "producer-epochs"
+	partProducerTimer  = "producer-id-timer"
 	partRecords        = "records"
 	partTombstones     = "tombstones"
 	partPageCache      = "page-cache"
@@ -28,6 +31,13 @@ const (
 	partTransactions   = "transactions"
 	partWatermarks     = "watermarks"
 )
+
+// stepsImply reports whether steps draw a part unasked. Those of a picture of everything, such as
+// a reader's history, may name anything.
+func (s *scene) stepsImply(part string) bool {
+	return s.in.InSteps && s.in.Cue.Subject.HasAll() &&
+		!slices.Contains(s.in.Cue.Parts.Hidden, part)
+}
 
 // hasReports reports whether the picture has the replicas' reports.
 func (s *scene) hasReports() bool {

@@ -1,12 +1,14 @@
 package replicas
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
+	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/strip"
 	"highwater/viz/view"
@@ -135,4 +137,51 @@ func TestTransactionsAreThoseOfTheLog(t *testing.T) {
 		}
 	}
 	assert.Positive(t, open, "no transaction was ever open")
+}
+
+// TestStepsSeatTheCoordinator: its broker has each state of a transaction, but only in the steps.
+func TestStepsSeatTheCoordinator(t *testing.T) {
+	list, err := viewtest.Tapes("transactions/commit-and-abort")
+	require.NoError(t, err)
+	var states []string
+	for p, n := list[0], 1; n <= p.Run.Len(); n++ {
+		s, all := &scene{in: p.After(n)}, &seat{}
+		for b := range s.in.After.AllBrokers() {
+			all.nodes = append(all.nodes, b.ID)
+		}
+		assert.Empty(t, s.entries(all))
+		s.in.InSteps = true
+		for _, e := range s.entries(all) {
+			states = append(states, e.state)
+		}
+		s.in.Cue.Parts.Hidden = []string{partCoordinator}
+		assert.Empty(t, s.entries(all))
+	}
+	assert.Subset(t, slices.Compact(states), []string{"Ongoing", "CompleteCommit", "CompleteAbort"})
+}
+
+// TestProducerTimerIsTheWorlds: it runs out when the replica may forget a producer.
+func TestProducerTimerIsTheWorlds(t *testing.T) {
+	list, err := viewtest.Tapes("transactions/commit-and-abort")
+	require.NoError(t, err)
+	s := sceneOf(t, list[0], list[0].Run.Len())
+	deadlines := s.in.After.Deadlines()
+	i := slices.IndexFunc(deadlines, func(d world.Deadline) bool {
+		return d.Kind == world.ProducerIDExpiry && d.Node == s.leader && d.TP.Topic == s.topic
+	})
+	require.GreaterOrEqual(t, i, 0)
+	left, runs := s.producerTimeLeft(s.leading())
+	assert.True(t, runs)
+	assert.Equal(t, deadlines[i].At.MS(), s.in.Clock().MS()+left)
+}
+
+// TestStepsKeepEqualReplicasApart: what happens to one of them between two stops has a place.
+func TestStepsKeepEqualReplicasApart(t *testing.T) {
+	p := tape(t, "deleted-comes-back")
+	s := sceneOf(t, p, p.Run.Len())
+	s.in.Bare, s.in.Cue.To = true, p.Run.Len()
+	s.copies.Outline = view.NewOutline(p.Run, []int{p.Run.Len()})
+	assert.Less(t, len(seatsOf([]*scene{s}, true)), len(s.lanes))
+	s.in.InSteps = true
+	assert.Len(t, seatsOf([]*scene{s}, true), len(s.lanes))
 }

@@ -28,6 +28,9 @@ const (
 	logRowCramped       = 36
 )
 
+// statusWidth is the most that a bar takes if it stands for no offsets, in points.
+const statusWidth = 340
+
 // The priorities of rows, among those of the planner. The lowest is dropped first.
 const (
 	keepNotes = iota
@@ -88,6 +91,9 @@ func (n *needs) rows(seats []seat, c planner.Columns, cramped bool) planner.Rows
 		var own []planner.Row
 		for _, part := range parts {
 			part.Size = sizeIf(n.has(&seats[i], part), part.Size)
+			if part.Name == partCoordinator {
+				part.Size = n.coordinatorHeight(&seats[i])
+			}
 			own = append(own, part.Row)
 		}
 		rows.Inside = append(rows.Inside, own)
@@ -150,6 +156,8 @@ func (n *needs) partsUnderLog(c planner.Columns) []brokerPart {
 			draw: (*broker).drawUnflushed},
 		{Row: bar(partEpochs, keepEpochs), needed: (*scene).hasEpochs, draw: (*broker).drawEpochs},
 		{Row: transactions, needed: (*scene).hasTransactions, draw: (*broker).drawTransactions},
+		{Row: bar(partProducerTimer, keepTransactions), needed: (*scene).hasProducerTimer,
+			draw: (*broker).drawProducerTimer},
 		{Row: bar(partMTRO, keepRails), needed: tombstoneRound.isShown,
 			draw: tombstoneRound.drawRail},
 		{Row: bar(partMXRO, keepRails), needed: markerRound.isShown, draw: markerRound.drawRail},
@@ -158,6 +166,8 @@ func (n *needs) partsUnderLog(c planner.Columns) []brokerPart {
 		{Row: planner.Row{Name: partTable, Size: table, Priority: keepTable},
 			needed: func(s *scene, _ *lane) bool { return s.hasTable() },
 			draw:   (*broker).drawTable},
+		{Row: planner.Row{Name: partCoordinator, Priority: keepTransactions},
+			draw: (*broker).drawCoordinator},
 	}
 }
 

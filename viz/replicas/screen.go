@@ -200,7 +200,7 @@ func (s *scene) draw() {
 		weakened := cluster.Weakened(s.in.After, s.at)
 		s.notice.Around(s.in, row.Shift(0, row.H), weakened).Draw(s.Kit, nil)
 	}
-	clients := view.ClientsIn(s.in, s.Layout, s.inCluster)
+	clients := view.ClientsIn(s.in, s.Layout, s.isOnCard)
 	for _, row := range []struct {
 		name string
 		draw func(draw.Box)

@@ -21,6 +21,9 @@ type seat struct {
 // throughout shares its seat, if merge is set or the cast leaves it out.
 func seatsOf(stops []*scene, merge bool) (seats []seat) {
 	cast, others := brokersOf(stops)
+	// A broker may leave the ISR and return between two stops, and the steps tell of that.
+	// Only a figure can grow to keep it apart.
+	merge = merge && !(stops[0].in.Bare && stops[0].stepsImply(partISR))
 	acted := stops[len(stops)-1].in.Cue.Acted // a learner may have changed any broker
 	for i, id := range slices.Concat(cast, others) {
 		inCast := i < len(cast)
