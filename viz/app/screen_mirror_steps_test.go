@@ -115,3 +115,21 @@ func TestALostOrderIsDrawnInTheSiteThatDeletedIt(t *testing.T) {
 	assert.NotContains(t, a, "#9")
 	assert.Contains(t, b, "1 deleted:|#9")
 }
+
+func TestAStepRingsTheComponentThatANewStateIsAbout(t *testing.T) {
+	for words, class := range map[string]string{"writes `PAUSING`": "ClusterMirrorCoordinator",
+		"switch the thread off": "MirrorFetcherThread"} {
+		f := stepAbout(t, "first-mirror/in-the-broker", words).Frame(1440, 900)
+		card := slices.IndexFunc(f.Groups,
+			func(g draw.Group) bool { return strings.HasSuffix(g.Say, class) })
+		require.Positive(t, card, class)
+		assert.Equal(t, []draw.Box{f.Groups[card].Box}, stepParts(f, "lit"), class)
+	}
+}
+
+func TestTheStepsMarkAMirrorsCutOnlyOnceItsSourceHasResponded(t *testing.T) {
+	for words, flags := range map[string]int{"how far B had": 0, "B responds": 1} {
+		f := stepAbout(t, "failback/homecoming", words).Frame(1440, 900)
+		assert.Len(t, labelsLike(f, "will.be.cut.here"), flags, words)
+	}
+}

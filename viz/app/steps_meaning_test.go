@@ -44,7 +44,7 @@ func TestAStepTellsTheTestThatDecidesItsScene(t *testing.T) {
 		{scene: "beyond-idempotence/buffer", words: "`linger.ms`, here 100 ms"},
 		{scene: "price-of-safety/freed-disk", words: "lowest report", cause: "3 off the replicas"},
 		{scene: "idempotence/second-click", words: "a new call", fact: "baseSequence 1"},
-		{scene: "epoch-ratchet/stall", words: "has seen, 2, is copied"},
+		{scene: "epoch-ratchet/stall", words: "bookmark: offset 4, epoch 2"},
 		{scene: "basics-replicas/takeover", words: "broker 3 has the batch too"},
 		{scene: "compaction/experiment&variant=close-up", words: "starts a pass below offset 445"},
 		{scene: "first-mirror/lag", words: "lags by 5000"},
@@ -60,7 +60,7 @@ func TestAStepTellsTheTestThatDecidesItsScene(t *testing.T) {
 }
 
 func TestAMirrorIsDrawnInTheStateThatItsStepNames(t *testing.T) {
-	s := stepAbout(t, "migration/stop-button", "enters `STOPPED`")
+	s := stepAbout(t, "migration/stop-button", "allows writes")
 	assert.Empty(t, labelsLike(s.Frame(1440, 900), `read-only`))
 	do(t, s, "steps back")
 	assert.NotEmpty(t, labelsLike(s.Frame(1440, 900), `read-only`))

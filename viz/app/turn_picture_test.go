@@ -88,8 +88,8 @@ func TestAComparisonLightsBothOfItsSides(t *testing.T) {
 		{scene: "segments/full-file", words: "does not fit", sides: "^carol$ ^segment.bytes.*"},
 		{scene: "index/short-scan", words: "segment's index", sides: "^.index$"},
 		{scene: "when-it-fails/patience", words: "gives up", sides: "^failed.attempts:.20"},
-		{scene: "epoch-ratchet/head-start&variant=article", words: "to 18",
-			sides: ".*epoch.8 .*18"},
+		{scene: "epoch-ratchet/head-start&variant=article", words: "asks its controller",
+			sides: ".*epoch.8 .*10"},
 	} {
 		f := stepAbout(t, c.scene, c.words).Frame(1440, 900)
 		for side := range strings.FieldsSeq(c.sides) {
@@ -109,7 +109,7 @@ func isNodeBox(f *draw.Frame, b draw.Box) bool {
 
 func TestTheWordsCallANodeAsThePictureDoes(t *testing.T) {
 	for scene, name := range map[string]string{"basics/log": "Kafka",
-		"epoch-ratchet/stall": "Cluster A", "idempotence/number": "Broker 1"} {
+		"first-mirror/lag": "Cluster A", "idempotence/number": "Broker 1"} {
 		s := stepAbout(t, scene, name+" ")
 		assert.Len(t, labelsLike(s.Frame(1440, 900), "^"+name+"$"), 2, "its box and its lifeline")
 	}

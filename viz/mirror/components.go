@@ -306,6 +306,7 @@ func (s *scene) control(manager, fetcher, peers draw.Box) {
 		s.arrow(manager, coordinator, pair.Edge)
 		s.arrow(coordinator, topic, pair.Edge)
 	})
+	s.declareActor(fetcher, coordinator)
 	s.drawCommand(controller, manager, fetcher, coordinator, topic)
 }
 

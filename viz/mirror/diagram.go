@@ -73,6 +73,9 @@ func (s *scene) describe(object string, b draw.Box, lines []string, paint func()
 func (s *scene) server(site int, b, row draw.Box, name string, content func()) {
 	server := actor.Server(s.in, clusterObject(site), name)
 	server.Names, server.Nodes = clusterObject(site), clusterObject(site)
+	if s.link != nil && site == s.link.To && s.tellsState() {
+		server.Nodes = "" // see declareActor
+	}
 	server.Draw(s.Kit, b, draw.Box{}, func(k ui.Kit) {
 		words := k.T.Words(nodeview.NameSize).Bold().At(draw.Middle)
 		nodeview.Text{Forms: []string{name}, Words: words, Shape: nodeview.Server}.Write(k,

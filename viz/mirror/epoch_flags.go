@@ -47,7 +47,7 @@ func (s *scene) epochFlag(l *lane) logrow.EpochFlag {
 		return logrow.EpochFlag{}
 	}
 	switch a, aligns := s.alignment(); {
-	case aligns && l.at == a.to:
+	case aligns && l.at == a.to && (a.done || !s.awaitsResponse()):
 		return logrow.CutFlag(s.in, a.offset, a.done)
 	case l.isReadOnly():
 	case l.copy != nil && l.copy.Copy != nil && l.copy.Copy.Last != mirror.Nowhere:

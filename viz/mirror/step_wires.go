@@ -1,6 +1,9 @@
 package mirror
 
 import (
+	"slices"
+
+	"highwater/core/event"
 	"highwater/viz/draw"
 	"highwater/viz/internal/stepview"
 )
@@ -61,4 +64,32 @@ func (s *scene) declareWires(site int) {
 			s.serves(c, along(b, row.Pad(logMargin, 0), !c.reads)...)
 		}
 	}
+}
+
+// tellsState reports whether a step is about a new state, in the diagram of a destination broker.
+func (s *scene) tellsState() bool {
+	parts, v := &s.in.Cue.Parts, s.in.Steps
+	return v != nil && parts.Names("mirror-components") && parts.Names(partStates) &&
+		v.Rows[v.At].Shape == stepview.Note && slices.ContainsFunc(s.in.Step.Events,
+		func(e event.Event) bool { return e.Kind == event.MirrorState })
+}
+
+// declareActor lets the component that a new state is about stand for its broker, so that a step
+// rings that card alone.
+func (s *scene) declareActor(fetcher, coordinator draw.Box) {
+	if !s.tellsState() {
+		return
+	}
+	card := coordinator
+	if s.writesPaused() {
+		card = fetcher
+	}
+	s.Group(draw.Group{ID: "actor", Nodes: clusterObject(s.link.To), Box: card}, func() {})
+}
+
+// awaitsResponse reports whether a step is about anything but a response. Only a response tells a
+// starting mirror where to cut its log.
+func (s *scene) awaitsResponse() bool {
+	v := s.in.Steps
+	return v != nil && v.Rows[v.At].Shape != stepview.Response
 }
