@@ -111,6 +111,8 @@ func (d *diagram) leaderHeading(k ui.Kit, id partID) heading {
 	h.Tip = d.in.Say("net.broker-tip")
 	if state := troubleOf(replica); state != node.Leader {
 		h.state, h.tint = state.Text(d.in, draw.Words{}).Forms, state.Tint(d.in)
+	} else if d.in.Cue.Parts.Names("isr") {
+		h.state, h.tint = d.isrTag(id)
 	}
 	if len(d.parts) > 1 {
 		h.lines = append(h.lines, remark(k, k.T.Mute, d.partName(id)))
@@ -126,6 +128,18 @@ func (d *diagram) leaderHeading(k ui.Kit, id partID) heading {
 		h.lines = append(h.lines, remark(k, k.T.Mute, d.in.Say("flow.topic", "name", topic)))
 	}
 	return h
+}
+
+// isrTag gives the size of a partition's ISR, as a warning while that is below its minimum.
+func (d *diagram) isrTag(id partID) (forms []string, tint theme.Pair) {
+	p, log := d.in.After.Clusters[0].Partition(id.topic, id.part), d.logs[id].After
+	if p == nil || log == nil {
+		return nil, tint
+	}
+	if tint = d.T.State; len(p.ISR) < p.MinISR(log.Config) {
+		tint = d.T.Gone
+	}
+	return []string{d.in.Say("requests.isr", "n", len(p.ISR))}, tint
 }
 
 // nameRows says what a leader's rows are, as far as its heading leaves room.

@@ -203,6 +203,10 @@ func (d *diagram) batchTarget(b *batchCells, box draw.Box) {
 }
 
 func (d *diagram) drawUnsent(u *unsent) {
+	if u.told != nil {
+		d.drawTold(u)
+		return
+	}
 	marks, text, ink := logview.Unreadable, "requests.buffered", d.T.Mute
 	if u.blocked {
 		text = "requests.blocked"

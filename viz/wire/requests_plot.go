@@ -86,6 +86,8 @@ type unsent struct {
 	batchCells
 	lost, blocked bool
 	shown         float32
+	// told is set if it has left after all, in a request that only the steps know.
+	told *row
 }
 
 const (
@@ -362,7 +364,11 @@ func (p *plot) holdRows(rows []row, shown float32) {
 	for _, r := range rows {
 		if r.state == rowQueued || r.state == rowSent {
 			cells := batchCells{key: r.key, part: partID{r.topic, r.part}, records: r.recs}
-			p.hold(unsent{batchCells: cells, shown: shown})
+			if p.in.Steps != nil && r.state == rowSent && !p.hasRequest(r.key) {
+				p.holdTold(unsent{batchCells: cells, shown: shown, told: &r})
+			} else {
+				p.hold(unsent{batchCells: cells, shown: shown})
+			}
 		}
 	}
 }

@@ -1,22 +1,63 @@
 package wire
 
 import (
+	"fmt"
 	"slices"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/requestlog"
 	"highwater/viz/internal/senders"
 	"highwater/viz/internal/stepview"
+	"highwater/viz/view"
 )
 
 // declareWires gives the steps a way to each leader, for a message that has no arrow of its own.
 func (d *diagram) declareWires() {
 	x := min(d.origin+max(d.free, 0)+d.cell/2, d.window.Right()-tokenSize)
+	for i := range d.unsent {
+		if u := &d.unsent[i]; u.told != nil {
+			x = min(x, d.box(u.column, d.sender.cells).Mid().X)
+		}
+	}
 	for _, id := range d.parts {
 		from, to := draw.P(x, d.sender.whole.Bottom()), draw.P(x, d.leader(id).whole.Y)
 		d.takes(stepview.Wire{From: d.clientName(), To: d.leaderOf(id).ID.String(),
 			Partition: d.fullName(id), Way: []draw.Pt{from, to}}, nil)
 	}
+}
+
+// hasRequest reports whether the run's history has a request for a batch. A brief command has none.
+func (p *plot) hasRequest(key view.BatchKey) bool {
+	return slices.ContainsFunc(p.history.Requests, func(r requestlog.Request) bool {
+		return key == view.BatchKey{Client: r.Client, Life: r.Life, Id: r.Batch}
+	})
+}
+
+// holdTold places a batch without a request, above its records once the log ends with them.
+func (p *plot) holdTold(u unsent) {
+	if n := len(p.stored); n > 0 && !p.placed[u.key] && p.stored[n-1].part == u.part &&
+		slices.EqualFunc(p.stored[n-1].records, u.records,
+			func(r *view.Record, sent view.SentRecord) bool { return view.RecordAs(r) == sent }) {
+		u.column, p.placed[u.key] = p.stored[n-1].column, true
+		u.from = max(u.from, 0)
+		p.unsent = append(p.unsent, u)
+		return
+	}
+	p.hold(u)
+}
+
+// drawTold draws such a batch under its sequences.
+func (d *diagram) drawTold(u *unsent) {
+	id := fmt.Sprint("told ", u.key)
+	b := d.drawBatch(id, &u.batchCells, 0, u.shown)
+	if u.told.seq < 0 {
+		return
+	}
+	d.inView(b, u.shown, func() {
+		d.badge(id, seqs(int64(u.told.seq), int64(u.told.last)), u.width, false).
+			Badge(d.Kit, draw.P(b.Mid().X, d.sender.tags.Y+logview.MarkerHeight/2))
+	})
 }
 
 // takes declares a wire. If the steps draw their message on it, it keeps the labels off that.

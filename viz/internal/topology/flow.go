@@ -36,6 +36,7 @@ const (
 	partCommits        = "commits"
 	partAcks           = "acks"
 	partController     = "controller"
+	partCoordinator    = "coordinator"
 	partPartitionNames = "partition-names"
 	partLeader         = "leader"
 	partTransactions   = "transactions"

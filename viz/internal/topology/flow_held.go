@@ -27,6 +27,8 @@ type heldRecord struct {
 	from      draw.Box // its place in the log; empty if the picture has none
 	progress  float32  // of its way from there
 	undecided bool     // its transaction is still open
+	isRead    bool     // it is from a machine's response, and so has an offset
+	offset    int64
 	// replaces, if set, stands in its place until it has arrived.
 	replaces *logview.Cell
 }
@@ -59,7 +61,7 @@ func (f *flow) heldBy(r reader) (held []heldRecord) {
 // toldReads adds those that the steps have told, though the rest of their step is still to come.
 func (f *flow) toldReads() []Read {
 	reads := slices.Clip(f.reads)
-	for i := 0; f.in.Steps != nil && f.live == nil && i < len(f.in.Steps.Ahead); i++ {
+	for i := 0; f.in.Steps != nil && i < len(f.in.Steps.Ahead); i++ {
 		if read, isRead := readlog.Of(f.in.Steps.Ahead[i]); isRead && read.Records > 0 {
 			reads = append(reads, read)
 		}
@@ -85,7 +87,9 @@ func numberCopies(held []heldRecord) {
 
 // delivery is how far a response has come on its way to the consumer.
 func (f *flow) delivery(read Read) float32 {
-	if f.live != nil {
+	if f.live != nil && f.in.Steps != nil {
+		return 1
+	} else if f.live != nil {
 		return theme.Clamp(float32(f.live.Now-f.live.ReadAt(read.Step)) / float32(DeliveryTime))
 	} else if read.Step == f.in.Step.N {
 		return f.progress(read.Event)
@@ -116,7 +120,7 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 			progress: turn, undecided: row.Log.Undecided(r)}
 		h.cell.ID = fmt.Sprint(read.Step, "-", read.Event, "-", offset)
 		if f.live != nil { // folding the clock renumbers the steps
-			h.cell.ID = number(offset)
+			h.cell.ID, h.offset, h.isRead = number(offset), offset, true
 			h.cell.Marks |= row.Cell(r).Marks & logview.ReadTwice
 		}
 		// A consumer's copy says nothing about its transaction.
@@ -154,12 +158,37 @@ func (f *flow) heldWidth(held ...heldRecord) (sum float32) {
 	return sum - cellGap
 }
 
+// dotsWidth is that of the dots which stand for a consumer's further records.
+const dotsWidth = 12
+
+// keepMarked puts dots for a machine's latest records, if they would push the first one that a step
+// marks out of view. It returns the remaining records and room.
+func (f *flow) keepMarked(held []heldRecord, room draw.Box) ([]heldRecord, draw.Box) {
+	first := -1
+	for i := 0; f.live != nil && f.in.Steps != nil && i < len(held); i++ {
+		if h := &held[i]; h.isRead && f.isMarked(h.offset) &&
+			(first < 0 || h.offset <= held[first].offset) {
+			first = i
+		}
+	}
+	fits := func() bool { return f.heldWidth(held[first:]...) <= room.W-dotsWidth-2 }
+	if first < 0 || fits() || f.heldWidth(held...) <= room.W {
+		return held, room
+	}
+	dots, room := room.CutRight(dotsWidth, 2)
+	logview.Gap(f.Kit, dots, 0, f.muted(theme.Body))
+	for len(held) > first+1 && !fits() {
+		held = held[:len(held)-1]
+	}
+	return held, room
+}
+
 // drawHeld draws as many records as fit. Tiles give way first, and dots stand for earlier records.
 func (f *flow) drawHeld(held []heldRecord, room draw.Box) {
-	const dotsWidth = 12
 	if room.Empty() {
 		return
 	}
+	held, room = f.keepMarked(held, room)
 	var dots draw.Box
 	for len(held) > 0 && f.heldWidth(held...) > room.W {
 		oldest := slices.IndexFunc(held, func(h heldRecord) bool { return h.cell.Quiet })

@@ -82,6 +82,9 @@ func (f *flow) drawHost(h *host) {
 			f.drawRow(k, h, &h.rows[i])
 		}
 		f.drawOthers(k, h)
+		if h.broker == 0 && f.in.Cue.Parts.Names(partCoordinator) {
+			f.drawCoordinator(afterLabel)
+		}
 		if p := f.requester(); p != nil && f.withRequests && len(f.logs) > 0 {
 			f.drawMemory(p, f.logs[0], afterLabel)
 		}
@@ -114,6 +117,8 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 		label.Note = f.takeFencing(h.broker)
 	} else if f.live != nil {
 		label.Note = f.replicaNote(h.broker, tp)
+	} else if f.in.InSteps && state.Halted() && len(f.partitions) == 1 && f.draws(partFollowers) {
+		label.Note = f.membership(h.broker, tp).Text(f.in, text.Words)
 	}
 	if f.live != nil && f.in.Steps != nil && node.Condition(f.World, h.broker) == node.Slow {
 		label.Note = node.Slow.Text(f.in, text.Words) // otherwise its button says so
@@ -128,6 +133,14 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 	}
 	a.Follows = state == node.InSync || state == node.OutOfSync
 	return a.Telling(f.in.Say(state.Key())), label
+}
+
+// membership says whether the controller counts a broker in the ISR, as it may one that is down.
+func (f *flow) membership(id api.NodeID, tp api.TP) node.State {
+	if p := cluster.PartitionOf(f.World, tp.Topic, tp.Partition); p != nil && p.InSync(id) {
+		return node.InSync
+	}
+	return node.OutOfSync
 }
 
 // drawOthers lists the partitions that have no row.

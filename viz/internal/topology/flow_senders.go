@@ -198,6 +198,20 @@ func transactionState(w *world.World, p *world.Producer) string {
 	return ""
 }
 
+// drawCoordinator says what the coordinator has stored of the first producer with a transaction.
+func (f *flow) drawCoordinator(room draw.Box) {
+	state := ""
+	for i := range f.Producers {
+		if p := f.World.Producer(f.Producers[i].Client.Name); p != nil {
+			state = cmp.Or(state, transactionTexts[transactionState(f.World, p)])
+		}
+	}
+	logview.Part(f.Kit, partCoordinator, room, func() {
+		f.label(room, f.T.Words(theme.Body).Bold().In(f.T.State.Edge).At(draw.Start),
+			f.in.Say("flow.coordinator-"+cmp.Or(state, "idle")))
+	})
+}
+
 func (f *flow) producerStatus(name string) nodeview.Text {
 	p, words := f.World.Producer(name), f.T.Words(theme.Body)
 	say := func(ink draw.RGBA, forms ...string) nodeview.Text {

@@ -58,13 +58,16 @@ func (f *flow) declareWires() {
 // toldOffset is that of the latest record in view that the step marks, or else the log's end.
 func (f *flow) toldOffset(l *shownLog) int64 {
 	for back := 1; back < l.window.count; back++ {
-		offset := l.log.EndOffset - int64(back)
-		if slices.ContainsFunc(f.in.Steps.Marks,
-			func(m stepview.Mark) bool { return m.Name == subject.OffsetName(offset) }) {
+		if offset := l.log.EndOffset - int64(back); f.isMarked(offset) {
 			return offset
 		}
 	}
 	return l.log.EndOffset
+}
+
+func (f *flow) isMarked(offset int64) bool {
+	return slices.ContainsFunc(f.in.Steps.Marks,
+		func(m stepview.Mark) bool { return m.Name == subject.OffsetName(offset) })
 }
 
 // isTold gives the steps the way of an attempt, if they tell that, and reports whether so.
