@@ -20,6 +20,7 @@ func TestJSONOfAnyStatus(t *testing.T) {
 		want := rapid.MakeCustom[app.Status](rapid.MakeConfig{
 			Types: map[reflect.Type]*rapid.Generator[any]{
 				reflect.TypeFor[float64](): rapid.Float64Range(-1e9, 1e9).AsAny(),
+				reflect.TypeFor[any]():     rapid.Make[*app.Control]().AsAny(),
 			},
 		}).Draw(t, "status")
 		text := appendJSON(nil, reflect.ValueOf(want))

@@ -19,6 +19,8 @@ type History struct {
 	Text string
 	// Link is Text as a link has it.
 	Link string
+	// Note joins the lines of comment that are not the title. It is plain text, without markup.
+	Note string
 
 	skipped int // the lines of the file before Text
 }
@@ -41,25 +43,34 @@ func LoadHistory(name string, src []byte) (*Lesson, error) {
 		return nil, &Error{name, 1,
 			fmt.Errorf("the link would have %d characters; the limit is %d", n, trace.LinkBytesMax)}
 	}
-	l.Title = titleIn(lines[:l.Blocks[1].At-1])
+	head, rest := commentsIn(lines[:l.Blocks[1].At-1]), commentsIn(lines[l.Blocks[1].At-1:])
+	if l.Title = (Say{RU: "История без названия", EN: "Untitled history"}); head != nil {
+		l.Title, head = titleOf(head[0]), head[1:]
+	}
+	l.History.Note = strings.Join(append(head, rest...), " ")
 	return l, l.Limit()
 }
 
 var errNoCluster = errors.New("no command makes a cluster; begin with: cluster brokers=1")
 
-func titleIn(comments []string) Say {
-	const lengthMax = 160
-	for _, comment := range comments {
-		title := slices.DeleteFunc([]rune(strings.TrimLeft(comment, "# ")),
+// commentsIn has the printable text of each line that is only a comment.
+func commentsIn(lines []string) (comments []string) {
+	for _, text := range lines {
+		printable := slices.DeleteFunc([]rune(strings.TrimLeft(text, "# ")),
 			func(r rune) bool { return !unicode.IsPrint(r) })
-		if len(title) > lengthMax {
-			title = append(title[:lengthMax], '…')
-		}
-		if text := markup.Escape(string(title)); text != "" {
-			return Say{RU: text, EN: text}
+		if len(printable) > 0 && strings.HasPrefix(strings.TrimSpace(text), "#") {
+			comments = append(comments, string(printable))
 		}
 	}
-	return Say{RU: "История без названия", EN: "Untitled history"}
+	return comments
+}
+
+func titleOf(comment string) Say {
+	const lengthMax = 160
+	if title := []rune(comment); len(title) > lengthMax {
+		comment = string(title[:lengthMax]) + "…"
+	}
+	return Say{RU: markup.Escape(comment), EN: markup.Escape(comment)}
 }
 
 // Line converts the number of a line in the file to that in Text.

@@ -120,6 +120,7 @@ var partsByScreen = []struct {
 		{"followers", "the other replicas"},
 		{"clients", "the consumers"},
 		{"requests", "‡ the diagram, even where the scene would be a flow"},
+		{"isr", "‡ the size of the ISR, beside the leader's name"},
 		{"outbox", "‡ the application's last two events"},
 		{"round-trips", "†‡ only two producers' requests of the scene, to scale"},
 	}},
@@ -140,6 +141,7 @@ var partsByScreen = []struct {
 		{"cleaner", "‡ how far each log is compacted, a machine's passes, and the MTRO"},
 		{"ledgers", "‡ in a machine, the sends and the bills of two clients with `keep=`"},
 		{"fresh-table", "‡ in a machine's consumer, what a read from the start gives now"},
+		{"coordinator", "‡ what the transaction coordinator has stored, in the box of all logs"},
 		{"watermarks", "‡ the leader's high watermark, through all replicas"},
 	}},
 }

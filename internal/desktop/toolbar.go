@@ -105,7 +105,8 @@ func (a *App) tools() [][]action {
 	case status.Turn != nil:
 		return [][]action{{{label: a.say("page.share"), icon: ui.Share, run: a.showShare}}}
 	case !status.Experimenting && !a.panelVisible():
-		return [][]action{{{label: a.say(stepsTab), run: a.command("steps on")}}}
+		return [][]action{{{label: a.say(stepsTab), run: a.command("steps on"),
+			off: status.HasNoSteps}}}
 	}
 	undo := action{label: a.say("ui.undo"), icon: ui.Undo, run: a.command("undo"),
 		off: !status.CanUndo}

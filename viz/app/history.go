@@ -112,7 +112,7 @@ func (s *Session) reportHistory() *lessonfile.Editor {
 	if h == nil || played == nil {
 		return nil
 	}
-	editor := &lessonfile.Editor{Text: h.Text, Credit: s.historyCredit(),
+	editor := &lessonfile.Editor{Text: h.Text, Remarks: h.Note, Credit: s.historyCredit(),
 		Examples: s.examples(s.lang)}
 	if s.steps != nil {
 		if b := s.commandAt(s.steps.Source()); b != nil {

@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/lesson"
 	"highwater/core/world"
+	"highwater/internal/base/markup"
 	"highwater/viz/internal/player"
 )
 
@@ -34,6 +36,9 @@ func (s *snapshot) premise(r *player.Run, beat float32) (p premise) {
 	if hasNotes && (s.figure.IsBare() || !r.Forked && s.compared() == player.NoComparison) {
 		p.note = r.Stops[stop].Premise.In(string(s.lang))
 	}
+	if h := r.Lesson.History; h != nil && p.note == "" && hasNotes && s.figure.IsBare() {
+		p.note = noteOf(h) // a page has it beside the lines
+	}
 	key, w := "premise."+r.Lesson.Differs, r.State(r.Steps[stop]).World
 	if !s.texts.Has(key) || p.note != "" && len(w.Makers) > 0 {
 		return p // MirrorMaker 2 is Kafka's own
@@ -60,4 +65,13 @@ func isAllOf(system string, w *world.World) bool {
 		}
 	}
 	return !slices.Contains(coordinates, false)
+}
+
+// noteOf has as much of a history's note as leaves room for its picture.
+func noteOf(h *lesson.History) string {
+	const lengthMax = 400
+	if note := []rune(h.Note); len(note) > lengthMax {
+		return markup.Escape(string(note[:lengthMax])) + "…"
+	}
+	return markup.Escape(h.Note)
 }

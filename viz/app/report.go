@@ -24,7 +24,7 @@ func (s *Session) Status() Status {
 	s.reportTexts(&st)
 	s.reportControls(&st)
 	s.reportBoard(&st)
-	st.History = s.reportHistory()
+	st.History, st.HasNoSteps = s.reportHistory(), s.offersNoSteps()
 	if _, still := s.playhead.Step(); s.steps != nil {
 		s.reportTurn(&st)
 	} else if still && s.Idle() {

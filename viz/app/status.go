@@ -127,6 +127,8 @@ type Status struct {
 	News string `json:"news,omitempty"`
 
 	Turn *stepview.Report `json:"turn,omitempty"` // only in "Step by step"
+	// HasNoSteps says that the present scene offers none.
+	HasNoSteps bool `json:"hasNoSteps,omitempty"`
 
 	History *lessonfile.Editor `json:"history,omitempty"` // only for a file of commands
 

@@ -20,8 +20,8 @@ func (b *broker) drawUnflushed(row draw.Box) {
 		return
 	}
 	log := b.lane.Now
-	bar := logview.Bar{ID: partPageCache, Labels: []string{b.in.Say("legend.unflushed")},
-		Tint: b.T.Wait, Names: subject.PartPrefix + partPageCache}
+	bar := logview.Bar{ID: partPageCache, Tint: b.T.Wait, Names: subject.PartPrefix + partPageCache,
+		Labels: []string{b.in.Say("legend.unflushed"), b.in.Say("replicas.page-cache")}}
 	if !bar.Draw(b.Kit, barBox(row, b.ax.Left(log.RecoveryPoint), b.ax.Left(log.EndOffset))) {
 		b.in.Explain(view.SymbolUnflushed)
 	}

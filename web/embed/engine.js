@@ -25,7 +25,8 @@
  *   level?: {progress: string, scene?: string}}} Game
  * @typedef {{line: string, state: string, game?: Game}} Machine
  * @typedef {{moves?: Move[], menu?: Move[], machine?: Machine, picture?: string, facts?: string,
- *   timeBar?: Box, steps?: {closes?: boolean, escape?: string, isBranch?: boolean}}} Offer
+ *   timeBar?: Box, hasNoSteps?: boolean,
+ *   steps?: {closes?: boolean, escape?: string, isBranch?: boolean}}} Offer
  *
  * @typedef {object} Report
  * @property {string} lesson

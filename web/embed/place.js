@@ -2,7 +2,7 @@
 
 /** The attributes that are link keys too. The first three can also come from a link's path. */
 export const keyAttributes = ["lang", "lesson", "at", "variant", "theme", "ui", "from", "to", "show",
-  "hide", "control", "rename", "scene", "steps"];
+  "hide", "control", "rename", "scene", "steps", "follow"];
 
 /** @param {HTMLElement} figure */
 export function keysOf(figure) {

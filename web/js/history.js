@@ -11,7 +11,7 @@ import { ownKeys } from "./share-parts.js";
 
 /**
  * @typedef {{line: number, text: string}} Note
- * @typedef {{text: string, credit: string, line: number, notes: Note[],
+ * @typedef {{text: string, remarks: string, credit: string, line: number, notes: Note[],
  *   examples: {title: string, text: string}[]}} History
  */
 
@@ -39,12 +39,10 @@ function listNotes(id, notes) {
   part(byID(id), sentences, () => sentences.map((sentence) => el("p", {}, sentence)));
 }
 
-/** @param {string} lines their comments, after the title, are what the author has to say */
-function showRemarks(lines) {
-  const comments = [...lines.matchAll(/^ *#+ *([^#\s].*)/gm)].map((match) => match[1]);
-  const remarks = comments.slice(lines.trimStart().startsWith("#") ? 1 : 0);
-  byID("history-remarks").hidden = !remarks.length;
-  setText(byID("history-remarks"), [t("history-remarks"), ...remarks].join(" "));
+/** @param {string} remarks the comments after the title, which are what the author has to say */
+function showRemarks(remarks) {
+  byID("history-remarks").hidden = !remarks;
+  setText(byID("history-remarks"), `${t("history-remarks")} ${remarks}`);
 }
 
 /** @param {boolean} isOpen on a narrow page, the lines are folded until they are asked for */
@@ -67,7 +65,7 @@ export function showHistory({ history, turn }) {
     if (isEdited()) editor.input.value = history.text;
   }
   setText(byID("history-credit"), history.credit);
-  showRemarks(history.text);
+  showRemarks(history.remarks);
   editor.input.setAttribute("aria-label", t("history-lines"));
   part(byID("history-examples"), history.examples, () => [el("option", { value: "" }, t("history-examples")),
     history.examples.map(({ title, text }) => el("option", { value: text }, title))]);

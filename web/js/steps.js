@@ -37,8 +37,9 @@ function showBar(turn) {
   setAttribute(range(), "aria-valuetext", turn.position);
 }
 
-/** @param {{turn?: Turn, caption: string}} status */
-export function showSteps({ turn, caption }) {
+/** @param {{turn?: Turn, caption: string, hasNoSteps?: boolean}} status */
+export function showSteps({ turn, caption, hasNoSteps = false }) {
+  for (const id of ["steps-open", "menu-steps"]) byID(id).toggleAttribute("disabled", hasNoSteps);
   const opens = byID("steps").hidden;
   document.documentElement.toggleAttribute("data-steps", !!turn);
   byID("steps").toggleAttribute("hidden", !turn);

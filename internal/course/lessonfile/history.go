@@ -31,6 +31,8 @@ func Load(name string, src []byte) (*lesson.Lesson, error) {
 // Editor is what a console shows of the history on screen. All its texts are plain.
 type Editor struct {
 	Text string `json:"text"`
+	// Remarks are its comments after the title.
+	Remarks string `json:"remarks"`
 	// Credit says who has written it, and where its steps come from.
 	Credit string `json:"credit"`
 	// Line is the one from which the present step comes, counted from 1, or 0.

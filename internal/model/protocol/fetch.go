@@ -33,7 +33,7 @@ func (d *describer) fetchRequest(q *api.FetchRequest) {
 			field("lastFetchedEpoch", p.LastEpoch).onlyIf(modern),
 			field("logStartOffset", p.LogStart).onlyIf(follows),
 			field("partitionMaxBytes", p.MaxBytes).onlyIf(follows),
-			d.proposed(p.TP, "MCCO", p.MCCO), d.proposed(p.TP, "MXFO", p.MXFO))
+			d.proposed(p.TP, "MCCO", p.MCCO), d.ofMarkers(d.proposed(p.TP, "MXFO", p.MXFO)))
 		part.Idle = d.repeatsFetch(q, &p)
 	}
 }
@@ -55,7 +55,7 @@ func (d *describer) fetched(p *api.FetchedPart) {
 			field("logStartOffset", p.LogStart),
 			deciding("divergingEpoch.epoch", p.Epoch).onlyIf(p.Diverges),
 			deciding("divergingEpoch.endOffset", p.EndOffset).onlyIf(p.Diverges),
-			d.proposed(p.TP, "MTRO", p.MTRO), d.proposed(p.TP, "MXRO", p.MXRO))
+			d.proposed(p.TP, "MTRO", p.MTRO), d.ofMarkers(d.proposed(p.TP, "MXRO", p.MXRO)))
 		part.Batches, part.Idle = p.Batches, d.bringsNoNews(p)
 	}
 }
@@ -63,6 +63,17 @@ func (d *describer) fetched(p *api.FetchedPart) {
 // bound is an offset of coordinated compaction, which is absent until it has been measured.
 func bound(name string, offset int64) Field {
 	return deciding(name, offset).onlyIf(coordinate.Bound(offset) != coordinate.Unset)
+}
+
+// ofMarkers lets a bound of transaction markers decide nothing in a world without transactions.
+func (d *describer) ofMarkers(f Field) Field {
+	for b := range d.w.AllBrokers() {
+		if b.Txn != nil && len(b.Txn.Shards) > 0 {
+			return f
+		}
+	}
+	f.Deciding = false
+	return f
 }
 
 func (d *describer) proposed(tp api.TP, name string, offset int64) Field {

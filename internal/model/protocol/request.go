@@ -27,7 +27,7 @@ func (d *describer) request(r *api.Request) {
 	case *api.AlterPartitionRequest:
 		d.add(field("brokerId", d.nodeID(b.Broker)), field("brokerEpoch", b.BrokerEpoch))
 		d.partition(b.TP, field("leaderEpoch", b.LeaderEpoch),
-			deciding("newIsrWithEpochs", d.members(b.ISR, b.Epochs)),
+			field("newIsrWithEpochs", d.members(b.ISR, b.Epochs)),
 			field("leaderRecoveryState", 0).onlyIf(b.Recovered),
 			field("partitionEpoch", b.PartitionEpoch))
 	case *api.AllocateProducerIDsRequest:
@@ -35,7 +35,7 @@ func (d *describer) request(r *api.Request) {
 	case *api.CollectCleanOffsetsRequest:
 		d.partition(b.TP)
 	case *api.AnnounceRemovableOffsetsRequest:
-		d.partition(b.TP, bound("MTRO", b.MTRO), bound("MXRO", b.MXRO))
+		d.partition(b.TP, bound("MTRO", b.MTRO), d.ofMarkers(bound("MXRO", b.MXRO)))
 	default:
 		d.transactionRequest(b)
 		d.mirrorBody(b)

@@ -75,7 +75,7 @@ func (d *describer) responseBody(body api.Body) {
 			field("partitionEpoch", b.PartitionEpoch))...)
 	case *api.CollectCleanOffsetsResponse:
 		d.partition(b.TP, bound("MCCO", b.MCCO).onlyIf(b.Known),
-			bound("MXFO", b.MXFO).onlyIf(b.Known))
+			d.ofMarkers(bound("MXFO", b.MXFO)).onlyIf(b.Known))
 	case *api.AnnounceRemovableOffsetsResponse:
 		d.partition(b.TP)
 	default:

@@ -17,8 +17,8 @@ import (
 
 // keys are those of a block. Play checks them in this order.
 var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
-	"hide", "control", "steps", "ui", "theme", "lang", "id", "caption", "alt", "lines", "ask",
-	"task", "release", "prompt", "section", "after", "claims", "corrects", "fold", "error",
+	"hide", "control", "steps", "follow", "ui", "theme", "lang", "id", "caption", "alt", "lines",
+	"ask", "task", "release", "prompt", "section", "after", "claims", "corrects", "fold", "error",
 	"refinement", "instead", "clause", "translator", "checksum", "reason"}
 
 // choices are the values of the keys that do not depend on the lesson.

@@ -16,7 +16,7 @@ import (
 
 // elementKeys become attributes of the element as they are written.
 var elementKeys = []string{"id", "variant", "set", "rename", "scene", "from", "to", "at", "show",
-	"hide", "control", "theme", "link", "steps"}
+	"hide", "control", "theme", "link", "steps", "follow"}
 
 // Markdown returns the source with the figures in place of their blocks. Root is the address of
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
@@ -157,7 +157,8 @@ func (f *Figure) lessonAddress(site string, back linkPart) string {
 		keys += linkPart{key: "v", value: strconv.Itoa(f.version)}.String()
 	}
 	for _, p := range f.linkParts() {
-		if p.key == "variant" || p.key == "rename" || strings.HasPrefix(p.key, "set.") {
+		if p.key == "variant" || p.key == "rename" || p.key == "follow" ||
+			strings.HasPrefix(p.key, "set.") {
 			keys += p.String()
 		}
 	}

@@ -146,7 +146,7 @@ func (f *Figure) subject() subjectKey {
 	return subjectKey{
 		lesson:  cmp.Or(heldLesson, filepath.Base(strings.ReplaceAll(f.value("lesson"), `\`, "/"))),
 		variant: f.value("variant"),
-		steps:   f.value("steps"),
+		steps:   f.value("steps") + f.value("follow"),
 		part:    cmp.Or(f.value("scene"), f.value("task"), f.value("question"), stops),
 	}
 }

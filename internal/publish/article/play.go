@@ -238,7 +238,7 @@ func (d *Document) openOwnLesson(s *app.Session, f *Figure, source *lessonSource
 		}
 		run, err := l.Play(variant, nil)
 		if failed = append(failed, err); err == nil {
-			failed = append(failed, run.Failed...)
+			failed = append(append(failed, run.Failed...), app.CheckEdits(d.texts, run))
 			f.warn(run.Warnings)
 			if i == 0 {
 				f.warn(run.TrySliders())

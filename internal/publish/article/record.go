@@ -17,7 +17,7 @@ import (
 // recordedKeys are the attributes that decide what a figure shows. An element that has other values
 // than its recording runs the simulator.
 var recordedKeys = []string{"variant", "set", "rename", "scene", "from", "to", "at", "show", "hide",
-	"control", "link", "steps"}
+	"control", "link", "steps", "follow"}
 
 func (f *Figure) recordedAttributes() map[string]string {
 	attributes := map[string]string{"lang": f.lang, "lesson": f.Lesson}

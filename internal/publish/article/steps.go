@@ -9,8 +9,8 @@ import (
 	"highwater/viz/app"
 )
 
-// A block with "steps: on" shows its range one message or decision at a time. The simulator chooses
-// and words those, so nothing that an author writes may name one of them.
+// A block with "steps: on" shows its range one message or decision at a time. Its lesson chooses
+// and words those, so nothing in the article may name one of them.
 
 // IsStepped reports whether the figure shows its range as steps.
 func (f *Figure) IsStepped() bool { return f.value("steps") != "" }
@@ -26,6 +26,9 @@ var notWithSteps = map[string]string{
 
 func (f *Figure) checkSteps() {
 	if !f.IsStepped() {
+		if o, given := f.options["follow"]; given {
+			f.problems.add(o.line, "follow chooses among steps; add the line steps: on")
+		}
 		return
 	}
 	for _, key := range slices.Concat(keys, f.lineKeys()) {

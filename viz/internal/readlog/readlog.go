@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/world"
 )
 
 // Read is one response to a consumer.
@@ -16,6 +17,8 @@ type Read struct {
 	Records     int64
 	// Polled is set for a member of a group that polls by itself, and not for the consume command.
 	Polled bool
+	// World, unless it is nil, gives the world after the step. Later logs may lack what was read.
+	World func() *world.World
 }
 
 // Of returns the read that an event tells of, without its place in the run.

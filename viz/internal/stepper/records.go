@@ -55,7 +55,11 @@ func (w writer) cells(p *press) (cells []logview.Cell) {
 	for i := 0; i < len(batches) && len(cells) < cellsMax; i++ {
 		records := w.in.Cache.Batch(&batches[i]).Records
 		for j := range min(len(records), cellsMax) {
-			cells = append(cells, w.in.Cell(p.Event.Topic, &records[j]))
+			cell := w.in.Cell(p.Event.Topic, &records[j])
+			if cell.Kind == logview.Reset { // as the mirror's picture calls it
+				cell.Note = w.in.Say("sites.stop-tile")
+			}
+			cells = append(cells, cell)
 		}
 	}
 	return cells

@@ -41,7 +41,9 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 		v.Card.Badge = words.Badge
 	}
 	v.Mapped, v.Ahead = s.mapped(), s.ahead()
-	v.Detail = strings.TrimSpace(v.Detail + " " + w.leftOut(p))
+	if !words.IsAuthors {
+		v.Detail = strings.TrimSpace(v.Detail + " " + w.leftOut(p))
+	}
 	w.addMarks(v, p)
 	w.addGauges(v, p)
 	w.addTraffic(v, p)

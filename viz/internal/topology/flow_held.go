@@ -1,9 +1,12 @@
 package topology
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
+	"highwater/core/log"
+	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
@@ -17,8 +20,12 @@ import (
 type Read = readlog.Read
 
 // Reads lists the responses in which the consumers of a run receive records, in order.
-func Reads(run readlog.Run) []Read {
-	return slices.DeleteFunc(readlog.Scan(run), func(r Read) bool { return r.Records == 0 })
+func Reads(run readlog.Run, worldAfter func(step int) *world.World) []Read {
+	reads := slices.DeleteFunc(readlog.Scan(run), func(r Read) bool { return r.Records == 0 })
+	for i, read := range reads {
+		reads[i].World = func() *world.World { return worldAfter(read.Step) }
+	}
+	return reads
 }
 
 // heldRecord is a record that a consumer has received, or is receiving.
@@ -36,7 +43,7 @@ type heldRecord struct {
 // heldMost is how many of a consumer's latest records are looked up.
 const heldMost = 24
 
-// heldBy lists the latest records that a consumer has received, as far as the logs still have them.
+// heldBy lists the latest records that a consumer has received.
 func (f *flow) heldBy(r reader) (held []heldRecord) {
 	if f.in.Cue.Parts.Names(partFreshTable) {
 		return f.freshTable()
@@ -108,9 +115,14 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 	if source.log == nil {
 		return nil
 	}
-	row := f.rowOf(&source)
+	row, then := f.rowOf(&source), source.log
+	if read.World != nil && read.Step < f.in.Step.N && f.mayLack(source.log, read) {
+		w := read.World()
+		then = cmp.Or(cluster.Log(w, cluster.LeaderOf(w, read.TP.Topic, read.TP.Partition),
+			read.TP.Topic, read.TP.Partition), then)
+	}
 	for offset := max(read.From, read.To-heldMost); offset < read.To; offset++ {
-		r := logrow.RecordAt(f.in, source.log, offset)
+		r := logrow.RecordAt(f.in, then, offset)
 		turn := inTurn(progress, offset-read.From, read.To-read.From)
 		if turn == 0 && f.live == nil || r == nil || r.Kind > view.KindTombstone ||
 			committedOnly && row.Log.Aborted(r) {
@@ -128,6 +140,16 @@ func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
 		held = append(held, h)
 	}
 	return held
+}
+
+// mayLack reports whether a log may since have compacted, deleted or truncated what was read.
+func (f *flow) mayLack(now *log.Log, read Read) bool {
+	for offset := max(read.From, read.To-heldMost); offset < read.To; offset++ {
+		if r := logrow.RecordAt(f.in, now, offset); r == nil || r.Kind == view.KindEmpty {
+			return true
+		}
+	}
+	return f.in.After.Outcome().Lost > 0
 }
 
 // lastValues keeps the last record of each key, in the place of its first.

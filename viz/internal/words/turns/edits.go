@@ -57,7 +57,10 @@ func (c *Told) reword(t *conversation.Turn, w *Words) error {
 		w.Label = strings.TrimSuffix(headline, ".")
 	}
 	if headline+explanation != "" {
-		w.Explanation = explanation
+		w.Explanation, w.IsAuthors = explanation, true
+		if c.run.Lesson.Differs != "" { // the notice over the picture names the system
+			w.Origin = ""
+		}
 	}
 	w.Headline, w.Label = cmp.Or(headline, w.Headline), cmp.Or(label, w.Label)
 	return nil

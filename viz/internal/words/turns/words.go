@@ -36,6 +36,8 @@ type Words struct {
 	Folded string
 	// WhatIf has a question for each of the turn's faults.
 	WhatIf []string
+	// IsAuthors says that the scene's author has worded it, so nothing is to be added.
+	IsAuthors bool
 }
 
 // Words describes one of the turns, or one that is folded.
@@ -195,7 +197,7 @@ func (c *Told) explanation(t *conversation.Turn, args []any) string {
 			return c.say(key, args...)
 		}
 	}
-	if t.Event.Why == why.None {
+	if t.Event.Why == why.None || t.Case == conversation.Plain {
 		return ""
 	}
 	text, _ := story.Sourced(c.say("why."+t.Event.Why.Key(), args...))
