@@ -57,7 +57,7 @@ func (c *Told) reword(t *conversation.Turn, w *Words) error {
 		w.Label = strings.TrimSuffix(headline, ".")
 	}
 	if headline+explanation != "" {
-		w.Explanation, w.IsAuthors = explanation, true
+		w.Explanation, w.Reached, w.IsAuthors = explanation, "", true
 		if c.run.Lesson.Differs != "" { // the notice over the picture names the system
 			w.Origin = ""
 		}
