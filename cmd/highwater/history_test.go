@@ -24,7 +24,7 @@ func TestTheReadmesHistoryIsAnsweredAndDrawn(t *testing.T) {
 		return out.String()
 	}
 	image := file + ".svg"
-	assert.Contains(t, output(exitOK, "run", file, "-steps"), "keeps k=2")
+	assert.Contains(t, output(exitOK, "run", file, "-steps"), "k=3 is in the active segment")
 	assert.Contains(t, output(exitOK, "shot", file, "-at", "2", "-o", image), "step 2 of")
 	assert.Contains(t, output(exitUsage, "shot", file, "-at", "99", "-o", image), "steps 0 to")
 	assert.Contains(t, output(exitUsage, "site", file, "-o", t.TempDir()), "is a history")

@@ -68,6 +68,9 @@ func (o runOptions) printFates(out io.Writer, name string) (int, error) {
 	if err != nil {
 		return exitUsage, err
 	}
+	if err := app.CheckEdits(texts, r); err != nil {
+		return exitUsage, err
+	}
 	t := fateTable{fate.Read(r.Timeline, 1, r.Timeline.Len(), nil)}
 	report := jsonFates{Schema: 1, TimeMS: t.World.Now.Since().MS(), Records: []jsonFate{}}
 	report.Findings, report.Differences = app.FateNotes(texts, i18n.Lang(o.lang), r)

@@ -16,7 +16,7 @@ func TestRunPrintsSteps(t *testing.T) {
 	const accident = "#lesson=machine-acks&v=11&moves=1s_slow~b2_1s_slow~b3_2s_off~b1_12s"
 	for want, args := range map[string][]string{
 		`233 \+ batch 79 > segment.bytes 260`: {"segments", "-until", "new-file"},
-		"Брокер 1 дописывает k=v":             {file, "-lang", "ru"},
+		"Брокер 1 дописывает в лог k=v":       {file, "-lang", "ru"},
 
 		"(?s)appends alice=#4 at.*gets its OK.*goes down.*loses alice=#4": {"-link", accident},
 	} {

@@ -434,8 +434,16 @@ func (o *shotFlags) goToTurn(s *app.Session) error {
 			return err
 		}
 	}
-	for !s.Idle() { // a long clock is read piece by piece
-		s.Tick(time.Second)
+	read := func() {
+		for !s.Idle() { // a long clock is read piece by piece
+			s.Tick(time.Second)
+		}
+	}
+	if read(); s.Status().Turn.Fates != nil { // a history opens on its table
+		if err := s.Do("steps next"); err != nil {
+			return err
+		}
+		read()
 	}
 	last := s.Status().Turn.Last
 	n, err := strconv.Atoi(cmp.Or(o.at, strconv.Itoa(last)))

@@ -63,6 +63,10 @@ func (l *Lesson) checkEdit(b *Block, ln line.Line) error {
 		return errors.New("fold needs kind=, record=, node= or stop=")
 	case ln.Value("nth") != "" && (len(stops) != 1 || ln.Number("nth", 0) == 0):
 		return errors.New("nth= counts from 1, or from -1 backwards, and needs one stop=")
+	case ln.Number("nth", 0) < 0 &&
+		(slices.Contains(listIn(ln, "kind"), "time") || slices.Contains(listIn(ln, "kind"),
+			"fold")):
+		return errors.New("nth= cannot count kind=time or kind=fold backwards; count from 1")
 	case len(b.Says) > 0 && l.declaresClock:
 		return errors.New("on a running clock the reader makes the history, so a step has no text")
 	case len(b.Says) > 0 && b.Verb == "fold" && b.Says[0].Say == (Say{}):

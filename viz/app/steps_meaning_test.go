@@ -29,24 +29,26 @@ func TestAStepTellsTheTestThatDecidesItsScene(t *testing.T) {
 			fact: "3 d ≤ `retention.ms` 7 d"},
 		{scene: "retention/too-late", words: "not in the log", fact: "1 < log start 2",
 			cause: "deletes"},
-		{scene: "compaction/experiment&variant=close-up", words: "drops `biz-key-7",
-			fact: "30 < the key's latest 32"},
+		{scene: "compaction/experiment&variant=close-up", words: "drops both tombstones",
+			fact: "ran out", cause: "sets their delete horizon"},
 		{scene: "tiers/remote-read", words: "It waits", fact: "0 < first on the disk 4"},
-		{scene: "high-watermark/min-isr", words: "still large enough",
+		{scene: "high-watermark/min-isr", words: "it counts the ISR",
 			fact: "2 ≥ `min.insync.replicas` 2"},
-		{scene: "unclean-election/dilemma", words: "names the epoch", fact: "lastFetchedEpoch 0"},
+		{scene: "unclean-election/dilemma", words: "truncates its log",
+			fact: "2 > end of the shared part 1"},
 		{scene: "lost-response/two-minutes&variant=outage", words: "gives up",
 			fact: "no OK for 2 min"},
 		{scene: "reorder/one-or-five", words: "10 ms after the previous batch"},
 		{scene: "five-in-flight/memory", words: "rejects", fact: "0 ≠ expected 6",
-			cause: "forgets sequence 0"},
-		{scene: "mxfo-mxro/saved-transfer", words: "MXRO has to wait", fact: "MXFOs"},
+			cause: "takes that of the oldest"},
+		{scene: "mxfo-mxro/saved-transfer", words: "the MXRO stays", fact: "MXFOs"},
 		{scene: "beyond-idempotence/buffer", words: "`linger.ms`, here 100 ms"},
-		{scene: "price-of-safety/freed-disk", words: "lowest report", cause: "3 off the replicas"},
-		{scene: "idempotence/second-click", words: "a new call", fact: "baseSequence 1"},
+		{scene: "price-of-safety/freed-disk", words: "the MTRO rises", cause: "taken off the list"},
+		{scene: "idempotence/second-click", words: "The second click", fact: "baseSequence 1"},
 		{scene: "epoch-ratchet/stall", words: "bookmark: offset 4, epoch 2"},
-		{scene: "basics-replicas/takeover", words: "broker 3 has the batch too"},
-		{scene: "compaction/experiment&variant=close-up", words: "starts a pass below offset 445"},
+		{scene: "basics-replicas/takeover", words: "sends no receipt", fact: "fetchOffset 3"},
+		{scene: "deleted-comes-back/key-returns", words: "removes the old value",
+			fact: "0 < the key's latest 2"},
 		{scene: "first-mirror/lag", words: "lags by 5000"},
 		{scene: "first-mirror/settings", words: "finds topic `refunds`"},
 	} {
@@ -67,7 +69,7 @@ func TestAMirrorIsDrawnInTheStateThatItsStepNames(t *testing.T) {
 }
 
 func TestAStepLightsOnlyItsOwnLog(t *testing.T) {
-	groups := stepAbout(t, "policies/what-stays", "(`compact,delete`)").Frame(1440, 900).Groups
+	groups := stepAbout(t, "policies/what-stays", "same happens under").Frame(1440, 900).Groups
 	log := slices.IndexFunc(groups, func(g draw.Group) bool { return g.ID == "orders-both-0" })
 	require.Positive(t, log)
 	rings := 0
@@ -81,10 +83,10 @@ func TestAStepLightsOnlyItsOwnLog(t *testing.T) {
 }
 
 func TestAnEarlierOKDoesNotStandBesideTheNextRequest(t *testing.T) {
-	s := stepAbout(t, "high-watermark/min-isr", "sends `bob=paid`")
+	s := stepAbout(t, "high-watermark/min-isr", "sends `carol=paid`")
 	assert.Empty(t, s.Status().Outcome)
-	do(t, s, "steps back")
-	assert.Contains(t, s.Status().Outcome, "three copies")
+	do(t, s, "steps back", "steps back")
+	assert.Contains(t, s.Status().Outcome, "two copies")
 }
 
 func TestAHarmlessFaultEndsWithWhatAvertedTheHarm(t *testing.T) {
@@ -98,7 +100,7 @@ func TestAHarmlessFaultEndsWithWhatAvertedTheHarm(t *testing.T) {
 
 func TestEachOpenedFieldIsExplained(t *testing.T) {
 	const meaning = "the first offset that is wanted"
-	s := stepAbout(t, "deleted-comes-back/key-returns", "asks for what follows")
+	s := stepAbout(t, "deleted-comes-back/key-returns", "asks the leader for")
 	do(t, s, "steps fields")
 	assert.Contains(t, s.Status().Turn.Facts, meaning)
 	for _, size := range steppedSizes {
@@ -107,13 +109,13 @@ func TestEachOpenedFieldIsExplained(t *testing.T) {
 }
 
 func TestTombstonesBelowTheMTROWaitForNoBroker(t *testing.T) {
-	s := stepAbout(t, "price-of-safety/freed-disk", "lowest report")
+	s := stepAbout(t, "price-of-safety/freed-disk", "the MTRO rises")
 	assert.Empty(t, labelsLike(s.Frame(1440, 900), `wait for broker.*`))
 	assert.NotEmpty(t, labelsLike(s.Frame(1440, 900), `tombstone expired`))
 }
 
 func TestAStepRingsTheLabelOfAFlag(t *testing.T) {
-	f := stepAbout(t, "mcco-mtro/lowest-mcco", "takes the lowest report").Frame(1440, 900)
+	f := stepAbout(t, "mcco-mtro/lowest-mcco", "takes the lowest MCCO").Frame(1440, 900)
 	label := slices.IndexFunc(f.Ops, func(op draw.Op) bool { return spaced(op.Text) == "MTRO 1" })
 	require.Positive(t, label)
 	assert.True(t, slices.ContainsFunc(f.Groups, func(g draw.Group) bool {
@@ -147,7 +149,7 @@ func TestALookupMarksItsRecordOnlyOnceItIsFound(t *testing.T) {
 func TestARecordThatIsReadAgainHasItsCommitAndWhatUndidThat(t *testing.T) {
 	for _, c := range []struct{ game, want string }{
 		{game: "machine-bookmark", want: "commits offset 2.*was reset to 0"},
-		{game: "machine-two-sites", want: "commits offset 48.*translated commit 47"},
+		{game: "machine-two-sites", want: "commits offset 48.*last that it saw was 47"},
 	} {
 		s := open(t, Options{Start: c.game, Lang: "en"})
 		perform(t, s, "machine solve; 40s; steps on")

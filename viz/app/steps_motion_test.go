@@ -178,7 +178,7 @@ func TestFiveRequestsInFlightAreFiveMessages(t *testing.T) {
 		assert.GreaterOrEqual(t, most, 5, scene)
 	}
 	s := figureOfScene(t, "five-in-flight", "scene=memory&steps=start")
-	do(t, s, "steps unfold to=5", "steps to=2")
+	do(t, s, "steps unfold to=2", "steps to=1")
 	assert.Len(t, drawnMessages(figureFrame(s, wideFigure)), 5, "with an opened fold")
 }
 

@@ -246,17 +246,17 @@ func TestWithoutHarmTheSandboxStepsThroughItsMoves(t *testing.T) {
 
 func TestWhyOffersTheWayBack(t *testing.T) {
 	s := openSteps(t, numberedSend)
-	do(t, s, "steps to=8", "steps why")
+	do(t, s, "steps to=6", "steps why")
 	back := s.turnInput(steppedSizes[1]).Steps.Return.Line
 	click(s, hitOf(t, s, back))
-	assert.Equal(t, 8, s.Status().Turn.At)
+	assert.Equal(t, 6, s.Status().Turn.At)
 	assert.Empty(t, s.turnInput(steppedSizes[1]).Steps.Return.Line)
 }
 
 func TestDisksFollowTheSteps(t *testing.T) {
 	s := openSteps(t, "price-of-safety&scene=full-disk")
 	do(t, s, "lang en")
-	stepUntil(t, s, "55 ≤ MTRO 55")
+	stepUntil(t, s, "54 < MTRO 55")
 	assert.Len(t, labelsLike(s.Frame(1440, 900), `MTRO 55 · 20 tombstones`), 1)
 }
 

@@ -134,9 +134,9 @@ func TestThePictureShowsWhatAStepHasJustTold(t *testing.T) {
 	for _, c := range []struct{ scene, words, shown, early string }{
 		{scene: "offsets-mm2/rounding", words: "commits offset", shown: "commit: offset 56",
 			early: "rounded down"},
-		{scene: "mcco-mtro/two-phases", words: "report of broker 3", shown: "reported MCCO 2",
+		{scene: "mcco-mtro/two-phases", words: "is behind", shown: "reported MCCO 2",
 			early: "MTRO 2"},
-		{scene: "transactions/atomic", words: "and gets `alice=70`", shown: "already sees them",
+		{scene: "transactions/atomic", words: "reads both new balances", shown: "already sees them",
 			early: "transaction aborted"},
 	} {
 		var texts []string
@@ -149,14 +149,15 @@ func TestThePictureShowsWhatAStepHasJustTold(t *testing.T) {
 }
 
 func TestTheWordsAccountForWhatThePictureGains(t *testing.T) {
-	s := stepAbout(t, "tombstones-and-markers/clean-delete", "clock")
-	assert.Contains(t, spaced(s.caption()), "have already run a compaction")
+	s := stepAbout(t, "tombstones-and-markers/clean-delete", "other two brokers")
+	assert.Contains(t, spaced(s.caption()), "each in its own log")
 	assert.NotContains(t, s.Frame(1440, 900).String(), "dave", "a filler is neither drawn nor told")
-	assert.Regexp(t, `appends 2.?000 records`,
-		spaced(stepAbout(t, "first-mirror/lag", "appends").caption()))
+	assert.Regexp(t, `appends 8.?000 records`,
+		spaced(stepAbout(t, "first-mirror/lag", "lags by 5000").caption()))
 }
 
 func TestAResponseInTwoLegsIsExplainedAsItArrives(t *testing.T) {
-	assert.Contains(t, spaced(stepAbout(t, "mcco-mtro/two-phases", "gets the report").caption()),
-		"has compacted its own log")
+	assert.Contains(t, spaced(stepAbout(t, "mcco-mtro/two-phases",
+		"reports that it has").caption()),
+		"a report from every replica")
 }

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/chain"
@@ -111,16 +112,28 @@ func (ch *chooser) toldCauses(t *Turn) (list []Address) {
 	return list
 }
 
-func (ch *chooser) nearestTold(t *Turn, met map[*Turn]bool) (list []*Turn) {
+// nearestTold lists last what lies behind a turn that the author has folded. A press of the same
+// happening stands for such a turn.
+func (ch *chooser) nearestTold(t *Turn, met map[*Turn]bool) []*Turn {
+	var near, far []*Turn
 	for _, cause := range ch.causesOf(t) {
+		if cause.isFoldedByAuthor() && !cause.Address.SharesHappening(t.Address) {
+			cause = cmp.Or(latest(ch.turns, func(o *Turn) bool {
+				return ch.told[o] && o.Kind == cause.Kind &&
+					o.Address.SharesHappening(cause.Address)
+			}), cause)
+		}
 		if met[cause] {
 			continue
 		}
-		if met[cause] = true; ch.told[cause] {
-			list = append(list, cause)
-		} else {
-			list = append(list, ch.nearestTold(cause, met)...)
+		switch met[cause] = true; {
+		case ch.told[cause]:
+			near = append(near, cause)
+		case cause.isFoldedByAuthor():
+			far = append(far, ch.nearestTold(cause, met)...)
+		default:
+			near = append(near, ch.nearestTold(cause, met)...)
 		}
 	}
-	return list
+	return append(near, far...)
 }

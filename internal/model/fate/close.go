@@ -118,11 +118,11 @@ func (l *Ledger) compareLogs(end *world.World) {
 		Place
 		row *Row
 	}
-	deletedBy, startMovedBy := map[*Row]*Row{}, map[placed]*event.Event{}
+	replacedBy, startMovedBy := map[*Row]*Row{}, map[placed]*event.Event{}
 	for _, r := range l.table.logs {
 		for _, w := range r.byOffset {
-			if w.Removal != nil && w.Successor != nil && w.Successor.Tombstone {
-				deletedBy[w.row] = w.Successor
+			if w.Removal != nil && w.Successor != nil && w.Successor != w.row {
+				replacedBy[w.row] = w.Successor
 			} else if w.Removal != nil && w.Removal.Why != why.LeaderStartMoved &&
 				w.Removal.Kind != event.RecordRemoved {
 				startMovedBy[placed{r.place(), w.row}] = w.Removal
@@ -137,9 +137,8 @@ func (l *Ledger) compareLogs(end *world.World) {
 				w.Removal.Why == why.LeaderStartMoved { // a follower has only followed that
 				w.Removal = cause
 			}
-			if by := deletedBy[w.row]; by != nil && w.IsThere() && w.Successor == nil &&
-				r.of[by] == nil && by.Step > 0 && !w.row.Tombstone {
-				w.Missed = by
+			if w.IsThere() && w.Successor == nil && !w.row.Tombstone && replacedBy[w.row] != nil {
+				w.Missed = l.missedTombstone(r, w.row, replacedBy)
 			}
 			if w.Hold != nil && !isSettled {
 				w.Hold.Event.Time = 0
@@ -148,6 +147,29 @@ func (l *Ledger) compareLogs(end *world.World) {
 			}
 		}
 	}
+}
+
+// missedTombstone is the delete that has followed a record in other logs, perhaps after updates,
+// and that should have come to this log too. It is nil if there is none.
+func (l *Ledger) missedTombstone(r *replica, row *Row, replacedBy map[*Row]*Row) *Row {
+	for range len(replacedBy) { // retries can make two rows replace each other
+		if row = replacedBy[row]; row == nil || r.of[row] != nil {
+			return nil
+		} else if row.Tombstone {
+			break
+		}
+	}
+	isUpstream := map[Place]bool{r.place(): true}
+	for range l.table.routes {
+		for _, way := range l.table.routes {
+			isUpstream[way.source] = isUpstream[way.source] || isUpstream[way.target]
+		}
+	}
+	if row.Tombstone && row.Step > 0 && slices.ContainsFunc(l.table.logs,
+		func(other *replica) bool { return isUpstream[other.place()] && other.of[row] != nil }) {
+		return row
+	}
+	return nil
 }
 
 // isSettled reports whether only time will change a log. Otherwise no hold's end is known: a write

@@ -155,3 +155,23 @@ func readsOf(w *world.World, s fate.Section) map[string][]string {
 	}
 	return reads
 }
+
+func TestOnlyALogThatATombstoneShouldReachHasMissedIt(t *testing.T) {
+	const topic = "topic t cleanup.policy=compact segment.ms=1000 min.cleanable.dirty.ratio=0.01"
+	_, table := play(t, "cluster brokers=3;"+topic+" replicas=3; producer p; "+
+		"produce p t records=(a=1); stop b3; produce p t records=(a=2, b=1, a, c=1) every=1m; "+
+		"wait 1m")
+	assert.Len(t, table.Sections(nil)[0].Conflicts(), 1, "an update came before the delete")
+
+	_, table = play(t, "cluster; cluster;"+topic+"; producer p; producer q on=2; "+
+		"mirrormaker m from=1 on=2 topics=(t); produce p t records=(a=1); wait 1m; "+
+		"produce q A.t records=(a, b=1) every=2s; wait 1m")
+	assert.Empty(t, table.Sections(nil)[0].Conflicts(), "nothing leads from the copy to its source")
+}
+
+func TestAnAtSignIsAnOffsetOrAPartOfTheKey(t *testing.T) {
+	_, table := play(t, "cluster; topic t; producer p; produce p t records=(bob@1=x, eve=y)")
+	assert.Same(t, table.Rows[0], table.Find("bob@1", nil))
+	assert.Same(t, table.Rows[1], table.Find("@1", nil))
+	assert.Nil(t, table.Find("@-5", nil))
+}

@@ -133,6 +133,8 @@ func (l *Ledger) noteRead(w *world.World, d *trace.Decision) {
 	by := l.reader(w, e.Node, Place{Cluster: e.Peer.Cluster(), TP: partitionOf(e)})
 	if c := w.Consumer(w.Name(e.Node)); c != nil && !c.Committed {
 		by.isDirty = true
+	} else if m := w.MemberByID(e.Node); m != nil && !m.Config.ReadCommitted { // after a restart
+		by.isDirty = true
 	}
 	l.walk.Log(by.Place, d.Log, e.From, e.To-1, func(r Record) {
 		if _, isGiven := slices.BinarySearch(d.Offsets, r.Offset); isGiven {
@@ -180,8 +182,8 @@ func (l *Ledger) noteError(h *trace.Happening, e *event.Event) {
 func (l *Ledger) Close(end *world.World) *Table {
 	t := l.table
 	t.World = end
-	l.closeLogs(end)
 	l.addRoutes(end)
+	l.closeLogs(end)
 	isCounted := map[api.TP]bool{}
 	for _, r := range t.logs {
 		if !isCounted[r.TP] {

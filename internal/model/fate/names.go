@@ -24,13 +24,14 @@ func ExactName(w *world.World, id ID) string {
 func (t *Table) Find(name string, isPreferred func(*Row) bool) (found *Row) {
 	text, offset := name, int64(-1)
 	if i := strings.LastIndex(name, "@"); i >= 0 {
-		if n, err := strconv.ParseInt(name[i+1:], 10, 64); err == nil {
+		if n, err := strconv.ParseInt(name[i+1:], 10, 64); err == nil && n >= 0 {
 			text, offset = name[:i], n
 		}
 	}
 	for _, row := range slices.Backward(t.Rows) {
 		fits := (text == "" || row.hasText(text)) && (offset < 0 || t.wasAt(row, offset)) ||
-			strings.HasPrefix(text, "@") && name == ExactName(t.World, row.ID)
+			strings.HasPrefix(text, "@") && name == ExactName(t.World, row.ID) ||
+			text != "" && offset >= 0 && row.hasText(name) // a key such as bob@1
 		if fits && (isPreferred == nil || isPreferred(row)) {
 			return row
 		} else if fits && found == nil {

@@ -3,6 +3,7 @@ package article
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"image/png"
 	"strings"
 	"testing"
@@ -33,6 +34,7 @@ func TestStepsRefuseWhatTheyCannotShow(t *testing.T) {
 		blockOf("lesson: idempotence\nsteps: 3"):               `steps "3": expected on`,
 		blockOf("lesson: idempotence\nsteps: on\nto: checked"): ":3: Steps can show only one scene",
 		blockOf("lesson: idempotence\nscene: no\nsteps: on"):   "number, order",
+		blockOf("lesson: idempotence\nfollow: alice"):          ":3: follow chooses among steps",
 		blockOf("lesson: machine-acks\nsteps: on"):             "Steps need a range",
 	} {
 		err := parsedPost(t, text).Check(allLessons(t))
@@ -128,4 +130,20 @@ func TestABlockOfCommandsIsASteppedFigure(t *testing.T) {
 	}
 	err := parsedPost(t, blockOf(history+"k\nwiat 1s")).Check(allLessons(t))
 	assert.ErrorContains(t, err, "post.md:8:")
+}
+
+func TestAHistorysBlockFollowsOneRecordUnderItsNote(t *testing.T) {
+	const history = "# Two\n# My *own* <note>\ncluster\ntopic t\nproducer p\n" +
+		"produce p t records=(alice=1)\nproduce p t records=(bob=2)"
+	live, err := parsedPost(t, blockOf("follow: bob=2\n"+history)).Open(0, allLessons(t))
+	require.NoError(t, err)
+	s := live.Session
+	require.NoError(t, s.OpenLink(live.Link))
+	told := fmt.Sprint(s.FigureReport().Stops)
+	assert.Contains(t, told, "bob=2")
+	assert.NotContains(t, told, "alice")
+	assert.Contains(t, s.Frame(680, s.FigureHeight(680)).String(), "*own* <note>")
+
+	err = parsedPost(t, blockOf("follow: carol\n"+history)).Check(allLessons(t))
+	assert.ErrorContains(t, err, "post.md:2:")
 }

@@ -20,13 +20,15 @@ import (
 
 var shipped = sync.OnceValues(func() (*i18n.Texts, error) { return i18n.Parse(assets.Texts) })
 
-// atScene opens the steps of LESSON/SCENE.
+// atScene opens the steps of LESSON/SCENE as the general rules choose them.
 func atScene(t *testing.T, name string) *Stepper {
 	id, scene, _ := strings.Cut(name, "/")
 	text, err := fs.ReadFile(assets.Lessons(), id+".lesson")
 	require.NoError(t, err)
 	l, err := lesson.Parse(id+".lesson", text)
 	require.NoError(t, err)
+	l.Blocks = slices.DeleteFunc(l.Blocks,
+		func(b lesson.Block) bool { return b.Verb == "tell" || b.Verb == "fold" })
 	played, err := l.Play("", nil)
 	require.NoError(t, err)
 	texts, err := shipped()

@@ -176,7 +176,8 @@ func (w writer) partitions(entries []world.Damage) (names []string) {
 func (w writer) sentence(key string, entries []world.Damage) string {
 	d := &entries[0]
 	partition := events.List(w.texts, w.lang, w.partitions(entries))
-	if d.Cluster > 0 {
+	// What a failover loses has never been in that cluster, and its cause names both.
+	if d.Cluster > 0 && (d.Kind != "lost" || d.Cause.Reason != "failover") {
 		partition = w.say("damage.in-cluster", "name", partition,
 			"letter", cluster.Letter(d.Cluster))
 	}

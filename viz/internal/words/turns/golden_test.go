@@ -1,17 +1,21 @@
 package turns_test
 
 import (
+	"io/fs"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/core/lesson"
 	"highwater/internal/course"
 	"highwater/internal/publish/article"
 	"highwater/internal/publish/plans"
 	"highwater/internal/testutil/golden"
+	"highwater/viz/internal/words/turns"
 )
 
 func readChapter(t *testing.T, id string) *article.Document {
@@ -64,5 +68,27 @@ func TestGoldenConversations(t *testing.T) {
 			require.NoError(t, err)
 			golden.File(t, "testdata/plans/"+name+".txt", printedFigures(t, plan))
 		})
+	}
+}
+
+func TestEveryEditOfTheBookMatchesInEachVariant(t *testing.T) {
+	files, err := fs.Glob(assets.Lessons(), "*.lesson")
+	require.NoError(t, err)
+	for _, file := range files {
+		text := source(t, strings.TrimSuffix(file, ".lesson")).Text
+		if !strings.Contains(text, "\ntell ") && !strings.Contains(text, "\nfold ") {
+			continue
+		}
+		l, err := lesson.Parse(file, []byte(text))
+		require.NoError(t, err)
+		variants := []string{""}
+		for i := 1; i < len(l.Variants); i++ {
+			variants = append(variants, l.Variants[i].ID)
+		}
+		for _, variant := range variants {
+			played, err := l.Play(variant, nil)
+			require.NoError(t, err)
+			assert.NoError(t, turns.CheckEdits(texts(t), played), variant)
+		}
 	}
 }

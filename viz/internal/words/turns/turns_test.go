@@ -113,6 +113,6 @@ func BenchmarkTell(b *testing.B) {
 
 func TestMirrorMakerGoesBackInATruncatedLogAndIsNotStoppedByTheAdvice(t *testing.T) {
 	told := printed(t, play(t, "unclean-source", "mirrormaker"), "unnoticed")
-	assert.Contains(t, told, "goes back from offset 2 to 1")
+	assert.Contains(t, told, "steps back from offset 2")
 	assert.NotContains(t, told, "shut down")
 }

@@ -184,6 +184,8 @@ func (c *Told) explanation(t *conversation.Turn, args []any) string {
 	if t.LacksSafeguard() {
 		return c.say("turn.weakened",
 			"rules", strings.Join(t.World.Of(t.From).Config.Dropped.Names(), ", "))
+	} else if t.Case == conversation.Plain {
+		return ""
 	}
 	var keys []string
 	for _, condition := range conditionsOf(t) {
@@ -197,7 +199,7 @@ func (c *Told) explanation(t *conversation.Turn, args []any) string {
 			return c.say(key, args...)
 		}
 	}
-	if t.Event.Why == why.None || t.Case == conversation.Plain {
+	if t.Event.Why == why.None {
 		return ""
 	}
 	text, _ := story.Sourced(c.say("why."+t.Event.Why.Key(), args...))

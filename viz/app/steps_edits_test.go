@@ -1,0 +1,100 @@
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// withEdits is a lesson of two writes, whose edits begin on line 15.
+func withEdits(edits string) Source {
+	return Source{Name: "mine.lesson", Text: `lesson id=mine part=replication screen=replicas
+en: Two writes
+
+param acks is=all values=(1, all)
+en: acks
+
+cluster brokers=2 latency=5ms
+topic t replicas=2
+producer app acks=$acks enable.idempotence=false
+
+scene writes control=acks
+en: A follower copies each write.
+
+# Corrections
+` + edits + `
+
+say at=empty
+en: The log is empty.
+
+produce app t records=(alice=1)
+produce app t records=(bob=2)
+wait 1s
+
+say at=written
+en: Both are written.
+`}
+}
+
+func toldIn(s *Session) (told string) {
+	for _, sentence := range s.steps.Sentences(s.lang) {
+		told += spaced(sentence.Text) + "\n"
+	}
+	return told
+}
+
+func openEdited(t *testing.T, edits, keys string) *Session {
+	s := open(t, Options{Lang: "en"})
+	require.NoError(t, s.OpenLesson(withEdits(edits)))
+	require.NoError(t, s.OpenLink("#lesson=mine&scene=writes&steps=start"+keys))
+	return s
+}
+
+func TestTheLastEditThatMatchesATurnCounts(t *testing.T) {
+	told := toldIn(openEdited(t, "fold stop=written\ntell kind=copy record=bob node=b2", ""))
+	assert.Regexp(t, "^Broker 2 copies `bob=2`", told)
+	assert.NotContains(t, told, "sends")
+	told = toldIn(openEdited(t, "tell kind=copy\nfold stop=written\nen: All at once.", ""))
+	assert.Regexp(t, "^All at once.\n[^\n]*Both are written", told)
+}
+
+func TestAnAuthorsWordsAppearOnlyWhereTheyWereMeant(t *testing.T) {
+	const edit, words = "tell kind=append record=bob\nen: It ends at {b1.leo}.", "It ends at 2."
+	s := openEdited(t, edit, "")
+	assert.Contains(t, toldIn(s), words)
+	do(t, s, "steps next", "steps if=1")
+	assert.NotContains(t, toldIn(s), "It ends", "in a What if")
+	assert.NotContains(t, toldIn(openEdited(t, edit, "&set.acks=1")), "It ends")
+	widened := strings.Replace(edit, "bob", "bob for=acks", 1)
+	assert.Contains(t, toldIn(openEdited(t, widened, "&set.acks=1")), words)
+}
+
+func TestAnEditThatDoesNothingIsAnErrorWithItsLine(t *testing.T) {
+	for edit, want := range map[string]string{
+		"tell kind=truncate":                 "matches no turn",
+		"fold record=carol":                  "matches no turn",
+		"tell kind=apend":                    "did you mean append",
+		"fold stop=never":                    `no stop "never"`,
+		"tell kind=append nth=2":             "needs one stop=",
+		"tell kind=append\nen: {b9.leo} now": "b9",
+	} {
+		err := open(t, Options{Lang: "en"}).OpenLesson(withEdits(edit))
+		require.ErrorContains(t, err, want, edit)
+		assert.ErrorContains(t, err, "mine.lesson:15:", edit)
+	}
+}
+
+func TestAConsumerKeepsARecordThatTheLogHasSinceDropped(t *testing.T) {
+	s := withHistory(t, `cluster brokers=1
+topic t cleanup.policy=compact segment.ms=1000
+producer app
+produce app t records=(k=old)
+consumer c t group=g auto.offset.reset=earliest
+wait 10s
+produce app t records=(k=new, x=1) every=2s
+wait 1m`)
+	do(t, s, "steps next", "steps to=99")
+	assert.NotEmpty(t, labelsLike(s.Frame(1440, 900), `^old$`))
+}
