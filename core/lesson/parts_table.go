@@ -34,7 +34,7 @@ var partsByScreen = []struct {
 		{"table", "what a consumer would see"},
 		{"acks", "acknowledgements and lost records"},
 		{"configs", "† the topic's configs of compaction, or else of replication"},
-		{"isr", "the tag of a replica in the ISR"},
+		{"isr", "the tag of a running follower in the ISR"},
 		{"leader", "the leader's tag, unless hidden"},
 		{"transactions", "a bar for each transaction, as each replica knows it"},
 		{"mtro", "the limit for tombstones"},

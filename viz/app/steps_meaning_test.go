@@ -35,7 +35,7 @@ func TestAStepTellsTheTestThatDecidesItsScene(t *testing.T) {
 		{scene: "high-watermark/min-isr", words: "it counts the ISR",
 			fact: "2 ≥ `min.insync.replicas` 2"},
 		{scene: "unclean-election/dilemma", words: "truncates its log",
-			fact: "2 > end of the shared part 1"},
+			fact: "2 > the logs agree up to 1"},
 		{scene: "lost-response/two-minutes&variant=outage", words: "gives up",
 			fact: "no OK for 2 min"},
 		{scene: "reorder/one-or-five", words: "10 ms after the previous batch"},

@@ -82,6 +82,9 @@ func TestToldMessagesAreDrawnExactlyWhileTheyTravel(t *testing.T) {
 				}
 			}
 			for id := range drawn {
+				if !travels(id) && cluster.MessageNamed(w, id) == nil {
+					assert.Positive(t, at, "m%d is drawn before it has left", id)
+				}
 				told[id] = id != row.Message || !row.Lost
 				if _, has := arrived[id]; travels(id) {
 					delete(arrived, id)

@@ -115,8 +115,8 @@ func (s *shot) refusedBatch(area draw.Box) {
 	opened, hasRolled := s.tapes[e.From]
 	if b.X = min(end, area.Right()-b.W); hasRolled && opened.Bottom()+below+b.H <= area.Bottom() {
 		b.Y = opened.Bottom() + below // it makes way for the new file
-	} else if hasRolled {
-		b.Y = opened.Y
+	} else if hasRolled { // it waits beside the new file's title
+		b.Y, b.H = opened.Y-below-2*tapePadding, below
 	}
 	if !isDrawn || !area.Holds(b, 1) {
 		return

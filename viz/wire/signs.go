@@ -236,6 +236,8 @@ func (d *diagram) drawWait(id string, s *sign, b draw.Box) {
 		bar.Labels = []string{d.in.Say("requests.awaits"), d.in.Say("requests.waiting")}
 	case d.timed || s.span == 0:
 		bar.Labels = []string{d.in.Say("requests.waiting")}
+	case s.retries > 0 && d.in.InSteps && !s.silent: // a step tells of the pauses between them
+		bar.Labels = []string{d.in.Say("requests.retrying", "time", span), span}
 	case s.silent:
 		bar.Labels = []string{d.in.Say("requests.silence", "time", span),
 			d.in.Say("requests.waits", "time", span), span}

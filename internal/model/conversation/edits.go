@@ -130,6 +130,23 @@ func (ch *chooser) applyEdits() {
 		if t.Edit != nil && t.Edit.Test != "" {
 			t.showTest(t.Edit.Test)
 		}
+		if e := t.Edit; e != nil && e.HasWords && !e.Folds && e.Record == "" && e.Nth != 0 {
+			ch.lightAlike(t)
+		}
+	}
+}
+
+// lightAlike lets a turn stand for those like it that the same happening has, and that are folded.
+func (ch *chooser) lightAlike(t *Turn) {
+	for _, o := range ch.turns {
+		if o.isFoldedByAuthor() && o.Name == t.Name && o.Event.Why == t.Event.Why &&
+			o.Address.SharesHappening(t.Address) {
+			for _, lit := range o.Lit {
+				if !slices.Contains(t.Lit, lit) {
+					t.Lit = append(slices.Clip(t.Lit), lit)
+				}
+			}
+		}
 	}
 }
 

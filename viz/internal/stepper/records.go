@@ -25,15 +25,18 @@ func (w writer) card(p *press, title string) *stepview.Card {
 	add := func(name, value string, isDeciding bool) {
 		c.Add(stepview.Field{Name: name, Value: value, Meaning: w.told.Meaning(name)}, isDeciding)
 	}
+	// These numbers would point past the end of the drawn log.
+	hasUndrawn := slices.ContainsFunc(p.Records.Named,
+		func(r conversation.Record) bool { return w.isUndrawn(p, r.Offset) })
 	for _, f := range p.Fields() {
 		value := w.told.Value(f)
 		if f.Name == "acks" && value == "-1" { // as the config spells it
 			value += " (all)"
 		}
-		add(f.Name, value, f.Deciding)
+		add(f.Name, value, f.Deciding && !hasUndrawn)
 	}
 	if offsets := turns.Offsets(p.Turn); offsets != "" {
-		add("offsets", offsets, true)
+		add("offsets", offsets, !hasUndrawn)
 	}
 	for _, b := range p.Batches() {
 		c.RecordCount += int(b.Count)
@@ -50,11 +53,22 @@ func (p *press) numberedBatch() *record.Batch {
 	return nil
 }
 
+// isUndrawn reports whether a response has a record that neither its scene nor its words show.
+func (w writer) isUndrawn(p *press, offset int64) bool {
+	return p.Message.Response && len(p.Batches()) > 0 && w.wordsOf(p, w.in.Lang).IsAuthors &&
+		slices.ContainsFunc(p.Records.Named, func(r conversation.Record) bool {
+			return r.Offset == offset && r.Marker == "" && !w.in.Cue.Subject.HasRecord(r.Record)
+		})
+}
+
 func (w writer) cells(p *press) (cells []logview.Cell) {
 	batches := p.Batches()
 	for i := 0; i < len(batches) && len(cells) < cellsMax; i++ {
 		records := w.in.Cache.Batch(&batches[i]).Records
 		for j := range min(len(records), cellsMax) {
+			if w.isUndrawn(p, records[j].Offset) {
+				continue
+			}
 			cell := w.in.Cell(p.Event.Topic, &records[j])
 			if cell.Kind == logview.Reset { // as the mirror's picture calls it
 				cell.Note = w.in.Say("sites.stop-tile")

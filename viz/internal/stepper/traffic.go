@@ -37,8 +37,8 @@ func (s *Stepper) journeys() (list []journey) {
 		j := journey{told: p, arrival: cmp.Or(p.Arrival, p.Turn), departs: i}
 		if p.Left != (conversation.Address{}) {
 			j.departs = s.indexOf(p.Left)
-		} else if p.Leg == conversation.Arrival && p.outer == nil { // it had left before the start
-			j.departs = 0
+		} else if p.Leg == conversation.Arrival && p.outer == nil { // no turn has its departure
+			j.departs = sort.Search(i, func(n int) bool { return s.presses[n].At >= p.Wire.Sent })
 		}
 		list = append(list, s.completed(j))
 		for _, t := range s.companionsOf(i) {
@@ -194,7 +194,7 @@ func (w writer) labelsOf(p *press) []string {
 	case code != "":
 		labels = []string{code, w.in.Say("steps.error")}
 		if r := p.Records.Named; len(r) == 1 && turns.Name(r[0]) != "" { // the words have the code
-			labels[0] = labels[1] + ": " + cmp.Or(r[0].Value, r[0].Key)
+			labels[0] = cmp.Or(r[0].Value, r[0].Key) + ": " + labels[1]
 		}
 	case len(cells) > 1:
 		var records []string
@@ -202,7 +202,7 @@ func (w writer) labelsOf(p *press) []string {
 			records = append(records, c.Words())
 		}
 		labels = []string{w.in.Say("steps.carried", "n", p.Records.Count*p.After.Link.Real(1))}
-		if int(p.Records.Count) == len(cells) && !slices.Contains(records, "") {
+		if int(p.Records.Count) <= cellsMax && !slices.Contains(records, "") {
 			labels = slices.Insert(labels, 0, strings.Join(records, ", "))
 		}
 	case cells != nil && cells[0].Words() != "":

@@ -29,6 +29,8 @@ const (
 	controlLabelShare      = 0.42
 	// A label fits two lines of so much of its width.
 	twoLinesShare = 0.65
+	// So many values are shown even at the cost of the label.
+	valuesLeast = 3
 )
 
 func (c Control) draw(k ui.Kit, row draw.Box) {
@@ -50,7 +52,7 @@ func (c Control) draw(k ui.Kit, row draw.Box) {
 	var shown []Value
 	var width float32
 	for i, v := range c.Values {
-		if i >= 2 && width+widthOf(v) > rest.W {
+		if i >= valuesLeast && width+widthOf(v) > rest.W {
 			break
 		}
 		shown, width = append(shown, v), width+widthOf(v)

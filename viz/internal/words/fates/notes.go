@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/event"
+	"highwater/core/mirrormaker"
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/model/fate"
@@ -24,7 +25,8 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 	}
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
-			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad})
+			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,
+				Detail: w.dirtyCopier(c)})
 		}
 	}
 	for cost, cause := range incident.Costs(
@@ -55,6 +57,17 @@ func (w Words) conflict(c fate.Conflict) string {
 	return events.Capital(w.say("fate.conflict-aborted", "records", records,
 		"log", w.LogName(c.Giving), "n", w.Number(c.Giving),
 		"other", w.LogName(c.Aborting), "m", w.Number(c.Aborting)))
+}
+
+// dirtyCopier names a MirrorMaker that passes aborted records between the logs of a conflict.
+func (w Words) dirtyCopier(c fate.Conflict) string {
+	for _, m := range w.World.Makers {
+		if c.Aborting != nil && m.Ends[mirrormaker.Source] == c.Aborting.Cluster &&
+			m.Ends[mirrormaker.Target] == c.Giving.Cluster && !m.Worker.Config.ReadCommitted {
+			return w.say("fate.conflict-maker")
+		}
+	}
+	return ""
 }
 
 func (w Words) failure(failed fate.Error) fateview.Note {

@@ -86,7 +86,11 @@ func (w Words) partition(at fate.Place) string {
 	if at.Partition < 0 {
 		return code(w.World.Topics()[at.Topic].Name)
 	}
-	return code(w.World.PartName(at.Topic, at.Partition))
+	name := code(w.World.PartName(at.Topic, at.Partition))
+	if cluster.TopicIn(w.World, at.Cluster, at.Topic) == nil && len(w.World.Clusters) == 1 {
+		return w.say("fate.deleted-topic", "name", name)
+	}
+	return name
 }
 
 func (w Words) head(s *fate.Section, senders []string) []fateview.Cell {
