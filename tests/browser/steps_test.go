@@ -90,7 +90,7 @@ func BenchmarkFiveInFlight(b *testing.B) {
 	p := newTab(b, setup{pixels: true}).open("en/five-in-flight/#scene=memory&steps=start")
 	var gaps []float64
 	for press := 0; b.Loop(); press++ {
-		p.do(fmt.Sprintf(`highwater.say("steps to=%d")`, 1+press%3))
+		p.do(fmt.Sprintf(`highwater.say("steps to=%d")`, press%2))
 		p.await("rest", "highwater.resting()")
 		gaps = append(gaps, eval[[]float64](p, `new Promise((done) => {
 			const times = [], watch = new MutationObserver(() => times.push(performance.now()));

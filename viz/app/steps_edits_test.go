@@ -53,10 +53,10 @@ func openEdited(t *testing.T, edits, keys string) *Session {
 }
 
 func TestTheLastEditThatMatchesATurnCounts(t *testing.T) {
-	told := toldIn(openEdited(t, "fold stop=written\ntell kind=copy record=bob node=b2", ""))
+	told := toldIn(openEdited(t, "fold stop=written\ntell kind=fetch record=bob node=b2", ""))
 	assert.Regexp(t, "^Broker 2 copies `bob=2`", told)
 	assert.NotContains(t, told, "sends")
-	told = toldIn(openEdited(t, "tell kind=copy\nfold stop=written\nen: All at once.", ""))
+	told = toldIn(openEdited(t, "tell kind=fetch\nfold stop=written\nen: All at once.", ""))
 	assert.Regexp(t, "^All at once.\n[^\n]*Both are written", told)
 }
 

@@ -27,7 +27,7 @@ func TestAStepTellsTheTestThatDecidesItsScene(t *testing.T) {
 	for _, c := range []struct{ scene, words, fact, cause string }{
 		{scene: "retention/files", words: "has expired, but it stays",
 			fact: "3 d ≤ `retention.ms` 7 d"},
-		{scene: "retention/too-late", words: "not in the log", fact: "1 < log start 2",
+		{scene: "retention/too-late", words: "no longer in the log", fact: "1 < log start 2",
 			cause: "deletes"},
 		{scene: "compaction/experiment&variant=close-up", words: "drops both tombstones",
 			fact: "ran out", cause: "sets their delete horizon"},

@@ -224,35 +224,48 @@ func (s *shot) glass(v *lens, b draw.Box, landed float32) {
 			at := draw.B(x(size), cells.Y, float32(v.next.Size())*k, cells.H)
 			over, v.nextAt = s.tooLong(v, at, x(v.limit), b), at.Pad(2, 3)
 		}
-		if over != "" {
+		sayOver := func(text string) {
 			view.Whole(s.Kit, draw.B(under.X-20, foot.Y+5, b.Right()-under.X+14, foot.H-5),
-				t.Words(s.px).Bold().In(t.Gone.Edge).At(draw.End), over)
+				t.Words(s.px).Bold().In(t.Gone.Edge).At(draw.End), text)
+		}
+		if v.coming > 0 && s.overflows() {
+			landed = 1
+		} else if over != "" {
+			sayOver(over)
 		} else if v.limit < v.to && v.limit > size && size >= v.from {
 			view.Whole(s.Kit, under, t.Words(s.px).At(draw.Middle),
 				s.in.Say("disk.free", "n", v.limit-size))
 		}
 		if v.coming > 0 {
 			at := draw.B(x(size), cells.Y-lift*(1-landed), float32(v.coming)*k, cells.H).Pad(2, 3)
-			paint := func() {
-				s.At(draw.Boxes, func() { s.Rect(at, t.Flight.Style(2, 7)) })
-				if over := size + v.coming - v.limit; landed >= 1 && over > 0 {
-					s.overhang(at.Pad(-2, -3), x(v.limit), over, b)
-				}
-				w := t.Words(s.px).In(t.Flight.Edge)
-				if v.limit < v.to {
-					at.W = min(at.W, x(v.limit)-at.X-2)
-				}
-				s.stack(at, word{s.in.Say("disk.bytes", "n", v.coming), w.Bold()},
-					word{s.in.Say("disk.coming"), w})
+			if text := s.incoming(v, at, x(v.limit), landed, b); text != "" && s.overflows() {
+				sayOver(text)
 			}
-			if s.in.Steps == nil {
-				paint()
-				return
-			}
-			s.Group(draw.Group{ID: "coming", Role: draw.RoleMessage, Box: at}, paint)
-			s.in.Steps.HasDrawnTested(s.Kit)
 		}
 	})
+}
+
+// incoming draws a batch on its way into the loupe. It returns what overhang has found no room for.
+func (s *shot) incoming(v *lens, at draw.Box, wall, landed float32, glass draw.Box) (text string) {
+	paint := func() {
+		s.At(draw.Boxes, func() { s.Rect(at, s.T.Flight.Style(2, 7)) })
+		if over := int64(v.seg.Size) + v.coming - v.limit; landed >= 1 && over > 0 {
+			text = s.overhang(at.Pad(-2, -3), wall, over, glass)
+		}
+		w := s.T.Words(s.px).In(s.T.Flight.Edge)
+		if v.limit < v.to {
+			at.W = min(at.W, wall-at.X-2)
+		}
+		s.stack(at, word{s.in.Say("disk.bytes", "n", v.coming), w.Bold()},
+			word{s.in.Say("disk.coming"), w})
+	}
+	if s.in.Steps == nil {
+		paint()
+		return text
+	}
+	s.Group(draw.Group{ID: "coming", Role: draw.RoleMessage, Box: at}, paint)
+	s.in.Steps.HasDrawnTested(s.Kit)
+	return text
 }
 
 // glassLabels writes the zoom factor and the codec of the last batch, which ends at x.

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/mirrormaker"
 	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/core/world"
@@ -51,6 +52,12 @@ func (r *reader) take(t *Turn, d *trace.Decision) {
 		t.light(LogEnd, e.Peer, e.From)
 	case decision.Lacks:
 		t.light(LogEnd, e.Node, d.Test.Value)
+	case decision.BeyondEnd:
+		if e.Node.IsMaker() {
+			source := r.kept.Maker(r.kept.Name(e.Node)).Ends[mirrormaker.Source]
+			leader, _ := r.kept.ActiveLeader(source, partitionOf(d))
+			t.light(LogEnd, leader, d.Test.Limit)
+		}
 	case decision.LogStart:
 		t.light(RecordAt, e.Peer, e.From)
 	case decision.LocalStart:
@@ -95,6 +102,10 @@ func (r *reader) resumptions(h *trace.Happening, w *world.World) (turns []*Turn)
 			t := r.ofReport(d, Resume)
 			t.Kind, t.Case, t.Test, t.reports = Action, "", decision.Test{}, h.Decisions[i:i+1]
 			t.Event.Why = why.RecordsReread // its causes are the same
+			if m := w.MemberByID(t.From); m != nil {
+				leader, _ := w.ActiveLeader(m.Cluster, t.Partition())
+				t.light(GroupCommit, leader, t.Event.From)
+			}
 			t.joinCopyReader(w)
 			turns = append(turns, t)
 		}

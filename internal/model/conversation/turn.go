@@ -176,6 +176,7 @@ const (
 	LogEnd        Part = "log-end"
 	HighWatermark Part = "high-watermark"
 	CleanOffset   Part = "clean-offset"
+	GroupCommit   Part = "group-commit"
 	Replica       Part = "replica"
 )
 

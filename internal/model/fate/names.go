@@ -70,3 +70,6 @@ func (t *Table) Name(row *Row) string {
 	}
 	return ExactName(t.World, row.ID)
 }
+
+// TopicName knows a deleted topic too.
+func (t *Table) TopicName(topic int32) string { return t.World.Topics()[topic].Name }

@@ -11,6 +11,7 @@ import (
 	"highwater/internal/base/markup"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/conversation"
+	"highwater/viz/cluster"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/stepview"
 	"highwater/viz/internal/words/turns"
@@ -38,7 +39,10 @@ func (s *Stepper) journeys() (list []journey) {
 		if p.Left != (conversation.Address{}) {
 			j.departs = s.indexOf(p.Left)
 		} else if p.Leg == conversation.Arrival && p.outer == nil { // no turn has its departure
-			j.departs = sort.Search(i, func(n int) bool { return s.presses[n].At >= p.Wire.Sent })
+			j.departs = sort.Search(i, func(n int) bool {
+				return cluster.MessageNamed(s.presses[n].After, p.Wire.ID) != nil ||
+					s.presses[n].At > p.Wire.Sent
+			})
 		}
 		list = append(list, s.completed(j))
 		for _, t := range s.companionsOf(i) {

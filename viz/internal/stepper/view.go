@@ -177,6 +177,8 @@ func nameOf(o conversation.Object) string {
 		return fmt.Sprint(subject.NameSegment, ":", o.Offset)
 	case conversation.HighWatermark:
 		return subject.NameHW
+	case conversation.GroupCommit:
+		return subject.NameBookmark
 	case conversation.CleanOffset:
 		return "mcco"
 	}

@@ -57,8 +57,11 @@ func (w Words) inLog(l *fate.Log, line fate.Line) (c fateview.Cell) {
 		c.Note, c.Tone = joined(w.say("fate.written-times", "n", len(cells)), c.Note), fateview.Warn
 	}
 	if offsets != nil {
-		c.Text = w.say("fate.offsets", "n", min(len(offsets)*len(line), 2),
-			"list", strings.Join(offsets, ", "))
+		key := "damage.offset"
+		if len(offsets)*len(line) > 1 {
+			key = "damage.offsets"
+		}
+		c.Text = w.say(key, "list", strings.Join(offsets, ", "))
 	}
 	return c
 }

@@ -84,7 +84,7 @@ func (w Words) senders(rows []*fate.Row) (names []string) {
 
 func (w Words) partition(at fate.Place) string {
 	if at.Partition < 0 {
-		return code(w.World.Topics()[at.Topic].Name)
+		return code(w.TopicName(at.Topic))
 	}
 	name := code(w.World.PartName(at.Topic, at.Partition))
 	if cluster.TopicIn(w.World, at.Cluster, at.Topic) == nil && len(w.World.Clusters) == 1 {

@@ -87,7 +87,7 @@ func (f *Fates) ownRecords(steps Range) func(*fate.Row) bool {
 	scene, about := f.run.SceneAt(stop), f.run.SceneSubject(stop, f.World)
 	before := fate.NewLedger(fate.NewWalker(f.World), f.run.World(min(scene.From, steps.Last)))
 	return func(row *fate.Row) bool {
-		return scene.Cast.Topics.Allows(f.World.Topics()[row.Partition.Topic].Name) &&
+		return scene.Cast.Topics.Allows(f.TopicName(row.Partition.Topic)) &&
 			(row.Step > scene.From || before.Row(row.ID) != nil) &&
 			about.HasRecord(row.Record.Record)
 	}

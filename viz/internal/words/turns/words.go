@@ -252,8 +252,7 @@ func (c *Told) args(t *conversation.Turn) []any {
 		"other", c.name(t, peer, ""), "other-gen", c.name(t, peer, "-gen"),
 		"other-dat", c.name(t, peer, "-dat"))
 	if list := gappedOffsets(t.Records); list != nil && t.Event.Kind == event.Fetched {
-		args = append(args, "offsets", c.say("fate.offsets", "n", len(list), "list",
-			strings.Join(list, ", ")))
+		args = append(args, "offsets", c.say("damage.offsets", "list", strings.Join(list, ", ")))
 	}
 	if t.Message != nil {
 		args = append(args, "title", c.title(t.Message), "code", t.Field("errorCode"),
