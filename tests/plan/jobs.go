@@ -65,6 +65,13 @@ func (p testPackage) patterns(parts []string) (patterns []string) {
 		case len(subtests) > 0: // Go turns a space after the name into an underscore
 			patterns = append(patterns, "^"+test.name+"$/^("+strings.Join(subtests, "|")+")(_|$)")
 		}
+		for _, part := range parts {
+			for _, s := range smallParts[part] {
+				if !whole && s.below != "" && s.has(p.dir, test) {
+					patterns = append(patterns, "^"+test.name+"$/"+s.below)
+				}
+			}
+		}
 	}
 	return patterns
 }
@@ -77,7 +84,7 @@ func (p testPackage) chosen(test testFunction, parts []string) (whole bool, subt
 	for _, part := range parts {
 		kind, name, _ := strings.Cut(part, "=")
 		for _, s := range smallParts[kind] {
-			if !s.has(p.dir, test) {
+			if !s.has(p.dir, test) || s.below != "" {
 				continue
 			}
 			if !s.byName {

@@ -39,6 +39,8 @@ type selection struct {
 	files string // a pattern for the beginning of their files' names
 	// byName narrows them to the subtests of the lesson or chapter that the part names.
 	byName bool
+	// below narrows them to the subtests that it matches, as a pattern of -run.
+	below string
 }
 
 // smallParts are cut out of the main ones, for changes that cannot reach the rest.
@@ -48,6 +50,7 @@ var smallParts = map[string][]selection{
 		{dir: browserTests, tests: "APhoneStepsThroughAScene|TheFrontPageLeadsThrough|" +
 			"AHistoryIsPastedEdited|ArticleInAHugoPageBundle"},
 		{dir: browserTests, files: "released_test", tests: "Kept|Counted|Save|LinksToSteps"},
+		{dir: "tests", tests: "EveryLesson$", below: "./Golden"},
 		{dir: "web"},
 		{dir: "viz/ebit", tests: "ASceneAndAMachineInAWindow|DesktopWindow"},
 		{dir: "tests/kafka", tests: "KafkaHasTheAccidents"},
