@@ -34,7 +34,8 @@ produce app t records=(bob=2)
 wait 1s
 
 say at=written
-en: Both are written.
+en: The follower has kept up.
+line en: Both are written.
 `}
 }
 

@@ -58,17 +58,18 @@ func groupOf(turns []*Turn) *Turn {
 }
 
 // Reveal prepares the folded turn that a link names, which had a press when the link was made. It
-// gets its faults again, and a departure gets a place in a fold.
-func (c *Conversation) Reveal(a Address) {
+// gets its faults again, and a departure gets a place in a fold, which is then reported.
+func (c *Conversation) Reveal(a Address) (hasGrown bool) {
 	for _, t := range c.all {
 		if d := t.departure; d != nil && d.Address == a && t.Left != a {
 			outer := c.Turns[c.Find(a)]
 			outer.Folded = slices.Insert(slices.Clone(outer.Folded), search(outer.Folded, a), d)
 			t.Leg, t.departure = Arrival, nil
-			t = d
+			t, hasGrown = d, true
 		}
 		if t.Address == a {
 			t.Faults = faults(c.timeline, t)
 		}
 	}
+	return hasGrown
 }

@@ -62,7 +62,9 @@ func (s *Stepper) Open(place string) error {
 	}
 	s.Finish()
 	address, err := s.addressOf(place)
-	s.told.Reveal(address)
+	if s.told.Reveal(address) {
+		s.closeFolds() // an open one lacks the turn
+	}
 	for err == nil {
 		s.goWhile(func(*press) bool { return s.current().Address.Compare(address) < 0 })
 		p := s.current()
@@ -73,6 +75,14 @@ func (s *Stepper) Open(place string) error {
 		s.Unfold()
 	}
 	return err
+}
+
+func (s *Stepper) closeFolds() {
+	isInner := func(p *press) bool { return p.outer != nil }
+	for slices.ContainsFunc(s.presses, isInner) {
+		s.GoTo(slices.IndexFunc(s.presses, isInner))
+		s.Fold()
+	}
 }
 
 // isUnderWay reports whether the playhead has left a scene's first stop, and not reached its end.

@@ -21,7 +21,7 @@ func eachReleased(t *testing.T, file string, check func(s *Stepper, scene, name,
 			continue
 		}
 		fields := strings.Fields(line)
-		s := atScene(t, fields[0])
+		s := atSceneWithout(t, fields[0])
 		for _, field := range fields[1:] {
 			name, want, _ := strings.Cut(field, "=")
 			check(s, fields[0], name, want)

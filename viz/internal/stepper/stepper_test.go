@@ -22,13 +22,18 @@ var shipped = sync.OnceValues(func() (*i18n.Texts, error) { return i18n.Parse(as
 
 // atScene opens the steps of LESSON/SCENE as the general rules choose them.
 func atScene(t *testing.T, name string) *Stepper {
+	return atSceneWithout(t, name, "tell", "fold")
+}
+
+// atSceneWithout leaves out the blocks of some verbs. With none, it opens what a reader gets.
+func atSceneWithout(t *testing.T, name string, verbs ...string) *Stepper {
 	id, scene, _ := strings.Cut(name, "/")
 	text, err := fs.ReadFile(assets.Lessons(), id+".lesson")
 	require.NoError(t, err)
 	l, err := lesson.Parse(id+".lesson", text)
 	require.NoError(t, err)
 	l.Blocks = slices.DeleteFunc(l.Blocks,
-		func(b lesson.Block) bool { return b.Verb == "tell" || b.Verb == "fold" })
+		func(b lesson.Block) bool { return slices.Contains(verbs, b.Verb) })
 	played, err := l.Play("", nil)
 	require.NoError(t, err)
 	texts, err := shipped()

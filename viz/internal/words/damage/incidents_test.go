@@ -12,7 +12,8 @@ const (
 	// unread leaves the group's offset before two records.
 	unread   = "; wait 2s;" + first + "wait 6s; close c1;" + two
 	mirrored = orders + "producer app; add-mirror;" + first + "wait 20s;"
-	copied   = orders + reading + "; cluster brokers=1; mirrormaker mm from=1 on=2 topics=(orders);" +
+	copied   = orders + reading +
+		"; cluster brokers=1; mirrormaker mm from=1 on=2 topics=(orders);" +
 		first + "wait 20s;"
 
 	// slow leaves a consumer in its second batch, of offsets 3 to 5, before it has finished any.
@@ -22,8 +23,10 @@ const (
 	latest = "producer app; consumer c1 orders group=billing enable.auto.commit=false; wait 5s;" +
 		first + "poll c1 pause;" + two
 	// diverged truncates offsets 1 and 2, which a closed consumer has read.
-	diverged = orders + "topic __consumer_offsets assignment=(b2) cleanup.policy=compact;" + reading +
-		"; wait 2s;" + first + "reassign orders replicas=(b1, b3); wait 5s; stop b3; wait 2s;" + two +
+	diverged = orders + "topic __consumer_offsets assignment=(b2) cleanup.policy=compact;" +
+		reading +
+		"; wait 2s;" + first + "reassign orders replicas=(b1, b3); wait 5s; stop b3; wait 2s;" +
+		two +
 		"close c1; kill b1; wait 12s; start b3; wait 5s; elect orders unclean; wait 5s;"
 
 	skippedTwo = "Group billing skipped 2 records of orders-0: offsets 1–2 (`bob=v2`, `carol=v3`)."
@@ -83,7 +86,7 @@ var incidents = []struct {
 		[]string{"offset 0 (`alice=v1`)",
 			"Broker 1 had a wiped disk, but still counted as in sync"}},
 	{"failover", mirrored + "network cut 1 2;" + two + "mirror a-to-b stop; wait 20s",
-		[]string{"orders-0 in cluster B were lost: offsets 1–2", "failover to cluster B",
+		[]string{"orders-0 were lost: offsets 1–2", "failover to cluster B",
 			"from cluster A"}},
 	{"failback", mirrored + "mirror a-to-b stop; wait 20s;" + two +
 		"mirror b-to-a start from=2 on=1 topics=(orders); wait 30s",
@@ -97,7 +100,7 @@ var incidents = []struct {
 		[]string{"skipped 2 records of A.orders-0", "had not synced its offsets"}},
 	{"other offsets", copied + "close c1; consumer c2 A.orders group=billing on=2 " +
 		"auto.offset.reset=earliest; wait 9s",
-		[]string{"read 1 record of A.orders-0 in cluster B again", "have other offsets"}},
+		[]string{"read 1 record of A.orders-0 in cluster B again", "rounds it down"}},
 	{"other cluster", orders + reading +
 		" auto.commit.interval.ms=60000; add-mirror; wait 2s;" + first +
 		"wait 20s; outage begin; mirror a-to-b stop; wait 20s; restart c1 on=2; " +
@@ -130,7 +133,7 @@ var incidents = []struct {
 	{"delete-records and latest", orders + reading + unread +
 		"delete-records orders before=2; restart c1 auto.offset.reset=latest; wait 9s",
 		[]string{"offset 1 (`bob=v2`). The operator deleted",
-			"offset 2 (`carol=v3`). The group's offset", "`auto.offset.reset=latest`"}},
+			"offset 2 (`carol=v3`). The group's position", "`auto.offset.reset=latest`"}},
 	{"crash after an early commit", orders + reading + slow + "crash c1",
 		[]string{"skipped 3 records of orders-0: offsets 3–5", "c1 crashed before it had processed",
 			"`group.protocol=consumer`"}},
