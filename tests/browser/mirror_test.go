@@ -89,7 +89,7 @@ func TestLosingACluster(t *testing.T) {
 	v.look("cluster-back")
 	report := v.copyReport()
 	assert.Regexp(t, `(?s)From A to B.*From B to A.*in records: \d+.?000 lost`, report)
-	assert.Contains(t, report, "mirror a-to-b was told to stop copying orders")
+	assert.Contains(t, report, "Mirror a-to-b was told to stop copying orders")
 	assert.NotContains(t, report, "--stop")
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 func TestPlayingAheadStopsAnywhereAndChangesNoResult(t *testing.T) {
-	src := Source{Name: "history", Text: longHistory(threeReplicas+"\nconsumer c t group=g", 100)}
+	src := Source{Name: "history", Text: longHistory(replicatedTopic+"\nconsumer c t group=g", 100)}
 	s := withHistory(t, twoValues)
 	before := s.Link()
 	for pieces := 1; s.ahead.run == nil; pieces++ {
@@ -29,7 +29,7 @@ func TestPlayingAheadStopsAnywhereAndChangesNoResult(t *testing.T) {
 }
 
 func TestALinkToAStepOfALongHistoryDoesNotWait(t *testing.T) {
-	s, other := withHistory(t, longHistory(threeReplicas, 1000)), withHistory(t, twoValues)
+	s, other := withHistory(t, longHistory(replicatedTopic, 1000)), withHistory(t, twoValues)
 	do(t, s, "steps on")
 	s.steps.Finish()
 	do(t, s, "steps to=2")

@@ -51,6 +51,7 @@ func (ch *chooser) presses(c *Conversation, results []*Turn, tellsRest bool) []*
 		if t.Leg != Departure {
 			f.finishHappening(t, all[i+1:])
 			t.After = stateApplied(t, all[i+1:next])
+			t.catchUpClock()
 		}
 		if t.Causes = append(ch.toldCauses(t), t.Causes...); t.Leg == Arrival && !t.Wire.Answer &&
 			t.Left != (Address{}) && t.Name != Lost {

@@ -138,3 +138,12 @@ func stateApplied(saved *Turn, untold []*Turn) *world.World {
 	}
 	return saved.After
 }
+
+// catchUpClock mends the world of a message that left during housekeeping, of which no world is
+// kept. Nothing else in the earlier one is out of date for a picture.
+func (t *Turn) catchUpClock() {
+	if t.Kind == Message && t.After.Now < t.Wire.Sent {
+		t.After = t.After.Clone()
+		t.After.Now = t.At
+	}
+}
