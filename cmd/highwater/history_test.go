@@ -24,7 +24,9 @@ func TestTheReadmesHistoryIsAnsweredAndDrawn(t *testing.T) {
 		return out.String()
 	}
 	image := file + ".svg"
-	assert.Contains(t, output(exitOK, "run", file, "-steps"), "k=3 is in the active segment")
+	_, table, _ := strings.Cut(output(exitOK, "run", file, "-steps"), "\n|")
+	assert.Contains(t, table, "k=3 is in the active segment")
+	assert.Contains(t, strings.ReplaceAll(string(readme), "\n    |", "\n|"), table)
 	assert.Contains(t, output(exitOK, "shot", file, "-at", "2", "-o", image), "step 2 of")
 	assert.Contains(t, output(exitUsage, "shot", file, "-at", "99", "-o", image), "steps 0 to")
 	assert.Contains(t, output(exitUsage, "site", file, "-o", t.TempDir()), "is a history")
