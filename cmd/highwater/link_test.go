@@ -82,11 +82,12 @@ func TestRunPrintsASandboxsFinishedAdviceAsJSON(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, string(drawn), "nothing lost")
 
-	for _, args := range [][]string{{"sandbox"}, {"-link", "#lesson=compaction"}} {
-		status, _, errs = runWith(append([]string{"run", "-json"}, args...)...)
-		assert.Equal(t, exitUsage, status)
-		assert.Contains(t, errs, "-json needs")
-	}
+	status, _, errs = runWith("run", "-json", "-link", "#lesson=compaction")
+	assert.Equal(t, exitUsage, status)
+	assert.Contains(t, errs, "-json needs")
+	status, out, errs = runWith("run", "-json", "sandbox")
+	require.Zero(t, status, errs)
+	assert.Contains(t, out, `"records"`, "without a link, it is the table of fates")
 }
 
 func TestRunPrintsTheNumbersOfTwoClusters(t *testing.T) {

@@ -33,7 +33,7 @@ func TestTheReadmeShowsACatchUpStepByStep(t *testing.T) {
 		for _, step := range s.FigureReport().Stops {
 			told += step.Title + " "
 		}
-		assert.Regexp(t, `asks for what follows.*has no record at.2.*has caught up`, told)
+		assert.Regexp(t, `asks the leader.*response begins at offset.3.*rejoins the ISR`, told)
 
 		made := filepath.Join(t.TempDir(), "made.gif")
 		status, _, errs := runWith("shot", "-link", m[1], "-lang", lang, "-o", made)

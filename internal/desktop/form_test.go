@@ -100,7 +100,7 @@ func TestYourDrillWithAMirrorByClicking(t *testing.T) {
 		"Wait 1 min", "Copy B → A", "Wait 1 min", "Move shop to A", "Stop B → A",
 		"Move billing to A", "Wait 1 min")
 	report := u.session.IncidentReport("")
-	assert.Contains(t, report, "mirror b-to-a was told to stop copying orders")
+	assert.Contains(t, report, "Mirror b-to-a was told to stop copying orders")
 }
 
 func goThereAndBack(t *testing.T, u *user, buttons ...string) {
