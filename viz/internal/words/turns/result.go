@@ -86,7 +86,7 @@ func (c *Told) findings(t *conversation.Turn) (said []string) {
 	if said == nil {
 		said = []string{c.say("turn.result")}
 	}
-	if len(notes) == 0 && c.Question.Scene == nil || len(notes) > notesMax {
+	if c.Question.Scene == nil || len(notes) > notesMax {
 		said = append(said, c.say("turn.result-table"))
 	}
 	return said

@@ -74,6 +74,7 @@ func (c *Told) Words(t *conversation.Turn) Words {
 	case t.Name == conversation.RemoveSegment && c.Question.Scene == nil && t.Repeats == 0 &&
 		policyOf(t) == "delete":
 		w.Explanation = sentences(w.Explanation, c.say("turn.check-interval",
+			"first", t.World.Broker(t.From).Config.InitialDelayMS,
 			"span", t.World.Broker(t.From).Config.RetentionCheckMS))
 	case t.Name == conversation.Drop && t.Others.Count > 0:
 		w.Explanation = sentences(w.Explanation, c.say("turn.drop-others", args...))
