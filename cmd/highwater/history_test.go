@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -11,27 +10,31 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestTheRussianReadmeHasItsHistorysTable(t *testing.T) {
-	readme, err := os.ReadFile("../../README.ru.md")
+// readmeWithHistory returns a README with its tables unindented, and a file with its history.
+func readmeWithHistory(t *testing.T, name string) (readme, file string) {
+	page, err := os.ReadFile("../../" + name)
 	require.NoError(t, err)
-	_, history, _ := strings.Cut(string(readme), "```text\n")
+	return strings.ReplaceAll(string(page), "\n    |", "\n|"), firstHistoryIn(t, string(page))
+}
+
+// firstHistoryIn saves the first block of plain text of a page.
+func firstHistoryIn(t *testing.T, page string) string {
+	_, history, _ := strings.Cut(page, "```text\n")
 	history, _, _ = strings.Cut(history, "```")
-	file := filepath.Join(t.TempDir(), "history.txt")
-	require.NoError(t, os.WriteFile(file, []byte(history), 0o600))
+	return put(t, t.TempDir(), "history.txt", []byte(history))
+}
+
+func TestTheRussianReadmeHasItsHistorysTable(t *testing.T) {
+	readme, file := readmeWithHistory(t, "README.ru.md")
 	var out bytes.Buffer
 	require.Equal(t, exitOK, run([]string{"run", file, "-steps", "-lang", "ru"}, &out, &out))
 	_, table, hasTable := strings.Cut(out.String(), "\n|")
 	require.True(t, hasTable)
-	assert.Contains(t, strings.ReplaceAll(string(readme), "\n    |", "\n|"), table)
+	assert.Contains(t, readme, table)
 }
 
 func TestTheReadmesHistoryIsAnsweredAndDrawn(t *testing.T) {
-	readme, err := os.ReadFile("../../README.md")
-	require.NoError(t, err)
-	_, history, _ := strings.Cut(string(readme), "```text\n")
-	history, _, _ = strings.Cut(history, "```")
-	file := filepath.Join(t.TempDir(), "history.txt")
-	require.NoError(t, os.WriteFile(file, []byte(history), 0o600))
+	readme, file := readmeWithHistory(t, "README.md")
 	output := func(status int, args ...string) string {
 		var out bytes.Buffer
 		assert.Equal(t, status, run(args, &out, &out), out.String())
@@ -40,7 +43,7 @@ func TestTheReadmesHistoryIsAnsweredAndDrawn(t *testing.T) {
 	image := file + ".svg"
 	_, table, _ := strings.Cut(output(exitOK, "run", file, "-steps"), "\n|")
 	assert.Contains(t, table, "k=3 is in the active segment")
-	assert.Contains(t, strings.ReplaceAll(string(readme), "\n    |", "\n|"), table)
+	assert.Contains(t, readme, table)
 	assert.Contains(t, output(exitOK, "shot", file, "-at", "2", "-o", image), "step 2 of")
 	assert.Contains(t, output(exitOK, "shot", file, "-ui", "bare", "-at", "0", "-o", image),
 		"the whole history, 720×")
@@ -53,9 +56,7 @@ func TestTheArchitecturesFetchIsWhatRunPrints(t *testing.T) {
 	require.NoError(t, err)
 	_, section, _ := strings.Cut(string(page), "## One Fetch")
 	section, _, _ = strings.Cut(section, "\n## ")
-	_, history, _ := strings.Cut(section, "```text\n")
-	history, _, _ = strings.Cut(history, "```")
-	file := put(t, t.TempDir(), "fetch.txt", []byte(history))
+	file := firstHistoryIn(t, section)
 	_, trace := highwater("run", file)
 	_, steps := highwater("run", file, "-steps")
 	quoted := 0
