@@ -2,7 +2,6 @@ package lesson
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 	"highwater/core/world"
 	"highwater/internal/base/subject"
 	"highwater/internal/model/kafkacli"
+	"highwater/internal/model/proofread"
 	"highwater/internal/model/shown"
 )
 
@@ -201,7 +201,7 @@ func (r *runner) tell(b *Block, ln line.Line) ([]string, error) {
 		r.stepLimit = int(ln.Number("steps", 1))
 		return nil, nil
 	case "show":
-		return r.show(ln)
+		return r.show(b, ln)
 	case "expect":
 		return nil, r.expect(b, ln)
 	case "check":
@@ -228,9 +228,12 @@ func (r *runner) act(b *Block, ln line.Line, text string) ([]string, error) {
 	return out, err
 }
 
-func (r *runner) show(ln line.Line) ([]string, error) {
+func (r *runner) show(b *Block, ln line.Line) ([]string, error) {
 	lines, err := ShowFacts(r.player.World(), r.player.Timeline(), r.player.Len(), ln)
 	r.Shown[len(r.Outputs)] = lines
+	if err == nil {
+		r.noteRemark(b, r.read(b, ln))
+	}
 	return shown.Codes(lines), err
 }
 
@@ -294,7 +297,7 @@ func asked(ln line.Line) ([]why.Why, error) {
 
 // expect compares facts with what a line says of them.
 func (r *runner) expect(b *Block, ln line.Line) error {
-	var wrong []string
+	var wrong, wrongRU []string
 	for _, a := range ln.Extra() {
 		v, err := find(r.player.World(), r.player.Timeline(), a.Key)
 		if err != nil {
@@ -302,12 +305,14 @@ func (r *runner) expect(b *Block, ln line.Line) error {
 		}
 		if got := v.String(); got != a.Text() {
 			wrong = append(wrong, fmt.Sprintf("%s is %s, expected %s", a.Key, got, a.Text()))
+			wrongRU = append(wrongRU,
+				fmt.Sprintf("%s: получено %s, ожидалось %s", a.Key, got, a.Text()))
 		}
 	}
 	if len(wrong) > 0 {
 		r.warnIfEarly(b)
-		r.Failed = append(r.Failed, &Error{r.Lesson.Name, b.At,
-			errors.New(strings.Join(wrong, "; "))})
+		text := proofread.Text{EN: strings.Join(wrong, "; "), RU: strings.Join(wrongRU, "; ")}
+		r.Failed = append(r.Failed, &Error{r.Lesson.Name, b.At, &proofread.Remark{Text: text}})
 	}
 	return nil
 }

@@ -86,7 +86,7 @@ func showReplica(w *world.World, topic string, ln line.Line) ([]shown.Line, erro
 	return shown.Plain(codes...), nil
 }
 
-// namedReplica finds the replica that is meant: of a topic and partition, the leader's unless a
+// namedReplica finds the replica that is meant: of a topic and partition, the first unless a
 // broker is named.
 func namedReplica(w *world.World, ln line.Line, topic string) (*broker.Replica, error) {
 	index, name, in := int32(0), ln.Value("broker"), w.Home()

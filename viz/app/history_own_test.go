@@ -139,6 +139,14 @@ func TestALineSaysHowItWasReadInTheReadersLanguage(t *testing.T) {
 	assert.Equal(t, "produce app prices records=(k)", notes[0].Offer)
 }
 
+func TestAFailedExpectSpeaksTheReadersLanguage(t *testing.T) {
+	s := withHistory(t, twoValues+"\nexpect b1.leo=7")
+	require.Len(t, s.Status().History.Notes, 1)
+	assert.Equal(t, "b1.leo is 3, expected 7", s.Status().History.Notes[0].Text)
+	require.NoError(t, s.Do("lang ru"))
+	assert.Equal(t, "b1.leo: получено 3, ожидалось 7", s.Status().History.Notes[0].Text)
+}
+
 func TestAToolsAnswerStandsWithItsLine(t *testing.T) {
 	s := withHistory(t, twoValues+"\nkafka-topics --describe --topic prices\nshow files prices")
 	notes := s.Status().History.Notes
@@ -164,6 +172,8 @@ func TestTheConsoleNamesAnIgnoredArgument(t *testing.T) {
 	require.NoError(t, s.Do("end"))
 	require.NoError(t, s.Do("lookup prices offset=1 time=1s"))
 	assert.Contains(t, s.Status().Console.Output, "ignores “time=1s”")
+	require.NoError(t, s.Do("show files prices from=1"))
+	assert.Contains(t, s.Status().Console.Output, "ignores “from=1”")
 }
 
 func TestAStrangersWordsStayTextInMarkdown(t *testing.T) {

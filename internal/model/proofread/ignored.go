@@ -69,6 +69,19 @@ var unusedArguments = []unused{
 		return slices.Contains([]string{"connect", "delete"}, l.Value("action"))
 	}, Text{"This action applies to the whole mirror.",
 		"Это действие относится ко всему зеркалу."}},
+	{[]string{"show"}, "subject",
+		func(_ *world.World, l line.Line) bool { return shows(l, "world wire traffic") },
+		Text{"This view cannot be narrowed.", "Этот вывод нельзя сузить."}},
+	{[]string{"show"}, "broker", showsOtherThan(replicaViews + " configs"),
+		Text{"This view is not about one broker.", "Этот вывод не относится к одному брокеру."}},
+	{[]string{"show"}, "partition", showsOtherThan(replicaViews),
+		Text{"This view is not about one partition.", "Этот вывод не относится к одной партиции."}},
+	{[]string{"show"}, "from to", showsOtherThan("batches records"),
+		Text{"Only `batches` and `records` take offsets.",
+			"Границы нужны только для `batches` и `records`."}},
+	{[]string{"show"}, "all", showsOtherThan("configs"),
+		Text{"Only `configs` has defaults to add.",
+			"Значения по умолчанию есть только у `configs`."}},
 }
 
 func has(l line.Line, key string) bool {
@@ -92,6 +105,15 @@ func turnsMirror(w *world.World, l line.Line) bool {
 	return false
 }
 
+// asTyped prints an argument. One that is known by its place has no key.
+func asTyped(verb string, a line.Arg) string {
+	v, _ := line.Find(verb) // the line has been checked
+	if slices.ContainsFunc(v.Args, func(s line.Spec) bool { return s.Place && s.Name == a.Key }) {
+		return a.Text()
+	}
+	return strings.TrimSpace(line.Line{Args: []line.Arg{a}}.String())
+}
+
 // Ignored names the arguments of a command that will have no effect in a world.
 func Ignored(w *world.World, l line.Line) (text Text) {
 	for _, rule := range unusedArguments {
@@ -102,8 +124,7 @@ func Ignored(w *world.World, l line.Line) (text Text) {
 		for key := range strings.FieldsSeq(rule.keys) {
 			isSource := key == "from" && l.Value("action") == "connect"
 			if a, ok := l.Get(key); ok && !isSource && rule.applies(w, l) {
-				typed := line.Line{Args: []line.Arg{a}}.String()
-				ignored = append(ignored, strings.TrimSpace(typed))
+				ignored = append(ignored, asTyped(l.Verb, a))
 			}
 		}
 		if ignored != nil {

@@ -43,6 +43,8 @@ func (r *Reader) Read(w *world.World, l line.Line, command string) *Remark {
 		g.readMinISR()
 	case "consume":
 		g.readConsume()
+	case "show":
+		g.readShow()
 	case "consumer":
 		g.readConsumer()
 	case "producer", "restart":
