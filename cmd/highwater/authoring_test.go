@@ -96,14 +96,19 @@ func TestAFailingLessonPlaysUpToItsError(t *testing.T) {
 	}
 }
 
+func TestAQuotedValueStaysWhole(t *testing.T) {
+	for _, value := range []string{`"order paid"`, `'it is so late'`} {
+		file := writeDraft(t, twoBrokers+"produce p t value="+value+"\nshow records t\n")
+		assert.Contains(t, printed(t, exitOK, "run", file), "0 ∅ = "+value+"\n")
+	}
+}
+
 func TestMessagesSayWhatToWrite(t *testing.T) {
 	for lines, want := range map[string]string{
-		"say at=a\nen: {\"id\":42}":         "write {{ for a literal {",
-		"say at=a\nen: {\"id\":4.2}":        "write {{ for a literal {",
-		"say at=a\nen: $price":              "write $$ for a literal $",
-		"produce p t value=\"order paid\"":  "expected value=(order paid)",
-		"produce p t value='it is so late'": "expected value=(it is …)",
-		"say at=начало\nen: A.":             "Latin letters",
+		"say at=a\nen: {\"id\":42}":  "write {{ for a literal {",
+		"say at=a\nen: {\"id\":4.2}": "write {{ for a literal {",
+		"say at=a\nen: $price":       "write $$ for a literal $",
+		"say at=начало\nen: A.":      "Latin letters",
 	} {
 		assert.Contains(t, printed(t, exitUsage, "run", writeDraft(t, twoBrokers+lines)), want)
 	}

@@ -26,6 +26,7 @@ var otherKeys = []struct{ name, words string }{
 
 // guessArgument proposes other spellings, places and owners for the arguments.
 func (g *guesser) guessArgument() {
+	g.guessClosing()
 	g.guessPunctuation()
 	i := g.faulty()
 	switch g.err.Key {

@@ -50,6 +50,23 @@ func (g *guesser) guessPunctuation() {
 	}
 }
 
+// guessClosing ends a quoted text or a JSON value that runs to the end of its line.
+func (g *guesser) guessClosing() {
+	last := len(g.words) - 1
+	_, value, _ := strings.Cut(g.words[last], "=")
+	if !literal.IsOpen(value) {
+		return
+	}
+	for closing := range strings.FieldsSeq(`" ' ” ’ » } ] "} }}`) {
+		if literal.Is(value + closing) {
+			g.instead(g.words.replace(last, g.words[last]+closing)).Text = say(
+				"The value lacks its closing %s.", "В конце значения не хватает %s.",
+				quoted(closing))
+			return
+		}
+	}
+}
+
 // guessSettings writes the values of Kafka's settings as Kafka wants them, and their names too.
 func (g *guesser) guessSettings() {
 	w := withPlainNumbers(g.words)
