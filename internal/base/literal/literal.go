@@ -1,6 +1,7 @@
 package literal
 
 import (
+	"slices"
 	"strings"
 	"unicode/utf8"
 )
@@ -59,30 +60,57 @@ func closingQuote(opening rune) rune {
 	return 0
 }
 
+// Closing returns the quote and the brackets that an open literal lacks, the innermost first.
+func Closing(text string) string {
+	var open stack
+	if open.scan(text) > 0 {
+		return ""
+	}
+	closing := slices.Clone(open.brackets[:open.depth])
+	if open.quote != 0 {
+		closing = append(closing, open.quote)
+	}
+	slices.Reverse(closing)
+	return string(closing)
+}
+
 // length measures the brackets or quotes with which a text begins. It is 0 if they stay open.
-func length(text string) int {
-	var quote rune
-	depth, isEscaped, previous := 0, false, ','
+func length(text string) int { return new(stack).scan(text) }
+
+// stack is what a scan has yet to see closed. Nothing opens within a quote.
+type stack struct {
+	brackets [depthMax + 1]rune
+	depth    int
+	quote    rune
+}
+
+// scan reads a text until nothing is open, and returns that length, or 0.
+func (s *stack) scan(text string) int {
+	isEscaped, previous := false, ','
 	for i, r := range text {
 		switch {
 		case isEscaped:
 			isEscaped = false
-		case quote != 0 && r == '\\':
+		case s.quote != 0 && r == '\\':
 			isEscaped = true
-		case quote != 0:
-			if r == quote {
-				quote = 0
+		case s.quote != 0:
+			if r == s.quote {
+				s.quote = 0
 			}
 		case closingQuote(r) != 0 && strings.ContainsRune("{[,:=", previous):
-			quote = closingQuote(r)
-		case r == '{' || r == '[':
-			depth++
-		case depth == 0 || depth > depthMax:
+			s.quote = closingQuote(r)
+		case s.depth > depthMax:
+			return 0
+		case r == '{':
+			s.brackets[s.depth], s.depth = '}', s.depth+1
+		case r == '[':
+			s.brackets[s.depth], s.depth = ']', s.depth+1
+		case s.depth == 0:
 			return 0
 		case r == '}' || r == ']':
-			depth--
+			s.depth--
 		}
-		if depth == 0 && quote == 0 {
+		if s.depth == 0 && s.quote == 0 {
 			return i + utf8.RuneLen(r)
 		}
 		if r != ' ' {

@@ -3,6 +3,7 @@ package proofread_test
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -56,6 +57,9 @@ func requireOffersWork(t require.TestingT, draft string) []*lesson.Error {
 	return remarks
 }
 
+// usage matches the optional arguments of a verb's form.
+var usage = regexp.MustCompile(`(expected [^[]*?)( \[[^]]*\])+`)
+
 // TestDrafts prints what each draft's author is told, and runs every line that is offered.
 func TestDrafts(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
@@ -78,11 +82,7 @@ func TestDrafts(t *testing.T) {
 				}
 				draft = beginning + strings.ReplaceAll(draft, " / ", "\n")
 				for _, e := range requireOffersWork(t, draft) {
-					text := e.Err.Error()
-					if before, _, isUsage := strings.Cut(text, " ["); isUsage &&
-						strings.Contains(before, "expected") {
-						text = before + " …" + text[strings.LastIndex(text, "]")+1:]
-					}
+					text := usage.ReplaceAllString(e.Err.Error(), "$1 …")
 					fmt.Fprintf(&out, "    %d: %s\n", e.Line, text)
 				}
 			}

@@ -50,20 +50,21 @@ func (g *guesser) guessPunctuation() {
 	}
 }
 
-// guessClosing ends a quoted text or a JSON value that runs to the end of its line.
+// guessClosing ends a quoted text or a JSON value that is left open. It runs to the end of its
+// line, or to a further argument of its verb.
 func (g *guesser) guessClosing() {
 	last := len(g.words) - 1
-	_, value, _ := strings.Cut(g.words[last], "=")
-	if !literal.IsOpen(value) {
-		return
-	}
-	for closing := range strings.FieldsSeq(`" ' ” ’ » } ] "} }}`) {
-		if literal.Is(value + closing) {
-			g.instead(g.words.replace(last, g.words[last]+closing)).Text = say(
-				"The value lacks its closing %s.", "В конце значения не хватает %s.",
-				quoted(closing))
-			return
+	key, value, _ := strings.Cut(g.words[last], "=")
+	verb, _ := line.Find(g.words[0]) // it is a command
+	end := len(value)
+	for _, spec := range verb.Args {
+		if i := strings.Index(value[:end], " "+spec.Name+"="); i >= 0 {
+			end = i
 		}
+	}
+	if closing := literal.Closing(value[:end]); literal.IsOpen(value) && closing != "" {
+		g.instead(g.words.replace(last, key+"="+value[:end]+closing+value[end:])).Text = say(
+			"The value lacks its closing %s.", "В конце значения не хватает %s.", quoted(closing))
 	}
 }
 
