@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/broker"
 	"highwater/core/line"
 	"highwater/core/log"
 	"highwater/core/record"
@@ -45,7 +44,7 @@ func ShowFacts(w *world.World, t *trace.Timeline, n int, ln line.Line) ([]shown.
 	case "configs":
 		codes, err = configs(w, subject, ln)
 	default:
-		return showReplica(w, subject, ln)
+		return showReplica(w, ln)
 	}
 	return shown.Plain(codes...), err
 }
@@ -63,11 +62,12 @@ func wireLines(w *world.World) []shown.Line {
 	return lines
 }
 
-func showReplica(w *world.World, topic string, ln line.Line) ([]shown.Line, error) {
-	r, err := namedReplica(w, ln, topic)
+func showReplica(w *world.World, ln line.Line) ([]shown.Line, error) {
+	chosen, err := shown.Choose(w, ln)
 	if err != nil {
 		return nil, err
 	}
+	r := chosen.Replica
 	var codes []string
 	switch what := ln.Value("what"); what {
 	case "cleaner":
@@ -86,67 +86,27 @@ func showReplica(w *world.World, topic string, ln line.Line) ([]shown.Line, erro
 	return shown.Plain(codes...), nil
 }
 
-// namedReplica finds the replica that is meant: of a topic and partition, the first unless a
-// broker is named.
-func namedReplica(w *world.World, ln line.Line, topic string) (*broker.Replica, error) {
-	index, name, in := int32(0), ln.Value("broker"), w.Home()
-	if b := brokerNamed(w, name); b != nil {
-		in = &w.Clusters[b.ID.Cluster()]
-	}
-	if topic != "" {
-		if index = in.Image().TopicIndex(topic); index < 0 {
-			return nil, &line.Error{Key: line.ErrNoTopic, Got: clip(topic),
-				Hint: line.Nearest(topic, topicNames(w))}
-		}
-	}
-	part := int32(ln.Number("partition", 0))
-	p := in.Partition(index, part)
-	if len(w.Topics()) == 0 {
-		return nil, &line.Error{Key: line.ErrMissing, Got: "topic", Want: "topic NAME"}
-	}
-	if p == nil {
-		return nil, &line.Error{Key: line.ErrNoPartition, Got: w.PartName(index, part)}
-	}
-	for _, b := range in.Brokers {
-		if name == "" && b.ID == p.Replicas[0] || name == b.ID.String() {
-			if r := b.Replica(index, part); r != nil {
-				return r, nil
-			}
-		}
-	}
-	return nil, &line.Error{Key: line.ErrNoBroker, Got: name}
-}
-
 // configs are settings with all values that they were given.
 func configs(w *world.World, subject string, ln line.Line) ([]string, error) {
 	home := w.Home()
 	_, all := ln.Get("all")
-	asked := home.Brokers[0].ID
 	for b := range w.AllBrokers() {
-		switch b.ID.String() {
-		case subject:
+		if b.ID.String() == subject {
 			return w.Of(b.ID).Image().Describe(w.Of(b.ID).Config, nil, b.ID, all), nil
-		case ln.Value("broker"):
-			asked = b.ID
 		}
 	}
 	if subject == "" {
 		return home.Image().Describe(home.Config, nil, 0, all), nil
 	}
-	r, err := namedReplica(w, ln, subject)
+	chosen, err := shown.Choose(w, ln)
 	if err != nil {
 		return nil, err
 	}
-	t := &w.Of(asked).Image().Topics[r.Topic]
-	return w.Of(asked).Image().Describe(w.Of(asked).Config, t, asked, all), nil
-}
-
-func topicNames(w *world.World) []string {
-	var names []string
-	for i := range w.Topics() {
-		names = append(names, w.Topics()[i].Name)
+	cluster, asked := chosen.Cluster, chosen.Broker
+	if ln.Value("broker") == "" {
+		asked = cluster.Brokers[0].ID
 	}
-	return names
+	return cluster.Image().Describe(cluster.Config, chosen.Topic, asked, all), nil
 }
 
 func table(w *world.World, name string) ([]string, error) {

@@ -74,14 +74,17 @@ var unusedArguments = []unused{
 		Text{"This view cannot be narrowed.", "Этот вывод нельзя сузить."}},
 	{[]string{"show"}, "broker", showsOtherThan(replicaViews + " configs"),
 		Text{"This view is not about one broker.", "Этот вывод не относится к одному брокеру."}},
-	{[]string{"show"}, "partition", showsOtherThan(replicaViews),
+	{[]string{"show"}, "broker", func(w *world.World, l line.Line) bool {
+		return shows(l, "configs") && line.IsNode(l.Value("subject")) &&
+			w.TopicIndex(l.Value("subject")) < 0
+	}, Text{"It describes one broker.", "Команда описывает одного брокера."}},
+	{[]string{"show"}, "partition", showsOtherThan(replicaViews + " configs"),
 		Text{"This view is not about one partition.", "Этот вывод не относится к одной партиции."}},
 	{[]string{"show"}, "from to", showsOtherThan("batches records"),
-		Text{"Only `batches` and `records` take offsets.",
-			"Границы нужны только для `batches` и `records`."}},
+		Text{"`from` and `to` apply only to `batches` and `records`.",
+			"`from` и `to` действуют только в `batches` и `records`."}},
 	{[]string{"show"}, "all", showsOtherThan("configs"),
-		Text{"Only `configs` has defaults to add.",
-			"Значения по умолчанию есть только у `configs`."}},
+		Text{"It applies only to `configs`.", "Это слово действует только в `configs`."}},
 }
 
 func has(l line.Line, key string) bool {

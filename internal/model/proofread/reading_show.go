@@ -6,7 +6,9 @@ import (
 	"strings"
 
 	"highwater/core/line"
+	"highwater/core/metadata"
 	"highwater/core/world"
+	"highwater/internal/model/shown"
 )
 
 // replicaViews are the kinds of show that print something of one replica.
@@ -22,44 +24,46 @@ func showsOtherThan(kinds string) func(*world.World, line.Line) bool {
 }
 
 // readShow says which replica a show prints, where its line leaves that open and the choice may
-// surprise. It takes the first topic, its partition 0 and that partition's first replica.
+// surprise.
 func (g *reading) readShow() {
-	cluster, named := g.world.Home(), g.line.Value("broker")
-	for b := range g.world.AllBrokers() {
-		if b.ID.String() == named {
-			cluster = g.world.Of(b.ID)
-		}
-	}
-	image, index := cluster.Image(), int32(0)
-	if has(g.line, "subject") {
-		index = image.TopicIndex(g.line.Value("subject"))
-	}
-	shown := cluster.Partition(index, int32(g.line.Number("partition", 0)))
-	if !shows(g.line, replicaViews) || shown == nil { // the command itself names what is missing
+	chosen, err := shown.Choose(g.world, g.line)
+	if !shows(g.line, replicaViews) || err != nil { // the command itself reports the error
 		return
 	}
-	topic := &image.Topics[index]
-	withTopic := g.offer
+	topic, withTopic := chosen.Topic, g.offer
 	if !has(g.line, "subject") {
 		withTopic = g.offer.plus(topic.Name)
+		if slices.ContainsFunc(chosen.Cluster.Image().Topics, func(other metadata.Topic) bool {
+			return other.Exists() && !other.Internal() && other.Name != topic.Name
+		}) {
+			g.note("It shows only the first topic, %s.",
+				"Команда показывает только первый топик, %s.", quoted(topic.Name))
+			g.offer = withTopic
+		}
 	}
-	if !has(g.line, "subject") && len(image.Topics) > 1 {
-		g.note("It shows only the first topic, %s.", "Команда показывает только первый топик, %s.",
-			quoted(topic.Name))
-		g.offer = withTopic
+	hasOtherLeader := func(p *metadata.Partition) bool {
+		return !has(g.line, "broker") && p.Leader != 0 && p.Leader != p.Replicas[0]
+	}
+	atLeader := func(command words, p *metadata.Partition) words {
+		if hasOtherLeader(p) {
+			return command.plus(p.Leader.String())
+		}
+		return command
 	}
 	if parts := len(topic.Parts); parts > 1 && !has(g.line, "partition") {
 		g.note("It shows only partition 0 of %d.", "Команда показывает только партицию 0 из %d.",
 			parts)
-		for part := 1; part < parts && named == ""; part++ {
+		for part := 1; part < parts && !has(g.line, "broker"); part++ {
 			other := withTopic.set("partition", strconv.Itoa(part))
-			g.after = append(g.after, other.String())
+			g.after = append(g.after, atLeader(other, &topic.Parts[part]).String())
 		}
-		g.offer = withTopic.set("partition", "0")
-	} else if named == "" && shown.Leader != 0 && shown.Leader != shown.Replicas[0] {
-		g.note("It shows the first replica, on %s. The leader is %s now.",
-			"Команда показывает первую реплику, на %s. Лидер сейчас — %s.",
-			quoted(shown.Replicas[0].String()), quoted(shown.Leader.String()))
-		g.offer = withTopic.plus(shown.Leader.String())
+		withTopic = withTopic.set("partition", "0")
+		g.offer = withTopic
+	}
+	if p := chosen.Partition; hasOtherLeader(p) && chosen.Broker != p.Leader {
+		g.note("It shows the first replica, on %s, but the leader is %s.",
+			"Команда показывает первую реплику, на %s, но лидер — %s.",
+			quoted(chosen.Broker.String()), quoted(p.Leader.String()))
+		g.offer = atLeader(withTopic, p)
 	}
 }
