@@ -105,8 +105,13 @@ func TestTheStartScreenHasTheBookAndTheBoxAndOneButtonForTheRest(t *testing.T) {
 	for _, r := range course.Builtin().Chapters() {
 		assert.Less(t, u.find(u.say(r.TitleKey())).Bottom(), u.find(u.say("desktop.box")).Y)
 	}
-	assert.LessOrEqual(t, len(u.controls.choices), len(course.Builtin().Chapters())+6,
-		"the hook leads to its machine, its chapter and the evidence")
+	others := []string{"front.cause", "front.read", "front.real", "route.start",
+		"page.history-new", "page.contents", "desktop.more"}
+	assert.Len(t, u.controls.choices, len(course.Builtin().Chapters())+len(others))
+	for _, key := range others {
+		u.scrollTo(u.say(key))
+		assert.Contains(t, u.text(), u.say(key))
+	}
 	for _, u.size = range []draw.Pt{{X: 1440, Y: 900}, {X: 1366, Y: 650}, {X: 760, Y: 460},
 		{X: 390, Y: 844}} {
 		u.showStart()
