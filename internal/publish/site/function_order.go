@@ -84,12 +84,19 @@ func arrangeFunctions(all []*moduleFunction, imported uint64) (numbers []uint64)
 
 // readFunctions also shortens their code, so that they are sorted as they will be sent.
 func readFunctions(bodies map[byte][]byte, imported uint64) (all []*moduleFunction, err error) {
+	parameters, err := readParameterCounts(bodies[typeSection])
+	if err != nil {
+		return nil, err
+	}
 	signatures := wasmReader{rest: bodies[functionSection]}
 	code := wasmReader{rest: bodies[codeSection]}
 	signatures.number()
 	for i := range code.number() {
 		f := &moduleFunction{number: imported + i, signature: signatures.number()}
 		body, err := foldStackOffsets(code.take(code.number()))
+		if err == nil && f.signature < uint64(len(parameters)) {
+			body, err = shareReturnBase(body, parameters[f.signature])
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -36,6 +36,9 @@ func (r *wasmReader) byte() byte {
 	return 0
 }
 
+// signBit is set in the last byte of a signed LEB128 that is negative.
+const signBit = 0x40
+
 // number reads a LEB128. The value of a negative one means nothing.
 func (r *wasmReader) number() (value uint64) {
 	for shift := 0; ; shift += 7 {

@@ -47,7 +47,7 @@ func foldStackOffsets(body []byte) ([]byte, error) {
 }
 
 func appendFolded(code []instruction, next instruction) []instruction {
-	const constantAt, constantBytesMost, signBit = 2, 3, 0x40
+	const constantAt, constantBytesMost = 2, 3
 	end := addressEnd(code, next)
 	start := end - len(stackAddress)
 	if start < 0 || !slices.EqualFunc(code[start:end], stackAddress, instruction.is) {
