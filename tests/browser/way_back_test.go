@@ -35,5 +35,7 @@ func TestALessonAndTheSandboxLeadBackToTheirLink(t *testing.T) {
 		p.visit(eval[string](p, wayBack))
 		p.await("the link in view", `((box) => box?.top > 0 && box.bottom < innerHeight)(`+
 			link+`?.getBoundingClientRect())`)
+		assertValue(p, "auto", `getComputedStyle(document.documentElement).scrollBehavior`,
+			"a figure that arrives during a smooth scroll would move the link away")
 	}
 }
