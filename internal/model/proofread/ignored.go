@@ -84,7 +84,7 @@ var unusedArguments = []unused{
 		Text{"`from` and `to` apply only to `batches` and `records`.",
 			"`from` и `to` действуют только в `batches` и `records`."}},
 	{[]string{"show"}, "all", showsOtherThan("configs"),
-		Text{"It applies only to `configs`.", "Это слово действует только в `configs`."}},
+		Text{"That word is for `configs`.", "Это слово действует только в `configs`."}},
 }
 
 func has(l line.Line, key string) bool {

@@ -36,7 +36,7 @@ func (g *reading) readShow() {
 		if slices.ContainsFunc(chosen.Cluster.Image().Topics, func(other metadata.Topic) bool {
 			return other.Exists() && !other.Internal() && other.Name != topic.Name
 		}) {
-			g.note("It shows only the first topic, %s.",
+			g.note("The command shows only the first topic, %s.",
 				"Команда показывает только первый топик, %s.", quoted(topic.Name))
 			g.offer = withTopic
 		}
@@ -51,8 +51,8 @@ func (g *reading) readShow() {
 		return command
 	}
 	if parts := len(topic.Parts); parts > 1 && !has(g.line, "partition") {
-		g.note("It shows only partition 0 of %d.", "Команда показывает только партицию 0 из %d.",
-			parts)
+		g.note("The command shows only partition 0 of %d.",
+			"Команда показывает только партицию 0 из %d.", parts)
 		for part := 1; part < parts && !has(g.line, "broker"); part++ {
 			other := withTopic.set("partition", strconv.Itoa(part))
 			g.after = append(g.after, atLeader(other, &topic.Parts[part]).String())
@@ -61,7 +61,7 @@ func (g *reading) readShow() {
 		g.offer = withTopic
 	}
 	if p := chosen.Partition; hasOtherLeader(p) && chosen.Broker != p.Leader {
-		g.note("It shows the first replica, on %s, but the leader is %s.",
+		g.note("The command shows the first replica, on %s, but the leader is %s.",
 			"Команда показывает первую реплику, на %s, но лидер — %s.",
 			quoted(chosen.Broker.String()), quoted(p.Leader.String()))
 		g.offer = atLeader(withTopic, p)
