@@ -64,6 +64,13 @@ func TestReleasedGameIsKept(t *testing.T) {
 	assert.Regexp(t, "off.*b2.*delete", u.moves())
 }
 
+func TestReleasedDraftsAreKept(t *testing.T) {
+	u := launchWithReleasedSettings(t, released.Dir3ed2c29a)
+	u.click("Write your own history")
+	assert.Contains(t, u.history.lines.String(), `alice={"a": 1, "b": 2}`)
+	assert.Len(t, u.settings.Drafts, 2)
+}
+
 // checkSettings wants the lesson, stop, language, theme and, if given, variant behind a button.
 func checkSettings(t *testing.T, dir, button string, want ...string) *user {
 	u := launchWithReleasedSettings(t, dir)

@@ -131,7 +131,7 @@ func TestReleasedFileMessages(t *testing.T) {
 func TestReleasedLinksToStepsShowThem(t *testing.T) {
 	p := newTab(t, setup{})
 	for _, link := range released.Read[released.Link](t, "links.json", released.Dir8a5aeb5a,
-		released.DirA8dde53f) {
+		released.DirA8dde53f, released.Dir3ed2c29a) {
 		if strings.Contains(link.Link, "&steps=") {
 			p.open(link.Link)
 			p.await(link.Name, "highwater.last.turn?.last > 0")

@@ -19,7 +19,7 @@ import (
 const (
 	outputDir     = "dist/review"
 	renderer      = "tests/review/render"
-	latestRelease = "a8dde53f"
+	latestRelease = "3ed2c29a"
 )
 
 // request is the command line.
