@@ -173,7 +173,8 @@ func playbackVerbs() []Verb {
 	steps := optional(at(Spec{Name: "steps", Kind: IsNumber, Min: 1, Max: 20_000}))
 	return []Verb{
 		session("play", "Starts playback. With until=move, a bare figure waits where the reader "+
-			"can make one.", choice("until", "move")),
+			"can make one. With to=, it plays into that stop within three seconds.",
+			choice("until", "move"), Spec{Name: "to", Kind: IsName}),
 		session("pause", "Pauses playback."),
 		session("toggle", "Starts or pauses playback."),
 		session("step", "Moves forward one or more steps.",

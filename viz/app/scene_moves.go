@@ -54,6 +54,9 @@ func (s *snapshot) controlDecision() int {
 
 // play performs play. A figure that is already playing has left its stop, and does not wait there.
 func (s *Session) play(l line.Line) error {
+	if id := l.Value("to"); id != "" {
+		return s.playInto(id)
+	}
 	margin := float32(-player.Reached)
 	if s.playhead.Playing {
 		margin = player.Reached
@@ -62,6 +65,15 @@ func (s *Session) play(l line.Line) error {
 	if l.Value("until") != "" {
 		s.waitAtDecision(s.playhead.Beat + margin)
 	}
+	return nil
+}
+
+func (s *Session) playInto(stop string) error {
+	i := s.run().FindStop(stop)
+	if i < 0 {
+		return s.unknownStop(stop)
+	}
+	s.playhead.PlayInto(s.run().StopBeat(i))
 	return nil
 }
 

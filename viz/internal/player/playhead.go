@@ -8,6 +8,7 @@ import (
 // How long a move to another stop takes at most, in seconds at speed 1.
 const (
 	forwardMost = 6.0
+	cueMost     = 2.5 // as in web/embed/recorded.js
 	backMost    = 1.5
 	backRate    = 2.0 // in beats a second, at least
 )
@@ -123,6 +124,12 @@ func (p *Playhead) GoTo(beat float32) {
 	if distance < 0 {
 		p.aim.rate = max(backRate, -distance/backMost)
 	}
+}
+
+// PlayInto is GoTo for a reader who is busy with the text, and must not have to wait.
+func (p *Playhead) PlayInto(beat float32) {
+	p.GoTo(beat)
+	p.aim.rate = max(p.aim.rate, (p.aim.beat-p.Beat)/cueMost)
 }
 
 // Settle finishes a move that is under way, so that the next one begins where it would have ended.
