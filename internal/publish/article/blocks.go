@@ -19,12 +19,12 @@ import (
 var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
 	"hide", "control", "steps", "follow", "ui", "theme", "lang", "id", "caption", "alt", "lines",
 	"ask", "task", "release", "prompt", "section", "after", "claims", "corrects", "fold", "error",
-	"refinement", "instead", "clause", "translator", "checksum", "reason"}
+	"refinement", "instead", "clause", "translator", "checksum", "reason", "plays", "still"}
 
 // choices are the values of the keys that do not depend on the lesson.
 var choices = map[string][]string{
 	"ui": {"bare"}, "theme": {"auto", "light", "dark"}, "lang": {"en", "ru"},
-	"lines": {"titles"}, "steps": {"on"}, "release": releaseChoices(),
+	"lines": {"titles"}, "steps": {"on"}, "plays": {"through"}, "release": releaseChoices(),
 }
 
 // Figure is one fenced block. Play fills in the exported fields, except Source and Aside.

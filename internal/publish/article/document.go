@@ -41,6 +41,8 @@ type Document struct {
 	MDX bool
 	// Habr makes Markdown write plain images, folds and anchors for that site's editor.
 	Habr bool
+	// PinsScenes makes HTML mark the passages, for a page that keeps their scenes in view.
+	PinsScenes bool
 
 	questions, declarations []*Figure // the blocks that have no lesson
 	names                   option    // the rename for all figures
@@ -59,6 +61,7 @@ type Document struct {
 	root        ast.Node
 	lang, title string // from the front matter, or the language from a declaration
 	links       []stopLink
+	cues        []*cueLink
 	// headingLines part the figures, for the terms between them.
 	headingLines []int
 	sections     func() *sections.Text
@@ -106,6 +109,9 @@ func (d *Document) err() error {
 	all := slices.Clone(d.problems)
 	for _, f := range d.blocks() {
 		all = append(all, f.problems...)
+	}
+	for _, c := range d.cues {
+		all = append(all, c.problems...)
 	}
 	if len(all) == 0 {
 		return nil
@@ -197,6 +203,7 @@ func parse(d *Document) (*Document, error) {
 		d.findHolder(f, d.Figures[:i])
 		f.contradicts = slices.ContainsFunc(listItems(f.value("corrects")), d.makesClaim)
 	}
+	d.findFiguresOfCues()
 	d.warnOfSkippedBlocks()
 	return d, nil
 }

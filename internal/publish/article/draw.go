@@ -46,8 +46,8 @@ type drawing struct {
 
 // drawingKey holds everything that a drawing depends on.
 type drawingKey struct {
-	lesson, texts, attributes, lines, theme, images string
-	wide, hasLines                                  bool
+	lesson, texts, attributes, lines, theme, images, still string
+	wide, hasLines                                         bool
 }
 
 // Cache keeps the drawings of a document for its next version. It serves one Play at a time.
@@ -60,7 +60,7 @@ func (f *Figure) drawingKey(o Options) drawingKey {
 	return drawingKey{lesson: cmp.Or(f.source.published, f.source.builtin.Text), texts: o.Texts,
 		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
 		lines: fmt.Sprintf("%q", f.changingLines(o.Images)), images: o.Images, wide: o.Wide,
-		hasLines: f.hasLines()}
+		hasLines: f.hasLines(), still: f.value("still")}
 }
 
 func (f *Figure) forcedTheme() string { return strings.TrimPrefix(f.value("theme"), "auto") }
@@ -123,6 +123,11 @@ func (f *Figure) draw(o Options) error {
 	for !s.History().Lesson.ClockRuns && s.Study(1) { // the thresholds of its slider
 	}
 	f.files = map[string][]byte{}
+	if o.Images == "" {
+		if err := f.showStill(s); err != nil {
+			return err
+		}
+	}
 	if f.caption = markup.Plain(s.FigureReport().Caption); f.caption == "" {
 		f.caption = s.Status().Description
 	}

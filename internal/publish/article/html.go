@@ -28,12 +28,21 @@ func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		f.node.Parent().ReplaceChild(f.node.Parent(), f.node, rawHTML(markup+"\n"))
+		element := rawHTML(markup + "\n")
+		f.node.Parent().ReplaceChild(f.node.Parent(), f.node, element)
+		f.node = element
 	}
+	passages := d.passages()
 	d.replaceTerms()
+	if err := d.replaceCues(); err != nil {
+		return "", err
+	}
 	d.markRowsOfLinks()
 	d.markAliases()
 	d.foldSections()
+	for _, p := range passages {
+		p.wrap()
+	}
 	d.foldListings()
 	var out bytes.Buffer
 	err := markdown.Renderer().Render(&out, d.body, d.root)
@@ -60,7 +69,7 @@ func (d *Document) isRowOfLinks(n ast.Node) bool {
 	isRow := n.Kind() == ast.KindParagraph
 	for part := n.FirstChild(); part != nil && isRow; part = part.NextSibling() {
 		words, isText := part.(*ast.Text)
-		isRow = part.Kind() == ast.KindLink ||
+		isRow = part.Kind() == ast.KindLink && !d.isCue(part) ||
 			isText && len(bytes.TrimSpace(words.Value(d.body))) == 0
 	}
 	return isRow

@@ -22,7 +22,7 @@ type stopLink struct {
 }
 
 var (
-	stopFragment = regexp.MustCompile(`^#(?:at|figure|object)=`)
+	stopFragment = regexp.MustCompile(`^#(?:at|cue|figure|object)=`)
 	htmlFragment = regexp.MustCompile(`(?i)<a(?:\s[^>]*)?(\shref=["']?(#[^"'\s>]*)["']?)`)
 )
 
@@ -32,8 +32,12 @@ func (d *Document) findLinks(n ast.Node, aside string) {
 		d.headingLines = append(d.headingLines, d.lineAt(n.Pos()))
 	}
 	for _, l := range d.fragmentLinks(n) {
-		if stopFragment.MatchString(l.fragment) {
-			l.aside = aside
+		l.aside = aside
+		switch {
+		case !stopFragment.MatchString(l.fragment):
+		case l.query().Has("cue"):
+			d.addCue(l)
+		default:
 			d.links = append(d.links, l)
 		}
 	}

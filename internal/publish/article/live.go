@@ -35,6 +35,8 @@ type Live struct {
 	IsMachine bool
 	HasLines  bool
 	IsStepped bool
+	// PlaysThrough says that it does not wait at its decisions when it plays by itself.
+	PlaysThrough bool
 
 	figure *Figure
 }
@@ -61,7 +63,7 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 		IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
 		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
 		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), AsksFirst: f.asksFirst(),
-		IsStepped: f.IsStepped(), figure: f}
+		IsStepped: f.IsStepped(), PlaysThrough: f.value("plays") != "", figure: f}
 	if f.isOwn() && !l.IsInline {
 		l.File = f.source.own.Name
 	}

@@ -16,7 +16,7 @@ import (
 
 // elementKeys become attributes of the element as they are written.
 var elementKeys = []string{"id", "variant", "set", "rename", "scene", "from", "to", "at", "show",
-	"hide", "control", "theme", "link", "steps", "follow"}
+	"hide", "control", "theme", "link", "steps", "follow", "plays", "still"}
 
 // Markdown returns the source with the figures in place of their blocks. Root is the address of
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
@@ -64,6 +64,7 @@ func (d *Document) Markdown(root string) []byte {
 			}
 		}
 	}
+	edits = append(edits, d.cueEdits()...)
 	slices.SortStableFunc(edits, func(a, b edit) int { return a.start - b.start })
 	var out []byte
 	copied := 0

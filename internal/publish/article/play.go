@@ -188,6 +188,9 @@ func (d *Document) checkLesson(figures []*Figure, o Options) (*app.Session, erro
 		}
 		if len(f.problems) == 0 {
 			f.link, f.version = link, published.VersionOf(s.History().Lesson)
+			if err := d.checkOutcomes(f, s); err != nil {
+				return nil, err
+			}
 			if err := d.takeInventory(f, s, o); err != nil {
 				return nil, err
 			}

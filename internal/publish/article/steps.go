@@ -21,6 +21,8 @@ var notWithSteps = map[string]string{
 	"control": "they follow one run, so choose its value with set",
 	"lines":   "each step has its own sentences",
 	"ask":     "put the question into a block without steps",
+	"plays":   "steps wait for their reader",
+	"still":   "they follow one run, so choose its value with set",
 	"task":    "put the task into a block without steps",
 }
 

@@ -78,13 +78,18 @@ func (d *Document) replaceTerms() {
 		if !l.isTerm() {
 			continue
 		}
-		parent := l.node.Parent()
-		parent.InsertBefore(parent, l.node, rawHTML(d.termStart(l)))
-		for l.node.HasChildren() {
-			parent.InsertBefore(parent, l.node, l.node.FirstChild())
-		}
-		parent.ReplaceChild(parent, l.node, rawHTML(termEnd))
+		l.becomeSpan(d.termStart(l))
 	}
+}
+
+// becomeSpan replaces the link in the document's tree, and keeps its words.
+func (l stopLink) becomeSpan(startTag string) {
+	parent := l.node.Parent()
+	parent.InsertBefore(parent, l.node, rawHTML(startTag))
+	for l.node.HasChildren() {
+		parent.InsertBefore(parent, l.node, l.node.FirstChild())
+	}
+	parent.ReplaceChild(parent, l.node, rawHTML(termEnd))
 }
 
 // figureOf returns the figure that a term points into, or nil: the one that it names, or else the

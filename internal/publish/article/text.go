@@ -47,7 +47,8 @@ type Block struct {
 	Claim   string   // and its attribute "claim"
 	Folded  bool     // the heading hides the text under it
 
-	Figure   int // an index of Document.Figures
+	Cue      *Cue // of a paragraph that has one
+	Figure   int  // an index of Document.Figures
 	Question *Question
 }
 
@@ -123,6 +124,7 @@ func (r blockReader) blocksOf(node ast.Node) []Block {
 		if b.Spans = r.spans(n, Span{}); b.Spans == nil { // it held only link definitions
 			return nil
 		}
+		b.Cue = r.cueIn(n)
 		if n.Parent() == r.root && r.isRowOfLinks(n) {
 			b.Kind = RowOfLinks
 		}
@@ -266,6 +268,9 @@ func (r blockReader) words(n *ast.Text, isCode bool) string {
 }
 
 func (r blockReader) link(n *ast.Link) *Link {
+	if r.isCue(n) {
+		return nil
+	}
 	l, points := r.pointers[n]
 	if !points {
 		return &Link{Address: string(util.UnescapePunctuations(n.Destination)), Figure: -1}

@@ -40,6 +40,9 @@ func (f *Figure) warnAt(name, key, format string, args ...any) {
 
 // review looks for what is suspicious in a figure without mistakes. The session is at its link.
 func (d *Document) review(f *Figure, s *app.Session, o Options) error {
+	if err := f.showStill(s); err != nil {
+		return err
+	}
 	still := s.FigureReport().Stop
 	isStill := func(stop lesson.Stop) bool { return stop.ID == still }
 	if at := slices.IndexFunc(s.History().Stops, isStill); at >= 0 {
@@ -47,6 +50,9 @@ func (d *Document) review(f *Figure, s *app.Session, o Options) error {
 	}
 	if o.NoWarnings {
 		return nil
+	}
+	if err := s.OpenLink(f.link); err != nil {
+		return err
 	}
 	if err := d.warnOfParts(f, s); err != nil {
 		return err

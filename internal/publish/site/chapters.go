@@ -123,6 +123,7 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 		}
 	}
 	doc.SetTexts(p.texts, p.Lang)
+	doc.PinsScenes = true
 	if err := doc.FillEnding(func() (string, error) { return s.addEnding(t, p) }); err != nil {
 		return err
 	}

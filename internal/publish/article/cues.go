@@ -1,0 +1,205 @@
+package article
+
+import (
+	"cmp"
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+
+	"highwater/viz/app"
+)
+
+// Cue is what a figure shows while one paragraph is being read. It stands by itself: nothing is
+// inherited from the cue before it, or from what the reader has done.
+type Cue struct {
+	// Figure is an index of Document.Figures, or -1 if the cue has a mistake.
+	Figure int
+	// Stop is where the figure comes to rest. From, if set, is where its motion begins.
+	Stop, From string
+	// Choice is the command that sets the control, or empty for the block's own value. That of a
+	// cue with a move is known only once its figure has been checked or opened.
+	Choice string
+}
+
+// cueLink is a cue as its author has written it, in a link to #cue=STOP.
+type cueLink struct {
+	stopLink
+	Cue
+	move      string
+	paragraph ast.Node
+	problems  Problems // its own, because the figures of different lessons are checked at once
+}
+
+const (
+	settingPrefix = "set."
+	cueForm       = "expected a Markdown link to #cue=STOP, which may go on with &from=STOP, " +
+		"&figure=ID, and either &set.NAME=VALUE or &move=NAME"
+)
+
+func (c *cueLink) refuse(format string, args ...any) {
+	c.problems.add(c.line, "cue %.80q: %s", c.fragment, fmt.Sprintf(format, args...))
+}
+
+func (d *Document) addCue(l stopLink) {
+	c := &cueLink{stopLink: l}
+	c.read(d)
+	if c.problems == nil {
+		d.cues = append(d.cues, c)
+	}
+	d.problems = append(d.problems, c.problems...)
+}
+
+func (c *cueLink) read(d *Document) {
+	if c.node == nil || !c.readKeys() {
+		c.refuse(cueForm)
+		return
+	}
+	c.paragraph = c.node
+	for c.paragraph.Type() != ast.TypeBlock {
+		c.paragraph = c.paragraph.Parent()
+	}
+	switch kind := c.paragraph.Kind(); {
+	case kind != ast.KindParagraph && kind != ast.KindTextBlock:
+		c.refuse("only a paragraph or an item of a list can have one")
+	case d.cueIn(c.paragraph) != nil:
+		c.refuse("its paragraph already has one; split the paragraph")
+	}
+}
+
+// readKeys reports whether the link has the form of a cue.
+func (c *cueLink) readKeys() bool {
+	query, err := url.ParseQuery(c.fragment[1:])
+	choices := 0
+	for key, values := range query {
+		if len(values) != 1 || values[0] == "" {
+			return false
+		}
+		name, isSetting := strings.CutPrefix(key, settingPrefix)
+		switch {
+		case key == "cue":
+			c.Stop = values[0]
+		case key == "from":
+			c.From = values[0]
+		case key == "move":
+			c.move = values[0]
+			choices++
+		case isSetting:
+			c.Choice = choiceOf(name + "=" + values[0])
+			choices++
+		case key != "figure":
+			return false
+		}
+	}
+	return err == nil && choices <= 1
+}
+
+// cueIn returns nil unless a paragraph has a cue.
+func (d *Document) cueIn(paragraph ast.Node) *Cue {
+	for _, c := range d.cues {
+		if c.paragraph == paragraph {
+			return &c.Cue
+		}
+	}
+	return nil
+}
+
+func (d *Document) isCue(link ast.Node) bool {
+	return slices.ContainsFunc(d.cues, func(c *cueLink) bool { return c.node == link })
+}
+
+// findFiguresOfCues gives each cue the figure that it names, or else the nearest one above it.
+// web/embed/cues.js does the same in a page.
+func (d *Document) findFiguresOfCues() {
+	for _, c := range d.cues {
+		id, candidates := c.query().Get("figure"), d.figuresAround(c.aside)
+		if id != "" {
+			candidates = d.Figures
+		}
+		c.Figure = -1
+		for _, f := range candidates {
+			if id == "" && f.line < c.line || id != "" && f.value("id") == id {
+				c.Figure = slices.Index(d.Figures, f)
+			}
+		}
+		switch {
+		case c.Figure >= 0:
+		case id != "":
+			c.refuse("no figure has the id %.40q", id)
+		default:
+			c.refuse("there is no figure above it")
+		}
+	}
+}
+
+// checkCue requires that the figure has what the cue names. The session is at the figure's link,
+// and may be left at another value.
+func (d *Document) checkCue(c *cueLink, f *Figure, s *app.Session) {
+	figure := "the figure on " + d.lineName(f.line)
+	if f.IsStepped() || f.machine || f.task != nil {
+		c.refuse("%s is steps, a machine or a task, which only its reader moves", figure)
+		return
+	}
+	if c.move != "" {
+		choice, err := f.choiceOfMove(s, c.move)
+		if err != nil {
+			c.refuse("%s %v", figure, err)
+			return
+		}
+		c.Choice = choice
+	}
+	if err := choose(s, c.Choice); err != nil {
+		c.refuse("%s %v", figure, err)
+		return
+	}
+	stops := s.FigureReport().StopIDs()
+	from, to := slices.Index(stops, cmp.Or(c.From, c.Stop)), slices.Index(stops, c.Stop)
+	switch {
+	case to < 0:
+		c.refuse("%s has no stop %.40q; it has %s", figure, c.Stop, listed(stops))
+	case from < 0:
+		c.refuse("%s has no stop %.40q; it has %s", figure, c.From, listed(stops))
+	case from > to:
+		c.refuse("%s comes after %s; %s has %s", c.From, c.Stop, figure, listed(stops))
+	}
+}
+
+// startTag opens the element that web/embed/cues.js follows.
+func (c *cueLink) startTag() string {
+	tag := "<span"
+	for _, a := range []struct{ name, value string }{{"cue", c.Stop}, {"from", c.From},
+		{"choice", c.Choice}, {"figure", c.query().Get("figure")}} {
+		if a.value != "" {
+			tag += fmt.Sprintf(` data-%s="%s"`, a.name, escape(a.value))
+		}
+	}
+	return tag + ">"
+}
+
+// replaceCues puts their elements into the document's tree.
+func (d *Document) replaceCues() error {
+	isPlayed := d.texts != nil
+	for _, c := range d.cues {
+		if c.move != "" && !isPlayed {
+			return fmt.Errorf("%s", d.at(c.line, "cue %.80q: a page that plays its figures "+
+				"later cannot look a move up; name its value with set.NAME=VALUE", c.fragment))
+		}
+		c.becomeSpan(c.startTag())
+	}
+	return nil
+}
+
+// cueEdits is replaceCues for a site generator. With plain images, anchorEdits removes the cues.
+func (d *Document) cueEdits() (edits []edit) {
+	if d.images != "" {
+		return nil
+	}
+	for _, c := range d.cues {
+		for i, tag := range []string{c.startTag(), termEnd} {
+			edits = append(edits, edit{start: c.markup[i].Start, stop: c.markup[i].Stop, text: tag})
+		}
+	}
+	return edits
+}

@@ -1,0 +1,54 @@
+package article
+
+import "github.com/yuin/goldmark/ast"
+
+// passage is the text under one heading that has exactly one figure, which is a scene. A page that
+// owns its layout keeps that scene in view while the passage is read:
+//
+//	<div class="passage">
+//	  <div class="invitation">the heading, and the text before the scene</div>
+//	  <div class="pinned">the scene, and the text up to its last cue</div>
+//	  the rest of the text
+//	</div>
+//
+// A folded heading stays outside, since it becomes the summary of its fold. All the nodes are
+// children of the root, in this order, and several may be the same.
+type passage struct{ first, scene, lastCue, last ast.Node }
+
+// passages must be called before any heading is folded.
+func (d *Document) passages() (list []passage) {
+	if !d.PinsScenes {
+		return nil
+	}
+	figures := map[ast.Node]*Figure{}
+	for _, f := range d.Figures {
+		figures[f.node] = f
+	}
+	for _, heading := range d.headingNodes() {
+		p, count := passage{first: heading, last: lastUnder(heading)}, 0
+		if isFolded(heading) {
+			p.first = heading.NextSibling()
+		}
+		for n := heading; n != p.last.NextSibling(); n = n.NextSibling() {
+			switch {
+			case figures[n] != nil:
+				p.scene, p.lastCue = n, n
+				count++
+			case count > 0 && d.cueIn(n) != nil:
+				p.lastCue = n
+			}
+		}
+		if count == 1 && figures[p.scene].Scene() != "" {
+			list = append(list, p)
+		}
+	}
+	return list
+}
+
+func (p passage) wrap() {
+	root := p.scene.Parent()
+	root.InsertBefore(root, p.first, rawHTML(`<div class="passage"><div class="invitation">`))
+	root.InsertBefore(root, p.scene, rawHTML(`</div><div class="pinned">`))
+	root.InsertAfter(root, p.last, rawHTML("</div>\n"))
+	root.InsertAfter(root, p.lastCue, rawHTML("</div>\n"))
+}
