@@ -42,6 +42,7 @@ export class Bare extends View {
   #announcer = new Announcer((text) => this.controls.announce(text));
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
   /** It has asked for the takes of its presses. */ #prefetched = false;
+  /** @type {string[]} the values of its cues, until it has asked for their takes */ #cuedChoices = [];
   /** The page has given it a command, which may name any lesson or language. */ #commanded = false;
   /** The reader has made a move in its machine, which brought all of that into view. */ #hasMoved = false;
   /** The heading that it stands under. */ #heading = "";
@@ -63,6 +64,7 @@ export class Bare extends View {
   constructor(element, shadow) {
     super(element, shadow);
     this.box.classList.add("bare");
+    this.box.part.add("picture");
     const { own } = this.still;
     if (own) Object.assign(own.style, { maxWidth: "100%", height: "auto" });
     this.controls = new Controls({
@@ -168,6 +170,7 @@ export class Bare extends View {
       traits: () => ({ isScene: this.keys.has("scene") && !this.#isStepped,
         isStepped: this.#isStepped, namesStep: this.keys.get("steps") !== "on", isMachine: this.#isMachine,
         isTask: this.exercise instanceof Task, reduced: this.#reduced, inBook: this.#isInBook,
+        playsThrough: this.element.getAttribute("plays") === "through",
         opening: this.#heldStill ?? this.keys.get("at") ?? "",
         waits: this.element.getAttribute("waits")?.split(" ") ?? [],
         question: this.element.getAttribute("hold") ?? "", typed: this.element.getAttribute("typed") ?? "" }),
@@ -176,6 +179,7 @@ export class Bare extends View {
       isRecorded: () => this.#engine instanceof Recorded,
       hasFailed: () => !!this.failure,
       isQuestionInView: () => isQuestionInView(this.element),
+      awaitsSteps: () => this.#standby.isAwaited,
       whenReady: (action) => this.#whenReady(action),
       askSimulator: () => this.#askSimulator(),
       whenAble: (line, action) => this.#whenAble(line, action),
@@ -276,6 +280,9 @@ export class Bare extends View {
       this.#prefetched = true;
       this.prepare();
     }
+    if (this.ready && seen && this.#engine instanceof Recorded) {
+      this.#engine.prepareCues(this.#cuedChoices.splice(0));
+    }
     if (!this.#preloaded) this.#preload(seen);
     const needed = this.#isMachine ? this.visible : this.ready && seen && (this.#hasMoreValues || this.inView);
     if (needed && Simulator.running(this.site)) this.#standby.start();
@@ -349,7 +356,7 @@ export class Bare extends View {
     const awaitsSimulator = this.#standby.isAwaited || this.#pending.length > 0 && this.#edited;
     const stop = status?.stops[Math.floor(position)];
     const atStill = !status || stop?.id === (this.#heldStill ?? status.still) &&
-      !this.#rules.choice && !status.own && !hasOpenedSteps;
+      !this.#rules.choice && !status.own && !hasOpenedSteps && !element.hasAttribute("still");
     const { machine, picture, facts, timeBar } = status?.offer ?? {};
     const label = machine?.state || atStill && still.own?.alt ||
       status?.caption.replace(/[`*]/g, "") || still.shown?.alt || "Highwater";
@@ -357,6 +364,7 @@ export class Bare extends View {
       status?.offer?.moves ?? [], language);
     this.controls.element.classList.toggle("machine", this.#isMachine);
     this.box.classList.toggle("moving", this.#rules.canHurry);
+    element.toggleAttribute("data-steps", showsSteps);
     this.controls.show({ language, position, href: this.#href, count: (status?.stops ?? this.stops)?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
       pointsToQuestion: this.#rules.pointsToQuestion, isBranch: !!status?.offer?.steps?.isBranch,
@@ -365,12 +373,13 @@ export class Bare extends View {
       steps: showsSteps ? status?.stops.map(({ title }) => title) ?? [] : null,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !showsSteps && (!!status?.endless || this.#isMachine),
-      takeBack: this.#rules.takeBackKey, items: this.#menuItems, moves,
+      takeBack: this.#rules.takeBackKey, urgesTakeBack: this.#rules.urgesTakeBack, items: this.#menuItems, moves,
       game: machine?.game, timeBar, tour: this.#tour,
       parameter: status?.control, typed: element.hasAttribute("typed"),
       refusal: this.exercise instanceof Task ? "" : this.#refusal,
       loaded: awaitsSimulator && this.#loaded < 1 ? this.#loaded : null });
-    this.exercise?.show(this.#rules.figureStatus, this.failure || this.#refusal, language);
+    // A verdict that opened under a cue would push the paragraph that is being read.
+    this.exercise?.show(this.#rules.isCued ? null : this.#rules.figureStatus, this.failure || this.#refusal, language);
     setAttributes(this.live, { "aria-label": [label, machine?.game && machine.line, facts, picture].filter(Boolean).join(" ") });
     const { from, to } = this.#rules.found ?? { from: 0, to: -1 };
     this.live.style.setProperty("--found-from", String(from));
@@ -456,6 +465,38 @@ export class Bare extends View {
   }
 
   go(/** @type {string} */ stop) { this.#rules.go(stop, () => this.refuse(stop)); }
+
+  /** @param {import("./engine.js").Cue[]} cues all of its own */
+  expectCues(cues) {
+    this.#cuedChoices = cues.map(({ choice }) => choice);
+    refreshOne(this);
+  }
+
+  /**
+   * @param {import("./engine.js").Cue | null} cue
+   * @param {boolean} plays
+   */
+  followCue(cue, plays) {
+    const missing = cue && [cue.stop, cue.from].find((stop) => stop && this.stops?.includes(stop) === false);
+    if (missing) return this.refuse(missing);
+    const awaitsSimulator = this.#asked && !this.ready && !!this.still.folder && !this.#isMachine;
+    if (cue && awaitsSimulator) this.#returnToRecording();
+    this.#rules.noteCue(cue, plays);
+    refreshOne(this);
+  }
+
+  /** @param {import("./engine.js").Cue} cue */
+  askCue(cue) {
+    this.#cancelWait();
+    this.#rules.askCue(cue);
+  }
+
+  /** Gives up what the reader has asked of a simulator that has not come. */
+  #returnToRecording() {
+    this.#asked = this.#edited = false;
+    this.#pending = [];
+    this.stop();
+  }
 
   escape() { return this.#cancelWait() || this.#rules.escape(); }
 
@@ -590,11 +631,9 @@ export class Bare extends View {
       super.fail(text, passing);
       return;
     }
-    this.#asked = this.#edited = false;
-    this.#pending = [];
     this.#progress.dropEarly();
     this.#refusal = text;
-    this.stop();
+    this.#returnToRecording();
     this.warn(text);
   }
 

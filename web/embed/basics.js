@@ -149,3 +149,9 @@ export function loadScript(url) {
     document.head.append(script);
   }).catch(() => null).finally(() => script.remove());
 }
+
+/** @param {string} id */
+export function figureByID(id) {
+  const target = document.getElementById(id);
+  return /** @type {import("./element.js").Figure | null} */ (target?.closest(tagName) ?? target?.querySelector(tagName) ?? null);
+}

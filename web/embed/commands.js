@@ -43,3 +43,14 @@ export function choiceLines(line, toOutcome, from) {
  */
 export const slideLines = (share, toOutcome) =>
   choiceLines(`slide share=${share.toFixed(4)}`, toOutcome);
+
+/** @param {import("./engine.js").Way} way */
+export const wayLines = ({ choice, from, to }) =>
+  ["pause", choice, from && seekLine({ id: from }), to && `play to=${to}`].filter(Boolean);
+
+/**
+ * @param {string} choice
+ * @param {import("./engine.js").Report} report
+ */
+export const returnLines = (choice, report) =>
+  ["pause", choice, positionLine(report, report.position)].filter(Boolean);

@@ -39,6 +39,7 @@ import { ValueControl } from "./value.js";
  * @property {boolean} endless its clock runs, so it has no range
  * @property {string | null} takeBack the key of that button's text; empty while it has no use, and
  *   null if the figure has no such button
+ * @property {boolean} urgesTakeBack the figure has ended, and that button is the way on
  * @property {string} href the lesson; empty if it has no page
  * @property {import("./menu.js").Item[]} items of the menu, besides that link
  * @property {import("./engine.js").Move[]} moves
@@ -98,6 +99,7 @@ export class Controls {
       this.overlay.addEventListener(type, actions.approach);
     }
     const row = this.#row;
+    this.element.part.add("controls");
     row.part.add("row");
     this.#line.part.add("line");
     const { previous, next, counter, list, opener } = this.#stepping;
@@ -125,7 +127,7 @@ export class Controls {
     this.#line.hidden = state.line === null;
     setText(this.#line, state.line ?? "");
     setAttributes(this.#line,
-      { "data-cue": state.line && state.pointsToQuestion ? word(language, "question-below") : null });
+      { "data-pointer": state.line && state.pointsToQuestion ? word(language, "question-below") : null });
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
     this.#stepping.show(state);
@@ -202,10 +204,10 @@ export class Controls {
    * The button keeps its room and the focus while it has no use.
    * @param {State} state
    */
-  #showTakeBack({ language, takeBack, failed, game }) {
+  #showTakeBack({ language, takeBack, urgesTakeBack, failed, game }) {
     this.#takeBack.hidden = failed || takeBack === null || !!game?.level; // a dial begins again
     setAttributes(this.#takeBack, { "aria-disabled": takeBack ? null : "true" });
-    this.#takeBack.classList.toggle("urged", takeBack === "other-way");
+    this.#takeBack.classList.toggle("urged", urgesTakeBack);
     setText(this.#takeBack, word(language, takeBack || "take-back"));
   }
 

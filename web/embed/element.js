@@ -5,16 +5,27 @@ import { Bare } from "./bare.js";
 import { setAttributes, tagName } from "./basics.js";
 import { keyAttributes, keysOf } from "./place.js";
 import { listenToFrames, Player } from "./player.js";
-import { followReader, listenToProse } from "./prose.js";
+import { listenToProse } from "./prose.js";
 import { listenToReader } from "./reader.js";
+import { followReader, listenToReading } from "./reading.js";
 import { enrol, refresh, views, withdraw } from "./schedule.js";
 import { followNewAddress, followSharedGame } from "./shared-game.js";
-import { litStyle, styles } from "./styles.js";
+import { cuedStyle, litStyle, styles } from "./styles.js";
 import { listenToTerms, prepareTerms } from "./terms.js";
 import { watchMutations, watchPage } from "./theme.js";
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(styles);
+
+/**
+ * @param {string} name
+ * @param {string} standIn
+ * @param {string} style
+ */
+function lightingRules(name, standIn, style) {
+  const [own, other] = [name, standIn].map((word) => `[data-names~="${CSS.escape(word)}"]`);
+  return `.live ${own} { ${style} }${standIn && ` .live:not(:has(${own})) ${other} { ${style} }`}`;
+}
 
 export class Figure extends HTMLElement {
   static observedAttributes = [...keyAttributes, "set", "link", "src", "size", "caption", "stops",
@@ -23,11 +34,12 @@ export class Figure extends HTMLElement {
   /** @type {Bare | Player | null} */
   view = null;
   #lighting = new CSSStyleSheet();
+  #cueLighting = new CSSStyleSheet();
   #shadow = this.attachShadow({ mode: "open" });
 
   constructor() {
     super();
-    this.#shadow.adoptedStyleSheets = [sheet, this.#lighting];
+    this.#shadow.adoptedStyleSheets = [sheet, this.#cueLighting, this.#lighting];
   }
 
   get ready() { return this.view?.ready ?? false; }
@@ -41,10 +53,11 @@ export class Figure extends HTMLElement {
    * @param {string} name of the parts of its picture to light; empty for none
    * @param {string} [standIn] names those to light while the picture has none of these
    */
-  light(name, standIn = "") {
-    const [own, other] = [name, standIn].map((word) => `[data-names~="${CSS.escape(word)}"]`);
-    this.#lighting.replaceSync(name &&
-      `.live ${own} { ${litStyle} } .live:not(:has(${own})) ${other} { ${litStyle} }`);
+  light(name, standIn = "") { this.#lighting.replaceSync(name && lightingRules(name, standIn, litStyle)); }
+
+  /** @param {string[]} names of the parts that the paragraph that is being read speaks of */
+  lightSoftly(names) {
+    this.#cueLighting.replaceSync(names.map((name) => lightingRules(name, "", cuedStyle)).join(""));
   }
 
   get #kind() { return keysOf(this).get("ui") === "bare" ? Bare : Player; }
@@ -99,6 +112,7 @@ function define() {
   listenToFrames();
   listenToProse();
   listenToReader();
+  listenToReading();
   listenToTerms();
   watchPage(() => {
     refresh();

@@ -67,6 +67,16 @@
  * @property {boolean} [leaves] that is not the one at which it rests
  * @typedef {{stop: string, play?: Play}} From the stop at which a value is shown, and may play on
  *
+ * @typedef {object} Cue what a figure shows while one paragraph is being read
+ * @property {string} stop at which it comes to rest
+ * @property {string} from the stop at which its motion begins, or empty
+ * @property {string} choice the command that sets its control, or empty for the author's value
+ *
+ * @typedef {object} Way how an engine reaches a cue
+ * @property {string} choice the command of another value than it has, or empty
+ * @property {string} from the stop to which it jumps first, or empty
+ * @property {string} to the stop into which it then plays, or empty
+ *
  * @typedef {object} Engine
  * @property {SVGElement} svg
  * @property {(look: Look) => void} setLook
@@ -77,6 +87,9 @@
  * @property {() => void} previous plays a step backwards
  * @property {(position: number) => void} seek
  * @property {(line: string, toOutcome: boolean, from?: From) => void} choose
+ * @property {(way: Way) => void} playInto within three seconds, and without a rest on the way
+ * @property {(choice: string, report: Report) => void} returnTo a moment that it has reported. The
+ *   choice is empty if it still has that value
  * @property {(share: number, toOutcome: boolean) => void} [slide] which only the simulator can
  * @property {(lines: string[]) => void} [drag] likewise; a later call may replace its commands
  * @property {(line: string) => void} stepThrough opens the steps, closes them or follows one of their links

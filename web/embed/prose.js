@@ -1,18 +1,12 @@
-// Lets the text move the figures: links, buttons, and the paragraph that is being read. Nothing is
-// bound to an element, so text that the page adds later counts too.
+// Lets the links and buttons of the text move the figures. Nothing is bound to an element, so text
+// that the page adds later counts too.
 import { asideOf, unfold } from "./aside.js";
-import { reducedMotion, tagName, word } from "./basics.js";
-import { views } from "./schedule.js";
+import { figureByID, reducedMotion, tagName, word } from "./basics.js";
+import { askCueAround } from "./cues.js";
 
 /** @typedef {import("./element.js").Figure} Figure */
 
-const pressable = "a[href], button";
-
-/** @param {string} id */
-export function figureByID(id) {
-  const target = document.getElementById(id);
-  return /** @type {Figure | null} */ (target?.closest(tagName) ?? target?.querySelector(tagName) ?? null);
-}
+export const pressable = "a[href], button";
 
 const hasStop = (/** @type {Figure} */ figure, /** @type {string} */ stop) =>
   figure.view?.stops?.includes(stop) ?? true;
@@ -64,14 +58,19 @@ function press(event) {
     return nearest?.warn(word(nearest.language, "no-figure", { id: id ?? "" }));
   }
   unfold(figure);
-  figure.view.go(stop);
-  if (!figure.view.inView) {
-    figure.scrollIntoView({ block: "nearest", behavior: reducedMotion.matches ? "instant" : "smooth" });
-  }
+  if (!askCueAround(source, figure, stop)) figure.view.go(stop);
+  bringIntoView(figure);
 }
 
-/** @param {HTMLElement} paragraph */
-function figureLedBy(paragraph) {
+/** A pinned figure may show only its picture, and that is enough. */
+export function bringIntoView(/** @type {Figure} */ figure) {
+  const { view } = figure;
+  if (!view || view.inView || view.share > 0 && getComputedStyle(figure).position === "sticky") return;
+  figure.scrollIntoView({ block: "nearest", behavior: reducedMotion.matches ? "instant" : "smooth" });
+}
+
+/** @param {HTMLElement} paragraph which has data-moment */
+export function figureLedBy(paragraph) {
   const { figure: id, moment = "" } = paragraph.dataset;
   if (id) return figureByID(id);
   const first = /** @type {Figure | null | undefined} */
@@ -79,46 +78,4 @@ function figureLedBy(paragraph) {
   return first && hasStop(first, moment) ? first : figureFor(paragraph, moment);
 }
 
-/**
- * The middle of the viewport, or of the part that a sticky figure leaves to the text.
- * @param {Element} figure
- * @param {Element} paragraph
- */
-function readingLine(figure, paragraph) {
-  const text = paragraph.getBoundingClientRect();
-  for (let /** @type {Element | null} */ e = figure; e && !e.contains(paragraph); e = e.parentElement) {
-    if (!["sticky", "fixed"].includes(getComputedStyle(e).position)) continue;
-    const { left, right, top, bottom } = e.getBoundingClientRect();
-    if (right <= text.left || left >= text.right || bottom <= 0 || top >= innerHeight) break;
-    return top > innerHeight - bottom && text.top < bottom ? top / 2 : (bottom + innerHeight) / 2;
-  }
-  return innerHeight / 2;
-}
-
-/** @type {Set<Element>} the paragraphs that were on the line last time */
-let leading = new Set();
-let looking = false;
-
-/** A paragraph moves its figure when it reaches the line. */
-export function followReader() {
-  if (looking || !views.size) return;
-  looking = true;
-  requestAnimationFrame(() => {
-    const before = leading;
-    [looking, leading] = [false, new Set()];
-    for (const paragraph of document.querySelectorAll(`[data-moment]:not(${pressable})`)) {
-      const { top, bottom } = paragraph.getBoundingClientRect();
-      if (!(paragraph instanceof HTMLElement) || bottom <= 0 || top >= innerHeight) continue;
-      const figure = figureLedBy(paragraph);
-      const line = figure ? readingLine(figure, paragraph) : NaN;
-      if (!(top <= line && bottom >= line - 0.05 * innerHeight)) continue;
-      leading.add(paragraph);
-      if (!before.has(paragraph)) figure?.view?.go(paragraph.dataset.moment ?? "");
-    }
-  });
-}
-
-export function listenToProse() {
-  addEventListener("click", press, true);
-  addEventListener("scroll", followReader, { capture: true, passive: true });
-}
+export function listenToProse() { addEventListener("click", press, true); }

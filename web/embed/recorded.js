@@ -31,6 +31,7 @@ import { closeLine, openLine } from "./step-trail.js";
  * @property {number} rest that is left before it moves
  * @property {number} time of the last turn
  * @property {number} reported when it last was
+ * @property {number} [haste] is set on the way into a cue: how many times faster it moves, with no rests
  *
  * @typedef {object} RecordedOptions
  * @property {URL} url of the first take
@@ -45,6 +46,7 @@ import { closeLine, openLine } from "./step-trail.js";
 const formatVersion = 1;
 // In seconds.
 const [restLeast, turnMost, reportTime] = [0.7, 0.1, 0.1];
+const cueMost = 2.5; // as in viz/internal/player
 
 /** The command of a row in the diagram of steps. */
 const rowLine = /^steps to=(\d+)$/;
@@ -73,7 +75,7 @@ export class Recorded {
   /** The last frame whose changes have been applied. */ #applied = -1;
   /** @type {Playing | null} */ #playing = null;
   /** The file with the motion that the take on screen lacks, if it lacks any. */ #motion = "";
-  /** Counts the pauses, so that one cancels a play that waits for its motion. */ #pauses = 0;
+  /** Counts the pauses and plays, so that one cancels a play that waits for its motion. */ #pauses = 0;
   /** @type {{take: Take, frame: number} | null} what open steps cover */
   #covered = null;
   #closed = false;
@@ -232,6 +234,59 @@ export class Recorded {
     else playOn();
   }
 
+  /** Loads the whole takes that cues will play. A file that fails is reported when it is played. */
+  prepareCues(/** @type {string[]} */ choices) {
+    const positions = this.#control?.positions.filter(({ line }) => choices.includes(line)) ?? [];
+    return Promise.allSettled(positions.map(({ file }) => this.#load(file)));
+  }
+
+  /** @param {import("./engine.js").Way} way */
+  playInto({ choice, from, to }) {
+    const indexOf = (/** @type {string} */ stop) => Math.max(this.#stops.findIndex(({ id }) => id === stop), 0);
+    this.#withWholeTake(choice, () => {
+      if (from) this.#frame = this.#stops[indexOf(from)].frame;
+      const until = to ? this.#stops[indexOf(to)].frame : this.#frame;
+      const seconds = (until - this.#frame) / (this.#take?.rate ?? 1);
+      this.#run(until, 0, Math.max(seconds / cueMost, 1));
+    });
+  }
+
+  /**
+   * @param {string} choice
+   * @param {import("./engine.js").Report} report
+   */
+  returnTo(choice, { position }) { this.#withWholeTake(choice, () => this.seek(position)); }
+
+  /**
+   * Stands still until a value's take has arrived with its motion, and then goes on at the same
+   * position in it. Whatever the engine is asked meanwhile takes over.
+   * @param {string} choice or empty for the present value
+   * @param {() => void} then
+   */
+  #withWholeTake(choice, then) {
+    const positions = this.#control?.positions ?? [];
+    const at = choice ? positions.findIndex(({ line }) => line === choice) : this.#chosen;
+    const pauses = ++this.#pauses;
+    const isStale = () => this.#closed || pauses !== this.#pauses || at !== this.#chosen;
+    const stay = (/** @type {string} */ reason) => {
+      this.#chosen = this.#shown;
+      this.listener.refuseChoice(reason, positions[this.#shown]?.line ?? "");
+      this.#report();
+    };
+    this.#playing = null;
+    if (choice && at < 0) return stay(word(this.options.language, "no-value", { choice }));
+    this.#chosen = at;
+    this.#guard(this.#load(positions[at]?.file ?? "").then((take) => {
+      if (this.#closed || at !== this.#chosen || at === this.#shown && isStale()) return;
+      const position = this.#position;
+      this.#motion = "";
+      if (take !== this.#take) this.#use(take);
+      this.#frame = this.#frameAt(position);
+      if (isStale()) this.pause();
+      else then();
+    }, (error) => isStale() || stay(error.message)));
+  }
+
   /**
    * Shows another value's take, once it has arrived.
    * @param {string} line
@@ -317,8 +372,9 @@ export class Recorded {
 
   next() {
     if (this.#playing) {
-      const { until } = this.#playing;
-      this.#advance(Infinity);
+      const { until, haste } = this.#playing;
+      if (haste) this.#frame = until;
+      else this.#advance(Infinity);
       this.#run(until, this.#restAt(this.#stopIndex));
       return;
     }
@@ -356,13 +412,15 @@ export class Recorded {
   /**
    * @param {number} until a frame
    * @param {number} rest before it moves, in seconds
+   * @param {number} [haste]
    */
-  #run(until, rest) {
+  #run(until, rest, haste) {
     if (until <= this.#frame) {
       this.pause();
       return;
     }
-    this.#playing = { until, rest, time: NaN, reported: -Infinity };
+    this.#pauses++;
+    this.#playing = { until, rest, haste, time: NaN, reported: -Infinity };
     this.#requestTurn(this.#playing);
     this.#draw();
     this.#report();
@@ -383,9 +441,9 @@ export class Recorded {
     playing.rest -= elapsed;
     const isReversed = playing.until < this.#frame;
     if (isReversed) this.#frame = Math.max(this.#frame - elapsed * (this.#take?.rate ?? 0), playing.until);
-    const arrived = !isReversed && playing.rest <= 0 && this.#advance(elapsed);
+    const arrived = !isReversed && playing.rest <= 0 && this.#advance(elapsed * (playing.haste ?? 1));
     if (isReversed ? this.#frame <= playing.until : this.#frame >= playing.until) return this.pause();
-    if (arrived) playing.rest = this.#restAt(this.#stopIndex);
+    if (arrived && !playing.haste) playing.rest = this.#restAt(this.#stopIndex);
     this.#requestTurn(playing);
     this.#draw();
     if (arrived || playing.rest <= 0 && time - playing.reported >= reportTime) {

@@ -12,6 +12,7 @@ import { closeLine, openLine, StepTrail } from "./step-trail.js";
  * @property {boolean} isStepped it is nothing but the steps of a conversation, and waits at each
  * @property {boolean} namesStep it opens at one of those
  * @property {boolean} inBook it keeps its result back until the reader acts
+ * @property {boolean} playsThrough by itself it does not wait at its decisions
  * @property {boolean} reduced motion
  * @property {string} question the stop at which it asks one, or empty
  * @property {string[]} waits the stops at which the reader decides, as its markup has them
@@ -25,6 +26,16 @@ import { closeLine, openLine, StepTrail } from "./step-trail.js";
  * @property {string} hold
  * @property {{from: number, to: number} | null} visited
  *
+ * @typedef {import("./engine.js").Cue} Cue
+ *
+ * @typedef {object} Loan how its reader has left a figure that a paragraph now has
+ * @property {Report} status
+ * @property {string} choice
+ * @property {string} hold
+ * @property {{from: number, to: number}} visited
+ * @property {boolean} played
+ * @property {boolean} resumes it was playing, or waited to play on
+ *
  * @typedef {object} Figure what the rules need of the page
  * @property {() => Traits} traits
  * @property {() => string[] | null} stops which may be known before the first report
@@ -32,6 +43,7 @@ import { closeLine, openLine, StepTrail } from "./step-trail.js";
  * @property {() => boolean} isRecorded
  * @property {() => boolean} hasFailed
  * @property {() => boolean} isQuestionInView
+ * @property {() => boolean} awaitsSteps the reader has asked for them, and they are on their way
  * @property {(action: () => void) => void} whenReady runs an action as soon as the engine can
  * @property {() => void} askSimulator lets it take over from the recording, at the same moment
  * @property {(line: string, action: () => void) => void} whenAble runs an action once an engine can
@@ -64,6 +76,10 @@ export class Rules {
   /** It has come to the stop of its question. */ #reachedQuestion = false;
   /** The places of the control's axis between which the reader has been. */
   #visited = { from: Infinity, to: -Infinity };
+  /** @type {Loan | null} */ #loan = null;
+  /** @type {Cue | null} that of the paragraph that has it */ #cue = null;
+  /** @type {{cue: Cue | null, plays: boolean} | null} what the text has asked, and it has not done yet */
+  #due = null;
   #hold;
   #figure;
 
@@ -162,9 +178,10 @@ export class Rules {
 
   /** @returns {Memory | null} */
   get memory() {
-    const { figureStatus: status, choice } = this;
+    const { status, choice, hold, visited } = this.#loan ??
+      { status: this.figureStatus, choice: this.choice, hold: this.#hold, visited: this.found };
     return status && { status: { ...status, playing: false }, choice, usualChoice: this.#usualChoice,
-      hold: this.#hold, visited: this.found };
+      hold, visited: visited && visited.from <= visited.to ? visited : null };
   }
 
   /** The first engine then resumes from there. */
@@ -215,10 +232,19 @@ export class Rules {
 
   get #offersOtherWay() { return this.#touched && this.hasEnded && !!this.status?.control?.byMoves; }
 
+  /** It has played past its decisions for a reader who has made none, and who may now want to. */
+  get #isShownOff() { return !this.#touched && (this.isCued || this.#traits.playsThrough); }
+
+  /** Whether the button that takes back is what the figure now asks its reader to press. */
+  get urgesTakeBack() {
+    return this.#offersOtherWay || this.#isShownOff && this.#traits.playsThrough && this.hasEnded;
+  }
+
   /** "Or else?" skips the decisions without a choice. An older recording does not tell them apart. */
   get #takenBackTo() {
     const fork = this.status?.stops.findLastIndex(({ forks }) => forks) ?? -1;
-    return this.#offersOtherWay && fork >= 0 ? fork : Math.max(this.#lastDecision, 0);
+    if (this.#offersOtherWay && fork >= 0) return fork;
+    return Math.max(this.#isShownOff ? this.#firstDecision : this.#lastDecision, 0);
   }
 
   /** The text of the button that takes back: null without one, and empty while it cannot be used. */
@@ -282,7 +308,7 @@ export class Rules {
    * @param {boolean} isWatched false for the picture that it opens with, before it plays
    */
   #noteSeen({ position, control }, isWatched) {
-    this.#reachedQuestion ||= isWatched && position >= this.#indexOf(this.#traits.question);
+    this.#reachedQuestion ||= isWatched && !this.isCued && position >= this.#indexOf(this.#traits.question);
     if (!control?.handle || control.handle.form && !(isWatched && this.hasEnded)) return;
     const { places, share = 0 } = control.handle;
     const place = Math.round(placesOnAxis * (places[control.at] ?? share));
@@ -295,6 +321,10 @@ export class Rules {
    */
   follow({ seen, inView }) {
     if (this.#traits.isTask || this.showsSteps) return;
+    if (this.#due || this.isCued) {
+      this.#takeCue(seen);
+      return;
+    }
     const resumes = this.#interrupted;
     if (this.status?.playing && !seen) {
       this.#interrupted = true;
@@ -302,10 +332,86 @@ export class Rules {
     } else if (seen && inView && (resumes || !this.played && !this.#traits.reduced)) {
       this.played = true;
       this.#interrupted = false;
-      this.#play({ fromStart: !resumes, waits: !resumes || this.#waits });
+      this.#play({ fromStart: !resumes, waits: resumes ? this.#waits : !this.#traits.playsThrough });
     } else if (seen && inView && this.#isHeld && !this.#figure.isQuestionInView()) {
       this.#play({ waits: true });
     }
+  }
+
+  /** Whether a paragraph has it, and not its reader. */
+  get isCued() { return !!this.#loan; }
+
+  /**
+   * Notes the paragraph that is being read. The figure follows as soon as it can, and only the latest.
+   * @param {Cue | null} cue null above the first one, where the figure is its reader's
+   * @param {boolean} plays false if the reader has gone back, and has seen it come about
+   */
+  noteCue(cue, plays) {
+    const { isMachine, isTask, isStepped } = this.#traits;
+    if (isMachine || isTask || isStepped) return;
+    this.#due = cue || this.isCued ? { cue, plays } : null;
+  }
+
+  /** @param {Cue} cue which the reader has asked for, so that it even closes the steps */
+  askCue(cue) {
+    if (!this.#closesStepsFor(() => this.askCue(cue))) this.noteCue(cue, true);
+  }
+
+  #takeCue(/** @type {boolean} */ seen) {
+    const { status } = this;
+    if (!this.#due || !status || this.#figure.awaitsSteps()) return;
+    const { cue, plays } = this.#due;
+    this.#due = null;
+    this.#cue = cue;
+    if (!cue) {
+      this.#giveBack();
+      return;
+    }
+    this.#loan ??= { status: { ...status }, choice: this.choice, hold: this.#hold, visited: this.#visited,
+      played: this.played, resumes: status.playing || this.#interrupted };
+    const way = this.#wayInto(cue, plays && seen && !this.#traits.reduced);
+    this.played = true;
+    this.#interrupted = false;
+    this.#hold = "";
+    this.choice = cue.choice || this.#usualChoice;
+    this.#engine?.playInto(way);
+  }
+
+  /** The command of a value, unless the figure has it or is getting it. */
+  #changeTo(/** @type {string} */ choice) {
+    const wanted = choice || this.#usualChoice;
+    return wanted === (this.choice || this.#usualChoice) ? "" : wanted;
+  }
+
+  /**
+   * It goes on from where it is, if that lies on the cue's way. Otherwise it begins at the cue's start,
+   * or at the stop before.
+   * @param {Cue} cue
+   * @param {boolean} plays
+   * @returns {import("./engine.js").Way}
+   */
+  #wayInto({ stop, from, choice: wanted }, plays) {
+    const choice = this.#changeTo(wanted);
+    const target = this.#indexOf(stop);
+    const start = from || this.#figure.stops()?.[target - 1] || stop;
+    const isThere = !choice && this.position === target;
+    const isOnWay = !choice && this.position < target && this.position >= this.#indexOf(from);
+    if (!plays || isThere || start === stop) return { choice, from: stop, to: "" };
+    return { choice, from: isOnWay ? "" : start, to: stop };
+  }
+
+  #giveBack() {
+    const loan = this.#loan;
+    if (!loan) return;
+    const choice = this.#changeTo(loan.choice);
+    this.#loan = null;
+    this.choice = loan.choice;
+    this.played = loan.played;
+    this.#hold = loan.hold;
+    this.#visited = loan.visited;
+    this.#interrupted = loan.resumes;
+    this.status = { ...loan.status, playing: false };
+    this.#engine?.returnTo(choice, loan.status);
   }
 
   get #restsAtQuestion() {
@@ -317,6 +423,7 @@ export class Rules {
 
   /** The next engine goes on with what the last one was playing. */
   engineClosed() {
+    if (this.isCued) this.#due ??= { cue: this.#cue, plays: false };
     if (!this.status?.playing) return;
     this.status.playing = false;
     this.#interrupted ||= !this.showsSteps;
@@ -349,6 +456,7 @@ export class Rules {
       this.played = this.#touched = true;
       this.#interrupted = false;
       this.#hold = "";
+      this.#loan = this.#due = null;
     }
     this.#figure.whenReady(action);
   }
@@ -457,7 +565,8 @@ export class Rules {
   takeBack() {
     const { isMachine, reduced } = this.#traits;
     if (!isMachine) {
-      this.act(() => this.#seek(this.#takenBackTo));
+      const decision = this.#takenBackTo;
+      this.act(() => this.#seek(decision));
     } else if (this.#figure.isRecorded() && !this.#hasCards) {
       this.act(() => reduced ? this.#seek(0) : this.#play({ fromStart: true }));
     } else {

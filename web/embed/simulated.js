@@ -1,6 +1,6 @@
 // Plays a bare figure that no recording covers, in the page's simulator.
 import { Shapes } from "../js/shapes.js";
-import { choiceLines, playLines, positionLine, seekLine, slideLines } from "./commands.js";
+import { choiceLines, playLines, positionLine, returnLines, seekLine, slideLines, wayLines } from "./commands.js";
 import { loadFonts } from "./fonts.js";
 import { hex } from "./theme.js";
 
@@ -173,6 +173,12 @@ export class Simulated {
     this.#nextSlide = null;
     this.run(...choiceLines(...choice));
   }
+
+  /** @param {import("./engine.js").Way} way */
+  playInto(way) { this.run(...wayLines(way)); }
+
+  /** @param {Parameters<typeof returnLines>} moment */
+  returnTo(...moment) { this.run(...returnLines(...moment)); }
 
   close() {
     this.#closed = true;

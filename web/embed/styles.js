@@ -3,6 +3,9 @@
 /** The place of a part that the prose points at. figure.css lights the words in the same colour. */
 export const litStyle = "fill: #f0a0201f; stroke: #e8930c; stroke-width: 3.5px; rx: 9px;";
 
+/** The same for the terms of the paragraph that is being read, which stay lit for longer. */
+export const cuedStyle = "stroke: #e8930c; stroke-width: 2px; rx: 9px;";
+
 export const styles = `
 :host { display: block; position: relative; }
 :host([hidden]), [hidden] { display: none !important; }
@@ -46,8 +49,8 @@ export const styles = `
   text-align: center; }
 :host([machine]) .line, .machine .line { -webkit-line-clamp: 3; height: 63px; }
 @media (max-width: 520px) { .line { -webkit-line-clamp: 3; height: 63px; } }
-.line[data-cue] { overflow: visible; -webkit-line-clamp: 3; }
-.line[data-cue]::before { content: attr(data-cue) " "; font-weight: 600; }
+.line[data-pointer] { overflow: visible; -webkit-line-clamp: 3; }
+.line[data-pointer]::before { content: attr(data-pointer) " "; font-weight: 600; }
 .ahead { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 12px; background: none; }
 .announced, .steps.folded { position: absolute; width: 1px; height: 1px; margin: 0; overflow: hidden;
   clip-path: inset(50%); }

@@ -1,8 +1,9 @@
 // Ties the words of the prose to the parts of a picture: pointing at either lights both.
 // internal/publish/article writes the words' elements, and internal/ui/vector the parts' places.
 import { figuresAround, unfold } from "./aside.js";
-import { reducedMotion, setAttributes, tagName } from "./basics.js";
-import { figureByID } from "./prose.js";
+import { figureByID, setAttributes, tagName } from "./basics.js";
+import { askCueAround } from "./cues.js";
+import { bringIntoView } from "./prose.js";
 
 /** @typedef {import("./element.js").Figure} Figure */
 
@@ -44,6 +45,16 @@ function light(figure, name = "") {
   const own = allTerms().filter((term) => lit && term.dataset.object === name && figureOf(term) === figure);
   lit?.figure.light(name, own[0]?.dataset.standIn);
   for (const term of allTerms()) term.toggleAttribute("data-lit", own.includes(term));
+}
+
+/**
+ * Lights what a paragraph speaks of, for as long as it has the figure. figure.css lights its words.
+ * @param {Element | null} paragraph
+ * @param {Figure} figure
+ */
+export function lightTermsOf(paragraph, figure) {
+  const terms = /** @type {HTMLElement[]} */ ([...paragraph?.querySelectorAll(termSelector) ?? []]);
+  figure.lightSoftly(terms.filter((term) => figureOf(term) === figure).map((term) => term.dataset.object ?? ""));
 }
 
 /**
@@ -111,13 +122,10 @@ function press(term) {
   unfold(figure);
   const isDrawn = figure.shadowRoot?.querySelector(`.live [data-names~="${CSS.escape(object)}"]`);
   const stop = at ?? (isDrawn && isInUse(figure) ? "" : drawnAt);
-  if (stop) {
-    movedBy.set(figure, "term");
-    figure.view?.go(stop);
-  }
-  if (figure.view?.inView === false) {
-    figure.scrollIntoView({ block: "nearest", behavior: reducedMotion.matches ? "instant" : "smooth" });
-  }
+  const isCued = askCueAround(term, figure, at);
+  if (stop || isCued) movedBy.set(figure, "term");
+  if (stop && !isCued) figure.view?.go(stop);
+  bringIntoView(figure);
 }
 
 /** Lets the keyboard reach the terms, also those that the page has added since. */

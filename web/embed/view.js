@@ -102,6 +102,23 @@ export class View {
   /** Downloads what the reader may ask for next. It never rejects. */
   async prepare() {}
 
+  /** @param {string} _stop */
+  go(_stop) {}
+
+  /** @param {import("./engine.js").Cue[]} _cues all of its own */
+  expectCues(_cues) {}
+
+  /**
+   * @param {import("./engine.js").Cue | null} cue of the paragraph that is being read
+   * @param {boolean} _plays
+   */
+  followCue(cue, _plays) {
+    if (cue) this.go(cue.stop);
+  }
+
+  /** @param {import("./engine.js").Cue} cue */
+  askCue(cue) { this.go(cue.stop); }
+
   start() { this.running = true; }
 
   stop() { this.running = this.ready = false; }

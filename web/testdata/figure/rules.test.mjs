@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { choiceLines, playLines, positionLine, slideLines } from "../../embed/commands.js";
+import { choiceLines, playLines, positionLine, returnLines, slideLines, wayLines } from "../../embed/commands.js";
 import { Rules } from "../../embed/rules.js";
 import "./announcer.test.mjs"; // the rules that the window does not have
 
@@ -34,6 +34,8 @@ function open(traits, run) {
     seek: (position) => run(positionLine(first, position)),
     choose: (...choice) => run(...choiceLines(...choice)),
     slide: (...drag) => run(...slideLines(...drag)),
+    playInto: (way) => run(...wayLines(way)),
+    returnTo: (...moment) => run(...returnLines(...moment)),
     drag: (lines) => run(...lines),
     move: ({ line }) => run(line),
     stepThrough: run,
@@ -43,11 +45,13 @@ function open(traits, run) {
   };
   const rules = new Rules({
     traits: () => ({ isScene: traits.scene, isMachine: traits.machine, isTask: traits.task,
-      isStepped: traits.steps, inBook: traits.book, reduced: traits.reduced, question: traits.asks, typed: "n" }),
+      isStepped: traits.steps, inBook: traits.book, playsThrough: traits.through,
+      reduced: traits.reduced, question: traits.asks, typed: "n" }),
     stops: () => first.stops.map(({ id }) => id),
     engine: () => engine,
     isRecorded: () => false,
     isQuestionInView: () => !traits.below,
+    awaitsSteps: () => false,
     hasFailed: () => false,
     whenReady: (action) => action(),
     whenAble: (_, action) => action(),
@@ -61,6 +65,19 @@ function open(traits, run) {
   return rules;
 }
 
+/** Reads "b>d n=3". */
+function cueOf(text) {
+  const [range, value] = text.split(" ");
+  const [stop, from = ""] = range.split(">").reverse();
+  return { stop, from, choice: value ? `set ${value}` : "" };
+}
+
+/** Does something to the rules, and lets the page bring the figure up to date. */
+const inView = (rules, change) => (argument) => {
+  change(argument);
+  rules.follow({ seen: true, inView: true });
+};
+
 const actionsOf = (rules, run, traits) => ({
   "": ignore,
   arrive: () => rules.follow({ seen: true, inView: true }),
@@ -70,7 +87,12 @@ const actionsOf = (rules, run, traits) => ({
   show: () => rules.playOn(true),
   tab: () => rules.hasMovesAhead && rules.goToFirstMove(),
   line: () => run(rules.lineWith((stop) => stop === traits.silent ? "" : stop)),
-  cue: () => rules.pointsToQuestion && run("question-below"),
+  read: inView(rules, (cue) => rules.noteCue(cueOf(cue), true)),
+  reread: inView(rules, (cue) => rules.noteCue(cueOf(cue), false)),
+  "read-invitation": inView(rules, () => rules.noteCue(null, false)),
+  "press-term": inView(rules, (cue) => rules.askCue(cueOf(cue))),
+  urged: () => rules.urgesTakeBack && run("urged"),
+  pointer: () => rules.pointsToQuestion && run("question-below"),
   steps: () => rules.toggleSteps(),
   question: () => rules.showsQuestion && run("shown"),
   verdict: () => rules.hasEnded && run("due"),

@@ -1,0 +1,129 @@
+// Finds the paragraph that is being read, and lets it move its figure: the last one that has come up
+// to the reading line. Nothing is bound to an element, so text that the page adds later counts too.
+import { cueOf, cueSelector, figureCuedBy, paragraphOf } from "./cues.js";
+import { figureLedBy, pressable } from "./prose.js";
+import { views } from "./schedule.js";
+import { lightTermsOf } from "./terms.js";
+
+/** @typedef {import("./element.js").Figure} Figure */
+
+/** An element with data-moment is a cue that names only a stop, and counts as the reader's own press. */
+const markSelector = `${cueSelector}, [data-moment]:not(${pressable})`;
+
+/** How far under a picture that is pinned above the text a cue's paragraph takes over, in pixels. */
+const underPicture = 70;
+
+/** In milliseconds. A paragraph that is passed in less time is not shown. */
+const dwellTime = 90;
+
+/**
+ * The middle of the viewport, or a line in the part of it that a sticky figure leaves to the text.
+ * @param {Element} figure
+ * @param {Element} paragraph
+ */
+function readingLine(figure, paragraph) {
+  const text = paragraph.getBoundingClientRect();
+  const hasCue = !paragraph.hasAttribute("data-moment");
+  for (let /** @type {Element | null} */ e = figure; e && !e.contains(paragraph); e = e.parentElement) {
+    const style = getComputedStyle(e);
+    if (!["sticky", "fixed"].includes(style.position)) continue;
+    const { left, right, top, bottom, height } = e.getBoundingClientRect();
+    if (right <= text.left || left >= text.right) break;
+    // Until it has stuck, the figure is lower, and the paragraph after it would always be on the line.
+    if (hasCue && style.top !== "auto") return parseFloat(style.top) + height + underPicture;
+    if (bottom <= 0 || top >= innerHeight) break;
+    return top > innerHeight - bottom && text.top < bottom ? top / 2 : (bottom + innerHeight) / 2;
+  }
+  return innerHeight / 2;
+}
+
+/** @returns {Map<Figure, HTMLElement[]>} the marks of each figure, from the top */
+function marksByFigure() {
+  const found = new Map();
+  for (const mark of document.querySelectorAll(markSelector)) {
+    if (!(mark instanceof HTMLElement) || mark.closest("details:not([open]) > :not(summary)")) continue;
+    if (!mark.getClientRects().length && !paragraphOf(mark).getClientRects().length) continue;
+    const figure = mark.matches(cueSelector) ? figureCuedBy(mark) : figureLedBy(mark);
+    if (figure?.view) found.set(figure, [...found.get(figure) ?? [], mark]);
+  }
+  return found;
+}
+
+/**
+ * @param {Figure} figure
+ * @param {HTMLElement[]} marks
+ * @returns {HTMLElement | null} null above the first one, and where the page has turned its cues off
+ */
+function markReached(figure, marks) {
+  if (figure.closest(`[data-highwater-cues="off"]`)) return null;
+  const paragraphs = marks.map((mark) => mark.matches(cueSelector) ? paragraphOf(mark) : mark);
+  const line = readingLine(figure, paragraphs[0]);
+  return marks.findLast((_, i) => paragraphs[i].getBoundingClientRect().top <= line) ?? null;
+}
+
+/** @type {WeakMap<object, HTMLElement | null>} the mark that the view of each figure has been told of */
+const followed = new WeakMap();
+
+/** @type {Map<Figure, {mark: HTMLElement | null, timer: number}>} marks that have only just been reached */
+const arriving = new Map();
+
+/**
+ * @param {Figure} figure
+ * @param {HTMLElement | null} mark
+ */
+function follow(figure, mark) {
+  const { view } = figure;
+  if (!view) return;
+  const before = followed.get(view);
+  followed.set(view, mark);
+  if (before) paragraphOf(before).removeAttribute("data-cued");
+  if (mark && !mark.matches(cueSelector)) {
+    const { bottom, top } = mark.getBoundingClientRect();
+    if (bottom > 0 && top < innerHeight) view.go(mark.dataset.moment ?? "");
+    return;
+  }
+  const goesBack = !!mark && !!before && !!(before.compareDocumentPosition(mark) & Node.DOCUMENT_POSITION_PRECEDING);
+  if (mark) paragraphOf(mark).setAttribute("data-cued", "");
+  view.followCue(mark && cueOf(mark), !goesBack);
+  lightTermsOf(mark && paragraphOf(mark), figure);
+}
+
+/**
+ * @param {Figure} figure
+ * @param {HTMLElement[]} marks
+ */
+function look(figure, marks) {
+  const { view } = figure;
+  if (!view) return;
+  if (!followed.has(view)) {
+    followed.set(view, null);
+    view.expectCues(marks.filter((mark) => mark.matches(cueSelector)).map(cueOf));
+  }
+  const mark = markReached(figure, marks);
+  const earlier = arriving.get(figure);
+  if (earlier && earlier.mark === mark) return;
+  clearTimeout(earlier?.timer);
+  arriving.delete(figure);
+  if (mark === followed.get(view)) return;
+  arriving.set(figure, { mark, timer: window.setTimeout(() => {
+    arriving.delete(figure);
+    follow(figure, mark);
+  }, dwellTime) });
+}
+
+let isLooking = false;
+
+export function followReader() {
+  if (isLooking || !views.size) return;
+  isLooking = true;
+  requestAnimationFrame(() => {
+    isLooking = false;
+    for (const [figure, marks] of marksByFigure()) look(figure, marks);
+  });
+}
+
+export function listenToReading() {
+  for (const type of ["scroll", "resize", "toggle"]) {
+    addEventListener(type, followReader, { capture: true, passive: true });
+  }
+}
