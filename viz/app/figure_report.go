@@ -20,7 +20,8 @@ func (s *Session) FigureReport() bare.Report {
 	report := bare.Report{Lesson: r.Lesson.ID, Title: s.title(), Step: p.Told(), Beat: p.Beat,
 		Playing: p.Moving(), Caption: s.caption(), Link: s.Link(), Own: s.forkInfo() != nil,
 		Endless: r.Live(), Offer: bare.Offer{Moves: s.output.moves, Machine: s.machineReport()},
-		Lang: string(s.lang), Theme: s.display.theme, IsBare: s.figure.IsBare()}
+		Lang: string(s.lang), Theme: s.display.theme, IsBare: s.figure.IsBare(),
+		ControlsFrom: s.output.controlsFrom}
 	if s.isSteppedFigure() {
 		s.reportSteps(&report)
 		return report
@@ -98,7 +99,7 @@ func (s *Session) controlReport(p *lesson.Param, still string) *bare.Control {
 
 // noteMoves remembers where a frame has drawn its moves.
 func (s *Session) noteMoves(in *view.Input, f *draw.Frame) {
-	s.output.moves = nil
+	s.output.moves, s.output.controlsFrom = nil, in.Room.ControlsFrom
 	for _, m := range in.Moves {
 		move := bare.Move{Line: m.Line, Name: m.Name, Choice: m.Choice, Setting: m.Setting != "",
 			Chosen: m.Chosen, Unavailable: m.Quiet}

@@ -18,6 +18,8 @@ type output struct {
 	moves       []bare.Move
 	board       bare.Board
 	stage       staging
+	// controlsFrom is that of the last frame's view.Room.
+	controlsFrom float32
 
 	status Status
 	fresh  bool // status is up to date

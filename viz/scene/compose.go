@@ -43,6 +43,7 @@ func staged(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 		in.Dropped = append(in.Dropped, "time")
 	}
 	st.rows.Table[1:].Draw(moment{k, in, area.H}, st.below)
+	in.Room.ControlsFrom = st.controlsFrom()
 	if in.Steps != nil {
 		in.Steps.EndsAt(k, max(st.foot, start.extent(k.Frame).Bottom()))
 	}

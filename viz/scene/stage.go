@@ -191,6 +191,17 @@ func stageRows(in *view.Input, area draw.Box, r reserve) fit.Table[moment] {
 	return rows
 }
 
+// controlsFrom is the lower edge of all that a stage tells: its screen, and any row of outcomes.
+func (st *stage) controlsFrom() float32 {
+	if outcome := st.rows.Table[1:].Row("outcome", st.below); !outcome.Empty() {
+		return outcome.Bottom()
+	}
+	if st.moveRow > 0 { // the glow of a button reaches out of its row
+		return st.below.Y - calloutMargin
+	}
+	return st.below.Y
+}
+
 func outcomeHeight(in *view.Input, width float32) (height float32) {
 	list := looseOutcomes(in)
 	width = (width-2*outcomeMargin)/float32(len(list)) - 2*outcomeGap

@@ -15,6 +15,8 @@ type Room struct {
 	Outcome draw.Box
 	// Rail is where the axis of a slider was drawn; empty if there is none.
 	Rail draw.Box
+	// ControlsFrom is the height under which the stage has only buttons and strips, or 0.
+	ControlsFrom float32
 }
 
 // Placement is where a picture stands on its stage.

@@ -25,6 +25,8 @@ type still struct {
 	name          string // relative to the root of the assets
 	media         string // when a browser chooses it; empty for the last one
 	width, height float32
+	// controlsFrom is where only buttons and strips follow, which a page may cover; 0 if none do.
+	controlsFrom float32
 }
 
 // drawing is the slow part of a figure. Figures may share one, so it is never changed.
@@ -192,7 +194,8 @@ func (f *Figure) drawStill(s *app.Session, width float32, theme string, light bo
 	}
 	name := hashedName("figures", f.Lesson, ".svg", out.Bytes())
 	f.files[name] = out.Bytes()
-	return still{name: name, width: o.Width, height: o.Height}, nil
+	return still{name: name, width: o.Width, height: o.Height,
+		controlsFrom: s.FigureReport().ControlsFrom}, nil
 }
 
 func figureHeight(s *app.Session, width float32) float32 {

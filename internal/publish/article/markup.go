@@ -213,12 +213,13 @@ func precedesListItem(n ast.Node) bool {
 }
 
 // Element returns the figure for a page that loads embed.js and figure.css itself.
-func (f *Figure) Element(root string) string { return f.figure(page{root: root}) }
+func (f *Figure) Element(root string) string { return f.figure(page{root: root, pins: true}) }
 
 // page is what a figure's markup depends on.
 type page struct {
 	root, site string
 	jsx        bool
+	pins       bool // the page may keep the picture in view without its controls
 	first      bool // the figure brings the style sheet and the script
 }
 
@@ -290,6 +291,9 @@ func (f *Figure) figure(p page) string {
 			b.WriteString(`<img loading="lazy"`)
 			attribute("src", root+s.name)
 			attribute("alt", f.Alt)
+		}
+		if p.pins && s.controlsFrom > 0 {
+			fmt.Fprintf(&b, ` data-controls-from="%.0f"`, s.controlsFrom)
 		}
 		fmt.Fprintf(&b, ` width="%.0f" height="%.0f"%s`, s.width, s.height, p.voidEnd())
 	}

@@ -24,6 +24,9 @@ type Report struct {
 	// A page knows these. IsBare is false for a session that shows a whole lesson.
 	Lang, Theme string `json:"-"`
 	IsBare      bool   `json:"-"`
+	// ControlsFrom is how much of the last frame's height, in points, tells its story without the
+	// buttons and strips below. It is 0 if all of it does.
+	ControlsFrom float32 `json:"-"`
 }
 
 // Offer is what the last frame lets the reader do.
