@@ -477,7 +477,9 @@ export class Bare extends View {
    * @param {boolean} plays
    */
   followCue(cue, plays) {
-    const missing = cue && [cue.stop, cue.from].find((stop) => stop && this.stops?.includes(stop) === false);
+    // Another value may have other stops, which are known only when its take has arrived.
+    const usual = cue?.choice ? undefined : this.element.getAttribute("stops")?.match(/[^\s,]+/g) ?? this.stops;
+    const missing = cue && [cue.stop, cue.from].find((stop) => stop && usual?.includes(stop) === false);
     if (missing) return this.refuse(missing);
     const awaitsSimulator = this.#asked && !this.ready && !!this.still.folder && !this.#isMachine;
     if (cue && awaitsSimulator) this.#returnToRecording();

@@ -48,9 +48,9 @@ export function layOut({ still: { own, site }, box }, height, { layers, under })
   if (site) Object.assign(site.style, { maxHeight: height ? px(height) : "", objectFit: "contain" });
   if (!own) return;
   // Offsets, unlike client rectangles, ignore the scale of a slide.
-  const [left, top, width] = [own.offsetLeft - box.offsetLeft, own.offsetTop, own.offsetWidth];
+  const [left, top, width] = [own.offsetLeft - box.offsetLeft, own.offsetTop - box.offsetTop, own.offsetWidth];
   for (const { style } of layers) {
-    Object.assign(style, { left: px(own.offsetLeft), top: px(top), width: px(width),
+    Object.assign(style, { left: px(left), top: px(top), width: px(width),
       height: px(own.offsetHeight) });
   }
   Object.assign(under.style, { marginLeft: px(left), maxWidth: px(width) });

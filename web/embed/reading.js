@@ -49,6 +49,20 @@ function marksByFigure() {
   return found;
 }
 
+/** @returns {Element | null} what follows a paragraph, even outside its parent */
+const blockAfter = (/** @type {Element | null} */ node) =>
+  node && (node.nextElementSibling ?? blockAfter(node.parentElement));
+
+/**
+ * Whether the reader has gone on from a cue to text that has none.
+ * @param {Figure} figure
+ * @param {HTMLElement | null} mark the last one reached
+ */
+function hasPassed(figure, mark) {
+  const next = mark?.matches(cueSelector) ? blockAfter(paragraphOf(mark)) : null;
+  return !!next && next.getBoundingClientRect().top <= readingLine(figure, next);
+}
+
 /**
  * @param {Figure} figure
  * @param {HTMLElement[]} marks
@@ -100,6 +114,7 @@ function look(figure, marks) {
     view.expectCues(marks.filter((mark) => mark.matches(cueSelector)).map(cueOf));
   }
   const mark = markReached(figure, marks);
+  figure.toggleAttribute("data-passed", hasPassed(figure, mark));
   const earlier = arriving.get(figure);
   if (earlier && earlier.mark === mark) return;
   clearTimeout(earlier?.timer);

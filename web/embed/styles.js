@@ -23,9 +23,10 @@ export const styles = `
 .player > .message { position: absolute; z-index: 1; inset: 8px 8px auto; }
 .player:not([data-still]) { min-height: 120px; }
 
+.bare { position: relative; }
 .bare:not([data-still], .sized) { min-height: 240px; }
 .bare:not([data-still], .sized):has(.message:not(:empty)) { min-height: 0; }
-.sized { position: relative; height: var(--height); }
+.sized { height: var(--height); }
 .live { position: absolute; inset: 0; opacity: 0; pointer-events: none; }
 .bare:not(.drawn) .live { visibility: hidden; }
 .moving { cursor: pointer; touch-action: manipulation; user-select: none; -webkit-user-select: none;

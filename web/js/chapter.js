@@ -3,6 +3,7 @@ import { fetchFigures } from "./awaited.js";
 import { wireEnding } from "./ending.js";
 import { wireLessonLinks } from "./lesson-links.js";
 import { countText, scenesOf } from "./marks.js";
+import { wirePinning } from "./pinning.js";
 import { leaveAt, readScenes, recordScene } from "./progress.js";
 import { keepReadingPlace, readingLine } from "./reading-place.js";
 import { wireSource } from "./snippet.js";
@@ -15,7 +16,7 @@ const contents = /** @type {HTMLDetailsElement} */ (all("#contents details")[0])
 const [summary] = all("#contents summary span");
 const items = all("#contents li");
 const headings = all("article :is(h1, h2):not(.highwater-aside *)");
-const besideText = matchMedia("(min-width: 1200px)"); // as in chapter.css
+const besideText = matchMedia("(min-width: 1800px)"); // as in chapter.css
 
 // A scene has been read once half of it has been in view for so many milliseconds.
 const readingTime = 2000;
@@ -55,6 +56,7 @@ const inView = new IntersectionObserver((entries) => {
 function wireScene(scene) {
   if (scene.id === "ending") wireEnding(scene);
   else wireSource(scene);
+  wirePinning(scene);
   if (scene.dataset.scene) inView.observe(scene.querySelector("highwater-figure") ?? scene);
 }
 

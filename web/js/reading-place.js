@@ -16,9 +16,9 @@ const root = document.documentElement;
 
 const blocks = ":is(h1, h2, h3, p, li, tr, pre, fieldset, highwater-figure):not(highwater-figure *)";
 
-/** A browser may lay out the text of a closed fold. */
-const isShown = (/** @type {Element} */ block) =>
-  block.getClientRects().length > 0 && !block.closest("details:not([open]) > :not(summary)");
+/** A browser may lay out the text of a closed fold. A figure under a cue stands still, and marks no place. */
+const isShown = (/** @type {Element} */ block) => block.getClientRects().length > 0 &&
+  !block.closest("details:not([open]) > :not(summary), .passage:has([data-cued]) highwater-figure");
 
 /** @param {Element} block */
 function isMostlyInView(block) {

@@ -1,0 +1,104 @@
+// Decides where each passage keeps its scene in view: beside the text, above it, or nowhere.
+// css/passage.css does the rest.
+
+const besideText = matchMedia("screen and (min-width: 1100px) and (min-height: 560px)"); // as in passage.css
+
+/** The lines of text that must stay readable under a picture, and those at which it keeps its strip. */
+const linesLeast = 10, linesAmple = 13;
+/** A smaller picture has labels that cannot be read. */
+const scaleLeast = 0.8;
+/** In pixels: the contents' bar, and the air around a picture. */
+const barHeight = 38, airAbove = 8, airBeside = 24;
+const figureWidthMost = 720;
+
+/**
+ * @typedef {object} Picture in its own points
+ * @property {number} width
+ * @property {number} height
+ * @property {number} told the height without the buttons and strips at its foot
+ */
+
+/**
+ * The still that the browser has chosen.
+ * @param {Element} figure
+ * @returns {Picture | null}
+ */
+function pictureOf(figure) {
+  const still = [...figure.querySelectorAll("source")].find(({ media }) => matchMedia(media).matches) ??
+    figure.querySelector("img");
+  const [width, height, told] = ["width", "height", "data-controls-from"].map((name) => Number(still?.getAttribute(name)));
+  return width && height ? { width, height, told: told || height } : null;
+}
+
+/**
+ * @typedef {object} Pin
+ * @property {"beside" | "above"} place
+ * @property {number} scale of the picture
+ * @property {number} kept how much of the picture's height stays in view, in points
+ */
+
+/**
+ * @param {Picture} picture
+ * @param {{width: number, height: number, line: number, rows: number}} room in pixels, with the height
+ *   of a line of text and that of the figure's rows under its picture
+ * @returns {Pin | null} null if the picture would leave too little to the text
+ */
+function choosePin({ width, height, told }, room) {
+  const usual = Math.min(room.width, figureWidthMost) / width;
+  if (besideText.matches) {
+    const fitting = (room.height - barHeight - airBeside - room.rows) / height;
+    return { place: "beside", scale: Math.min(usual, fitting), kept: height };
+  }
+  const heightOver = (/** @type {number} */ lines) => room.height - barHeight - airAbove - lines * room.line;
+  if (height * usual <= heightOver(linesAmple)) return { place: "above", scale: usual, kept: height };
+  const scale = Math.min(usual, heightOver(linesLeast) / told);
+  return scale >= Math.min(usual, scaleLeast) ? { place: "above", scale, kept: told } : null;
+}
+
+/** @param {HTMLElement} figure */
+function pin(figure) {
+  const passage = /** @type {HTMLElement} */ (figure.closest(".passage"));
+  const picture = pictureOf(figure), image = figure.querySelector("img");
+  if (!picture || !image || !figure.offsetWidth || figure.hasAttribute("data-steps")) return;
+  const rows = figure.offsetHeight - image.offsetHeight;
+  // The root's height, unlike the window's, stays the same when a phone's own bar comes and goes.
+  const room = { width: figure.offsetWidth, height: document.documentElement.clientHeight, rows,
+    line: parseFloat(getComputedStyle(passage).lineHeight) };
+  const chosen = passage.querySelector("[data-cue]") ? choosePin(picture, room) : null;
+  passage.setAttribute("data-highwater-cues", chosen ? "on" : "off");
+  if (!chosen) {
+    delete passage.dataset.pin;
+    return;
+  }
+  const { place, scale, kept } = chosen;
+  const covered = (picture.height - kept) * scale;
+  const lengths = { fitted: picture.width * scale, kept: kept * scale, covered, leaving: covered + rows };
+  passage.dataset.pin = place;
+  for (const [name, length] of Object.entries(lengths)) passage.style.setProperty(`--${name}`, `${Math.floor(length)}px`);
+}
+
+/** The keyboard must not land on a button that has slid away. */
+function uncoverFocus(/** @type {HTMLElement} */ figure) {
+  const isCovered = figure.closest(`[data-pin="above"]`) && figure.getBoundingClientRect().top < barHeight - 1;
+  if (!isCovered || !figure.shadowRoot?.querySelector(":focus-visible")) return;
+  figure.style.position = "relative";
+  figure.style.top = "0";
+  figure.scrollIntoView({ block: "start", behavior: "instant" });
+  figure.style.position = figure.style.top = "";
+}
+
+const pinAll = () => document.querySelectorAll(".passage highwater-figure")
+  .forEach((figure) => pin(/** @type {HTMLElement} */ (figure)));
+
+// A size that changed within the observer's own turn would be reported as an error.
+const sizes = new ResizeObserver(() => requestAnimationFrame(pinAll));
+
+/** @param {HTMLElement} scene which need not be in a passage */
+export function wirePinning(scene) {
+  const figure = scene.querySelector("highwater-figure");
+  if (!(figure instanceof HTMLElement) || !scene.closest(".passage")) return;
+  pin(figure);
+  sizes.observe(figure);
+  figure.addEventListener("focusin", () => uncoverFocus(figure));
+  addEventListener("resize", pinAll);
+}
