@@ -1,0 +1,109 @@
+package article
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
+)
+
+// choosable has the stops empty, sent and written, a control, and a move that sets it.
+const choosable = "```highwater\nid: orders\nscene: sending\n\n" +
+	"lesson id=orders screen=replicas\nen: Orders\n\n" +
+	"param state is=paid values=(paid, sent)\nen: State\n\n" +
+	"cluster brokers=2\ntopic orders replicas=2\nproducer shop\n\n" +
+	"scene sending cast=(shop) control=state\nen: An order is written.\n\n" +
+	"say at=empty\nen: Empty.\n\nmove ship do=(set state=sent)\nen: Ship it\n\n" +
+	"move pay do=(set state=paid)\nen: Pay\n\n" +
+	"produce shop orders key=alice value=$state\nsay at=sent\nen: Sent.\nwatch en: It goes.\n\n" +
+	"wait 1s\nsay at=written subject=(key:alice)\nen: Written.\nwatch en: It is copied.\n```\n\n"
+
+func draw(d *Document) {
+	d.drawFigures(Options{Texts: assets.Texts, LightStills: true, Sessions: &Sessions{}})
+}
+
+func TestACueThatNamesNothingIsAnErrorWithItsLine(t *testing.T) {
+	place := fmt.Sprintf("post.md:%d: cue ", strings.Count(choosable, "\n")+1)
+	for cue, want := range map[string]string{
+		"[](#cue=never)A":                         `no stop "never"; it has empty, sent, written`,
+		"[](#cue=written&from=never)A":            `no stop "never"`,
+		"[](#cue=sent&from=written)A":             "written comes after sent",
+		"[](#cue=sent&set.state=lost)A":           `no value "state=lost"; it has state=paid, state=sent`,
+		"[](#cue=sent&set.colour=red)A":           `no value "colour=red"`,
+		"[](#cue=sent&move=jump)A":                `no move "jump"; it has ship, pay`,
+		"[](#cue=sent&figure=other)A":             `no figure has the id "other"`,
+		"[](#cue=sent&move=ship&set.state=paid)A": cueForm,
+		"[](#cue=sent&colour=red)A":               cueForm,
+		"[](#cue=)A":                              cueForm,
+		`<a href="#cue=sent">A</a>`:               cueForm,
+		"[](#cue=sent)A [](#cue=written)B":        "already has one; split the paragraph",
+		"## [](#cue=sent)A heading":               "only a paragraph or an item of a list",
+		"[](#cue=only&set.state=paid&figure=one)A\n\n" +
+			strings.Replace(oneBroker, "\n", "\nid: one\n\n", 1): "has no control",
+	} {
+		_, err := checked(t, choosable+cue+"\n", "")
+		var problems Problems
+		require.ErrorAs(t, err, &problems, cue)
+		assert.Len(t, problems, 1, cue)
+		assert.ErrorContains(t, err, want, cue)
+		assert.ErrorContains(t, err, place, cue)
+	}
+	_, err := checked(t, "[](#cue=sent)Too early.\n\n"+choosable, "")
+	assert.ErrorContains(t, err, `post.md:1: cue "#cue=sent": there is no figure above it`)
+}
+
+func TestACueBecomesAMarkThatTheScriptFollows(t *testing.T) {
+	const prose = "[](#cue=written&from=sent&move=ship)It is *sent*.\n\n" +
+		"- [It is paid](#cue=sent&figure=orders), too.\n"
+	const first = `<span data-cue="written" data-from="sent" data-choice="set state=sent"></span>`
+	const second = `<span data-cue="sent" data-figure="orders">It is paid</span>, too.`
+	d, err := checked(t, choosable+prose, "")
+	require.NoError(t, err)
+	assert.Contains(t, string(d.Markdown("/")), first+"It is *sent*.\n\n- "+second)
+	html, err := d.HTML(func(*Figure) (string, error) { return "", nil })
+	require.NoError(t, err)
+	assert.Contains(t, html, "<p>"+first+"It is <em>sent</em>.</p>")
+	assert.Contains(t, html, "<li>"+second)
+
+	d, err = checked(t, choosable+prose, "png")
+	require.NoError(t, err)
+	assert.Contains(t, string(d.Markdown("/")), "\nIt is *sent*.\n\n- It is paid, too.")
+}
+
+func TestAPassagePinsItsSceneUpToItsLastCue(t *testing.T) {
+	d, err := checked(t, "## One\n\nTry it.\n\n"+choosable+
+		"[](#cue=sent)Sent.\n\n[](#cue=written)Written.\n\nSomething else.\n\n## Two\n\nNo figure.\n", "")
+	require.NoError(t, err)
+	draw(d)
+	d.PinsScenes = true
+	html, err := d.HTML(func(*Figure) (string, error) { return "FIGURE", nil })
+	require.NoError(t, err)
+	assert.Regexp(t, `^<div class="passage"><div class="invitation"><h2.*One</h2>\s*<p>Try it.</p>\s*`+
+		`</div><div class="pinned">FIGURE\s*<p>.*Sent.</p>\s*<p>.*Written.</p>\s*</div>\s*`+
+		`<p>Something else.</p>\s*</div>\s*<h2.*Two</h2>\s*<p>No figure.</p>\s*$`, html)
+}
+
+func TestAStillCanShowAnotherValueThanTheFigureOpensWith(t *testing.T) {
+	stillOf := func(keys string) (string, error) {
+		d, err := checked(t, strings.Replace(choosable, "id: orders", keys, 1), "")
+		if err != nil {
+			return "", err
+		}
+		draw(d)
+		f := d.Figures[0]
+		assert.NotContains(t, f.link, "set.state")
+		return string(f.files[f.stills[0].name]), nil
+	}
+	usual, err := stillOf("id: orders")
+	require.NoError(t, err)
+	assert.Contains(t, usual, ">paid<")
+	other, err := stillOf("still: state=sent")
+	require.NoError(t, err)
+	assert.NotContains(t, other, ">paid<")
+	_, err = stillOf("still: state=lost")
+	assert.ErrorContains(t, err, `post.md:2: still: the figure has no value "state=lost"`)
+}
