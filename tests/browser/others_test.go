@@ -205,6 +205,7 @@ func TestOtherBrowsers(t *testing.T) {
 				`.shadowRoot.querySelector(".row .slider").getAttribute("aria-valuenow") > 1`)
 			assert.Regexp(t, `^rgb\(\d`, r.ask(`getComputedStyle(`+firstFigure+
 				`.shadowRoot.querySelector("text")).fill`), "a colour from a CSS variable")
+			r.scrollThrough()
 			r.visit(siteURL + "en/compaction/#at=before")
 			r.await("first picture", loaded)
 			assert.Equal(t, "before", r.ask("highwater.last.stop"))

@@ -48,7 +48,7 @@ var smallParts = map[string][]selection{
 	// The gate uses the product once in each way. tests/run adds the quick suite and the linters.
 	"gate": {
 		{dir: browserTests, tests: "APhoneStepsThroughAScene|TheFrontPageLeadsThrough|" +
-			"AHistoryIsPastedEdited|ArticleInAHugoPageBundle"},
+			"AHistoryIsPastedEdited|ArticleInAHugoPageBundle|ScrollingBackGives"},
 		{dir: browserTests, files: "released_test", tests: "Kept|Counted|Save|LinksToSteps"},
 		{dir: "tests", tests: "EveryLesson$", below: "./Golden"},
 		{dir: "web"},
@@ -80,7 +80,7 @@ var smallParts = map[string][]selection{
 	"tutorial": {{dir: browserTests, files: "tutorial|readme|markdown"}},
 	"player": {
 		{dir: "web"},
-		{dir: browserTests, files: "article|box|chapter|embed|figure|front|hand|hosting|machine|" +
+		{dir: browserTests, files: "article|box|chapter|cues|embed|figure|front|hand|hosting|machine|" +
 			"markdown|offline|released_files|scene|series|tutorial"},
 		{dir: browserTests, tests: "FiguresMoveNothing"},
 	},

@@ -196,8 +196,9 @@ func (st *stage) controlsFrom() float32 {
 	if outcome := st.rows.Table[1:].Row("outcome", st.below); !outcome.Empty() {
 		return outcome.Bottom()
 	}
-	if st.moveRow > 0 { // the glow of a button reaches out of its row
-		return st.below.Y - calloutMargin
+	if st.moveRow > 0 {
+		const glow = 6 // of a button, which reaches out of its row
+		return st.below.Y - glow
 	}
 	return st.below.Y
 }

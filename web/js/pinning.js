@@ -3,8 +3,8 @@
 
 const besideText = matchMedia("screen and (min-width: 1100px) and (min-height: 560px)"); // as in passage.css
 
-/** The lines of text that must stay readable under a picture, and those at which it keeps its strip. */
-const linesLeast = 10, linesAmple = 13;
+/** The lines of text that must stay readable under a picture. */
+const linesLeast = 10;
 /** A smaller picture has labels that cannot be read. */
 const scaleLeast = 0.8;
 /** In pixels: the contents' bar, and the air around a picture. */
@@ -49,9 +49,9 @@ function choosePin({ width, height, told }, room) {
     const fitting = (room.height - barHeight - airBeside - room.rows) / height;
     return { place: "beside", scale: Math.min(usual, fitting), kept: height };
   }
-  const heightOver = (/** @type {number} */ lines) => room.height - barHeight - airAbove - lines * room.line;
-  if (height * usual <= heightOver(linesAmple)) return { place: "above", scale: usual, kept: height };
-  const scale = Math.min(usual, heightOver(linesLeast) / told);
+  const overText = room.height - barHeight - airAbove - linesLeast * room.line;
+  if (height * usual <= overText) return { place: "above", scale: usual, kept: height };
+  const scale = Math.min(usual, overText / told);
   return scale >= Math.min(usual, scaleLeast) ? { place: "above", scale, kept: told } : null;
 }
 

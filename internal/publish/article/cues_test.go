@@ -22,7 +22,7 @@ const choosable = "```highwater\nid: orders\nscene: sending\n\n" +
 	"produce shop orders key=alice value=$state\nsay at=sent\nen: Sent.\nwatch en: It goes.\n\n" +
 	"wait 1s\nsay at=written subject=(key:alice)\nen: Written.\nwatch en: It is copied.\n```\n\n"
 
-func draw(d *Document) {
+func drawAll(d *Document) {
 	d.drawFigures(Options{Texts: assets.Texts, LightStills: true, Sessions: &Sessions{}})
 }
 
@@ -78,7 +78,7 @@ func TestAPassagePinsItsSceneUpToItsLastCue(t *testing.T) {
 	d, err := checked(t, "## One\n\nTry it.\n\n"+choosable+
 		"[](#cue=sent)Sent.\n\n[](#cue=written)Written.\n\nSomething else.\n\n## Two\n\nNo figure.\n", "")
 	require.NoError(t, err)
-	draw(d)
+	drawAll(d)
 	d.PinsScenes = true
 	html, err := d.HTML(func(*Figure) (string, error) { return "FIGURE", nil })
 	require.NoError(t, err)
@@ -93,7 +93,7 @@ func TestAStillCanShowAnotherValueThanTheFigureOpensWith(t *testing.T) {
 		if err != nil {
 			return "", err
 		}
-		draw(d)
+		drawAll(d)
 		f := d.Figures[0]
 		assert.NotContains(t, f.link, "set.state")
 		return string(f.files[f.stills[0].name]), nil

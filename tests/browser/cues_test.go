@@ -1,0 +1,200 @@
+//go:build full
+
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
+	"highwater/internal/testutil/suite"
+)
+
+// cueProbes is an expression that defines a reader who only scrolls. readTo brings a paragraph to
+// where one reads it, isShown tells whether its figure rests at its moment, and faults lists what
+// else is wrong then.
+const cueProbes = `(() => {
+	const moments = new Map();
+	const values = (moment) => [...new URLSearchParams(moment?.link)]
+		.filter(([key]) => key.startsWith("set.")).map(([key, value]) => key.slice(4) + "=" + value);
+	addEventListener("highwater", ({ target, detail }) => {
+		if (detail.type === "moment") moments.set(target, [...moments.get(target) ?? [], detail]);
+	});
+	window.cues = () => [...document.querySelectorAll("[data-cue]")];
+	window.readTo = (mark) => {
+		const paragraph = mark.closest("p"), passage = mark.closest(".passage");
+		const underPicture = 38 + parseFloat(passage.style.getPropertyValue("--kept")) + 24;
+		const top = passage.dataset.pin === "above" ? underPicture : 0.45 * innerHeight;
+		scrollBy({ top: paragraph.getBoundingClientRect().top - top, behavior: "instant" });
+		window.reading = { mark, paragraph, passage, top: paragraph.getBoundingClientRect().top,
+			figure: passage.querySelector("highwater-figure") };
+		return passage.querySelector(".scene").dataset.scene + " at " + mark.dataset.cue;
+	};
+	window.isShown = () => {
+		const { mark, figure, paragraph } = reading, heard = moments.get(figure) ?? [];
+		const [name, value] = mark.dataset.choice?.slice("set ".length).split("=") ?? [];
+		const own = (figure.getAttribute("set") ?? "").split(" ").filter(Boolean);
+		const shown = values(heard.at(-1));
+		// A link leaves out a value that is the lesson's own.
+		const hasValue = name ? shown.includes(name + "=" + value) ||
+			own.some((pair) => pair.startsWith(name + "=")) && !shown.some((pair) => pair.startsWith(name + "="))
+			: shown.every((pair) => own.includes(pair));
+		return paragraph.hasAttribute("data-cued") && heard.at(-1)?.stop === mark.dataset.cue && hasValue &&
+			!figure.shadowRoot.querySelector(".play[data-state=playing]") && getComputedStyle(figure).opacity === "1";
+	};
+	window.faults = () => {
+		const { paragraph, passage, figure, top } = reading, text = paragraph.getBoundingClientRect();
+		const picture = figure.shadowRoot.querySelector(".live").getBoundingClientRect();
+		const bottom = Math.min(picture.bottom, figure.getBoundingClientRect().bottom);
+		const still = [...figure.querySelectorAll("source")].find((s) => matchMedia(s.media).matches) ??
+			figure.querySelector("img");
+		const told = picture.height * (still.dataset.controlsFrom / still.getAttribute("height") || 1);
+		const lines = (innerHeight - bottom) / parseFloat(getComputedStyle(paragraph).lineHeight);
+		const at = (x, y) => document.elementFromPoint(x, y);
+		return Object.entries({
+			"the picture is covered": [picture.top + 2, bottom - 2].some((y) => at(picture.left + 2, y) !== figure),
+			"the picture is cut": bottom - picture.top < told - 2,
+			"the text is covered": !paragraph.contains(at(text.left + 4, text.top + 8)),
+			"under ten lines are left": text.right > picture.left && lines < 10,
+			"the text has jumped": Math.abs(text.top - top) > 1,
+			"the page scrolls sideways": document.documentElement.scrollWidth > innerWidth,
+			"nothing is pinned": !passage.dataset.pin,
+		}).filter(([, isWrong]) => isWrong).map(([fault]) => fault);
+	};
+	return true;
+})()`
+
+const allFigures = `!document.querySelector(".awaited")`
+
+func laptop() setup { return setup{w: 1366, h: 650} }
+func phone() setup  { return setup{w: 390, h: 750, touch: true} }
+
+func TestAReaderWhoOnlyScrollsSeesWhatEachParagraphSays(t *testing.T) {
+	for i, chapter := range course.Builtin().Chapters() {
+		for j, s := range []setup{laptop(), phone()} {
+			for k, lang := range []string{"en", "ru"} {
+				if chapter.ID == "design" || !suite.InSample(i+j+k, 2) { // it has only levels
+					continue
+				}
+				t.Run(fmt.Sprintf("%s/%d/%s", chapter.ID, s.w, lang), func(t *testing.T) {
+					if s.before = savingData + cueProbes + openAsides; chapter.ID != "basics" {
+						s.media = reducedMotion() // its cues arrive at once
+					}
+					scrollThrough(newTab(t, s), lang+"/articles/"+chapter.ID+"/")
+				})
+			}
+		}
+	}
+}
+
+func scrollThrough(p *tab, page string) {
+	p.visit(siteURL + page)
+	p.await("all figures", allFigures)
+	count := eval[int](p, "cues().length")
+	require.Positive(p.t, count)
+	for i := range count {
+		cue := eval[string](p, fmt.Sprintf("readTo(cues()[%d])", i))
+		p.await(cue, "isShown()")
+		assert.Empty(p.t, eval[[]string](p, "faults()"), cue)
+	}
+	p.assertNoSimulator()
+}
+
+// scrollThrough reads the first chapter without a press.
+func (r *remote) scrollThrough() {
+	r.visit(siteURL + "en/articles/basics/")
+	r.await("all figures", allFigures)
+	r.ask(cueProbes)
+	require.NotEqual(r.t, "0", r.ask("cues().length"))
+	for i := 0; r.ask(fmt.Sprintf("%d < cues().length", i)) == "true"; i++ {
+		cue := r.ask(fmt.Sprintf("readTo(cues()[%d])", i))
+		r.await(cue, "isShown()")
+		assert.Empty(r.t, r.ask("faults()"), cue)
+	}
+}
+
+// openPassage opens chapter 5 at the invitation of a scene, whose figure gets the id f.
+func openPassage(t *testing.T, s setup, scene string) *tab {
+	s.before, s.media = savingData+cueProbes, reducedMotion()
+	p := openFigureWith(t, s, "compaction-bug", "[scene="+scene+"]")
+	p.do(`window.own = [...f.closest(".passage").querySelectorAll("[data-cue]")]`)
+	return p
+}
+
+const (
+	backAtFigure = `f.closest(".passage").scrollIntoView({ behavior: "instant" });
+		if (f.getBoundingClientRect().bottom > innerHeight) f.scrollIntoView({ block: "end", behavior: "instant" })`
+	hasNoCue = `!f.closest(".passage").querySelector("[data-cued]")`
+)
+
+func TestScrollingBackGivesTheFigureBackToItsReader(t *testing.T) {
+	for _, s := range []setup{laptop(), phone()} {
+		p := openPassage(t, s, "key-returns")
+		p.do(backAtFigure)
+		p.do(`part("f", ".overlay [role=slider]").focus({ preventScroll: true })`)
+		p.press(kb.End)
+		const readersOwn = `lastMoment("f").link.includes("set.outage=4d") && ` + hasNoCue
+		p.await("the reader's value", readersOwn)
+
+		p.do("readTo(own[0])")
+		p.await("the paragraph's value", "isShown()")
+		p.awaitInPicture("alice stays deleted")
+
+		p.do(backAtFigure)
+		p.await("the reader's value again", readersOwn)
+		p.awaitInPicture("The deleted key is back")
+	}
+}
+
+func TestNoCueComesWhileAQuestionIsRead(t *testing.T) {
+	for _, s := range []setup{laptop(), phone(), {w: 1920, h: 1300}} {
+		p := openPassage(t, s, "on-call")
+		for _, place := range []string{`f.closest(".passage").scrollIntoView({ behavior: "instant" })`,
+			`f.previousElementSibling.scrollIntoView({ block: "center", behavior: "instant" })`} {
+			p.do(place)
+			p.afterFrames(10)
+			assertValue(p, true, hasNoCue, "at %d: %s", s.w, place)
+		}
+	}
+}
+
+func TestAPictureFadesBesideTextAboutSomethingElse(t *testing.T) {
+	p := openPassage(t, laptop(), "on-call")
+	p.do(`readTo(f.closest(".pinned").nextElementSibling)`)
+	p.await("the faded picture", `getComputedStyle(f).opacity < 0.3`)
+}
+
+func TestAPhoneNeverLeavesTheFocusUnderItsPicture(t *testing.T) {
+	p := openPassage(t, phone(), "key-returns")
+	const isUncovered = `((e) => { const { x, y, width, height } = e.getBoundingClientRect();
+		return e.contains(e.getRootNode().elementFromPoint(x + width / 2, y + height / 2)); })(
+		f.shadowRoot.activeElement ?? document.activeElement)`
+	p.do(`readTo(own[3]); own[3].closest("p").querySelector("[data-object]").focus()`)
+	p.await("the cue", "isShown()")
+	for range 5 { // back through the terms, and into the figure's buttons
+		p.press(kb.Tab, chromedp.ModifierShift)
+		p.await("the focus in view", isUncovered)
+	}
+	assertValue(p, true, "document.activeElement === f")
+}
+
+func TestWithoutRoomOrOnPaperAChapterIsOneColumn(t *testing.T) {
+	const isInColumn = `getComputedStyle(f).position !== "sticky" &&
+		own[0].closest("p").getBoundingClientRect().top >= f.getBoundingClientRect().bottom`
+	p := openPassage(t, setup{w: 683, h: 325, scale: 2}, "key-returns") // a laptop at 200 %
+	p.do(`own[1].scrollIntoView({ behavior: "instant" })`)
+	p.afterFrames(10)
+	assertValue(p, true, isInColumn+" && "+hasNoCue)
+
+	p.resize(laptop())
+	p.await("the pin", "!("+isInColumn+")")
+	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	assertValue(p, true, isInColumn)
+	assert.Contains(t, eval[string](p, `f.querySelector("img").alt`), "alice = 100", "its outcome")
+}
