@@ -73,11 +73,11 @@ var smallParts = map[string][]selection{
 	},
 	"chapters": {{dir: chapterTests}},
 	"manual": {
-		{dir: "cmd/highwater", files: "readme|reference|manual|oncall"},
+		{dir: "cmd/highwater", files: "reference|manual|oncall"},
 		{dir: "internal/publish/site", files: "manual"},
 		{dir: "tests", files: "docs"},
 	},
-	"tutorial": {{dir: browserTests, files: "tutorial|readme|markdown"}},
+	"tutorial": {{dir: browserTests, files: "tutorial|readme|film|markdown"}},
 	"player": {
 		{dir: "web"},
 		{dir: browserTests, files: "article|box|chapter|cues|embed|figure|front|hand|hosting|machine|" +

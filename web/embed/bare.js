@@ -45,6 +45,7 @@ export class Bare extends View {
   /** @type {string[]} the values of its cues, until it has asked for their takes */ #cuedChoices = [];
   /** The page has given it a command, which may name any lesson or language. */ #commanded = false;
   /** The reader has made a move in its machine, which brought all of that into view. */ #hasMoved = false;
+  /** The last moment that the page was told of. */ #emitted = { link: "", stop: "" };
   /** The heading that it stands under. */ #heading = "";
   #headingID = "";
   /** @type {(() => void)[]} what the reader asked before the engine was ready */ #pending = [];
@@ -684,7 +685,8 @@ export class Bare extends View {
     this.#showControls();
     if (hadSteps !== this.#rules.hasOpenedSteps) this.#followSteps();
     if (first) this.emit({ type: "ready", stops: this.stops });
-    if (first || before?.link !== link || before?.stop !== stop) {
+    if (first || this.#emitted.link !== link || this.#emitted.stop !== stop) {
+      this.#emitted = { link, stop };
       this.emit({ type: "moment", lesson, stop, step, caption, link, own });
     }
     if (!this.#pending.length) this.#announcer.hear(status, this.#line ?? caption.replace(/[`*]/g, ""));

@@ -102,17 +102,14 @@ export class View {
   /** Downloads what the reader may ask for next. It never rejects. */
   async prepare() {}
 
-  /** @param {string} _stop */
-  go(_stop) {}
+  /** @type {(stop: string) => void} */
+  go() {}
 
-  /** @param {import("./engine.js").Cue[]} _cues all of its own */
-  expectCues(_cues) {}
+  /** @type {(cues: import("./engine.js").Cue[]) => void} which are all of its own */
+  expectCues() {}
 
-  /**
-   * @param {import("./engine.js").Cue | null} cue of the paragraph that is being read
-   * @param {boolean} _plays
-   */
-  followCue(cue, _plays) {
+  /** @type {(cue: import("./engine.js").Cue | null, plays: boolean) => void} of the paragraph that is being read */
+  followCue(cue) {
     if (cue) this.go(cue.stop);
   }
 
