@@ -166,7 +166,8 @@ func TestATurnedPhoneKeepsItsParagraphOrItsGame(t *testing.T) {
 	const shareInView = `(({ top, bottom, height }) =>
 		(Math.min(bottom, innerHeight) - Math.max(top, 0)) / Math.min(height, innerHeight)
 	)(kept.getBoundingClientRect())`
-	for _, selector := range []string{"[machine]", "article > h2:nth-of-type(3) + p"} {
+	for _, selector := range []string{"[machine]", ".passage:nth-of-type(4) h2 + p",
+		".passage:nth-of-type(3) .pinned > p:last-child"} {
 		p.do(fmt.Sprintf(`window.kept = document.querySelector(%q);
 			scrollBy({ top: kept.getBoundingClientRect().top - 300, behavior: "instant" })`,
 			selector))

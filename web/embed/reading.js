@@ -69,10 +69,10 @@ function hasPassed(figure, mark) {
  * @returns {HTMLElement | null} null above the first one, and where the page has turned its cues off
  */
 function markReached(figure, marks) {
-  if (figure.closest(`[data-highwater-cues="off"]`)) return null;
   const paragraphs = marks.map((mark) => mark.matches(cueSelector) ? paragraphOf(mark) : mark);
   const line = readingLine(figure, paragraphs[0]);
-  return marks.findLast((_, i) => paragraphs[i].getBoundingClientRect().top <= line) ?? null;
+  return marks.findLast((mark, i) => paragraphs[i].getBoundingClientRect().top <= line &&
+    !mark.closest(`[data-highwater-cues="off"]`)) ?? null;
 }
 
 /** @type {WeakMap<object, HTMLElement | null>} the mark that the view of each figure has been told of */

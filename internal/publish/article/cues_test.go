@@ -82,7 +82,8 @@ func TestAPassagePinsItsSceneUpToItsLastCue(t *testing.T) {
 	d.PinsScenes = true
 	html, err := d.HTML(func(*Figure) (string, error) { return "FIGURE", nil })
 	require.NoError(t, err)
-	assert.Regexp(t, `^<div class="passage"><div class="invitation"><h2.*One</h2>\s*<p>Try it.</p>\s*`+
+	assert.Regexp(t, `^<div class="passage"[^>]*><div class="invitation"><h2.*One</h2>\s*`+
+		`<p>Try it.</p>\s*`+
 		`</div><div class="pinned">FIGURE\s*<p>.*Sent.</p>\s*<p>.*Written.</p>\s*</div>\s*`+
 		`<p>Something else.</p>\s*</div>\s*<h2.*Two</h2>\s*<p>No figure.</p>\s*$`, html)
 }

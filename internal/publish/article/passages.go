@@ -11,6 +11,7 @@ import "github.com/yuin/goldmark/ast"
 //	  the rest of the text
 //	</div>
 //
+// Its cues are off until the page has found room for that.
 // A folded heading stays outside, since it becomes the summary of its fold. All the nodes are
 // children of the root, in this order, and several may be the same.
 type passage struct{ first, scene, lastCue, last ast.Node }
@@ -47,7 +48,8 @@ func (d *Document) passages() (list []passage) {
 
 func (p passage) wrap() {
 	root := p.scene.Parent()
-	root.InsertBefore(root, p.first, rawHTML(`<div class="passage"><div class="invitation">`))
+	root.InsertBefore(root, p.first,
+		rawHTML(`<div class="passage" data-highwater-cues="off"><div class="invitation">`))
 	root.InsertBefore(root, p.scene, rawHTML(`</div><div class="pinned">`))
 	root.InsertAfter(root, p.last, rawHTML("</div>\n"))
 	root.InsertAfter(root, p.lastCue, rawHTML("</div>\n"))
