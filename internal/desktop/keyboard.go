@@ -61,7 +61,7 @@ func (a *App) fieldChanged() {
 
 var tabSteps = map[string]int{"Tab": 1, "Shift+Tab": -1}
 
-// Key takes a physical key with its modifiers, such as "Control+Shift+KeyO".
+// Key takes a key with its modifiers, such as "Control+Shift+KeyO".
 func (a *App) Key(chord string) bool {
 	defer a.guardLesson()
 	defer a.guardInput()

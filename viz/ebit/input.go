@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode"
 
 	"github.com/hajimehoshi/ebiten/v2"
 	"github.com/hajimehoshi/ebiten/v2/inpututil"
@@ -170,17 +171,17 @@ func repeats(s Session, k ebiten.Key) bool {
 		k == ebiten.KeyDelete
 }
 
-// chord is the key with its modifiers in the words of KeyboardEvent.code: a physical key, so that
-// a Russian layout has the same shortcuts.
+// chord is the key with its modifiers in the words of KeyboardEvent.code.
 func chord(k ebiten.Key) string {
-	name := code(k)
+	withControl := ebiten.IsKeyPressed(ebiten.KeyControl) || ebiten.IsKeyPressed(ebiten.KeyMeta)
+	name := codeInLayout(code(k), ebiten.KeyName(k), withControl)
 	if ebiten.IsKeyPressed(ebiten.KeyShift) {
 		name = "Shift+" + name
 	}
 	if ebiten.IsKeyPressed(ebiten.KeyAlt) {
 		name = "Alt+" + name
 	}
-	if ebiten.IsKeyPressed(ebiten.KeyControl) || ebiten.IsKeyPressed(ebiten.KeyMeta) {
+	if withControl {
 		name = "Control+" + name
 	}
 	return name
@@ -193,4 +194,25 @@ func code(k ebiten.Key) string {
 		return "Key" + name
 	}
 	return name
+}
+
+// zoomCodes are those of the signs that go with Control.
+var zoomCodes = map[string]string{"+": "Equal", "=": "Equal", "-": "Minus"}
+
+// codeInLayout names a key by what the layout has on it, so that Ctrl+A is the key that writes an
+// A. A key without a Latin letter, as in Russian, keeps the name of its position on a US keyboard.
+// web/js/key-code.js has the same rule for letters.
+func codeInLayout(position, label string, withControl bool) string {
+	isASCII := len(label) == 1
+	switch {
+	case !isASCII, strings.HasPrefix(position, "Digit"):
+		return position
+	case unicode.IsLetter(rune(label[0])):
+		return "Key" + strings.ToUpper(label)
+	case withControl && zoomCodes[label] != "":
+		return zoomCodes[label]
+	case strings.HasPrefix(position, "Key"): // a sign, and that letter is elsewhere
+		return "Unidentified"
+	}
+	return position
 }

@@ -201,3 +201,26 @@ func TestDesktopWithRealInput(t *testing.T) {
 	x.key("ctrl+q").await("the window to close", func() bool { return x.title() == "" })
 	assert.Contains(t, x.settings(), "lesson=orders&j=")
 }
+
+func TestWindowShortcutsFollowTheLayout(t *testing.T) {
+	x := newX11(t)
+	history := filepath.Join(x.home, "history.txt")
+	require.NoError(t, os.WriteFile(history, []byte("cluster"), 0o600))
+	// These are X11's codes of the keys that a US keyboard calls Q, Y, A and Z.
+	const q, y, a, z = "24", "29", "38", "52"
+	for _, layout := range []struct{ name, selectAll, undo string }{
+		{"fr", q, "25"}, {"de", a, y}, {"ru", a, z},
+	} {
+		require.NoError(t, x.command("setxkbmap", layout.name).Run())
+		x.launch("-lang", "en", history)
+		x.send("keydown", "ctrl", "key", "26", "sleep", "0.5", "key", layout.selectAll,
+			"sleep", "0.5", "keyup", "ctrl", "sleep", "0.5")
+		x.key("space").key("BackSpace").key("KP_Multiply").remembers(`"*"`)
+		x.send("keydown", "ctrl", "key", layout.undo).await("the undoing", func() bool {
+			return !strings.Contains(x.settings(), `"*"`)
+		})
+		x.send("keyup", "ctrl")
+		require.NoError(t, x.stopApplication())
+		x.await("the window to close", func() bool { return x.title() == "" })
+	}
+}

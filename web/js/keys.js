@@ -3,6 +3,7 @@
 // key itself, and Tab is never touched.
 import { $ } from "./dom.js";
 import { passKey } from "./frame.js";
+import { codeOf } from "./key-code.js";
 import { say } from "./program.js";
 
 // Until the program has arrived, these move between stills.
@@ -33,7 +34,7 @@ export function keys(program) {
   $("figure").addEventListener("focusin", () => { released = false; });
   document.addEventListener("keydown", (e) => {
     if (e.code !== "Space") byPointer = false;
-    if ((e.ctrlKey || e.metaKey) && e.key.toLowerCase().match(/^[zя]$/) && !mine.text(e.target)) {
+    if ((e.ctrlKey || e.metaKey) && codeOf(e) === "KeyZ" && !mine.text(e.target)) {
       if (program()?.key(e.shiftKey ? "Control+Shift+KeyZ" : "Control+KeyZ")) e.preventDefault();
       return;
     }
@@ -48,7 +49,7 @@ export function keys(program) {
     if (passKey(e)) return;
     const answer = document.querySelectorAll("#question .unanswered button")[e.code.match(/^Digit(\d)$/)?.[1] - 1];
     if (answer && !e.shiftKey) return answer.click();
-    const chord = (e.shiftKey ? "Shift+" : "") + e.code;
+    const chord = (e.shiftKey ? "Shift+" : "") + codeOf(e);
     if (!program() && earlyKeys[e.code]) say(earlyKeys[e.code]);
     else if (!program()?.key(chord)) return;
     e.preventDefault();
