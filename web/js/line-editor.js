@@ -1,13 +1,20 @@
 // A text area with line numbers and marked lines. A copy of the text lies under it, wraps in the
 // same way and carries the numbers and the marks.
 import { childrenOf, el, keyed, text } from "./dom.js";
+import { codeOf } from "./key-code.js";
+import { Versions } from "./versions.js";
 
-/** Browsers take seconds to insert a longer text as if it were typed. */
-const undoableLengthMax = 8192;
+/** @type {Record<string, number | undefined>} by the type of an input event */
+const undoSteps = { historyUndo: -1, historyRedo: 1 };
+
+/** @param {KeyboardEvent} event @returns {number} -1 to undo, 1 to redo, or 0 */
+function undoStepOf(event) {
+  if (!(event.ctrlKey || event.metaKey) || event.altKey) return 0;
+  if (codeOf(event) === "KeyZ") return event.shiftKey ? 1 : -1;
+  return codeOf(event) === "KeyY" && event.ctrlKey ? 1 : 0;
+}
 
 export class LineEditor {
-  /** The page is writing, so an input event does not come from the reader. */
-  isWriting = false;
   /** @type {HTMLTextAreaElement} */
   input = el("textarea", { "data-id": "text", spellcheck: "false", autocapitalize: "off",
     autocomplete: "off", autocorrect: "off" });
@@ -16,27 +23,44 @@ export class LineEditor {
   /** @type {HTMLElement} */
   node = el("div", { class: "line-editor" }, el("div", {}, this.rows, this.input));
 
-  /** @type {string | undefined} the text that undoing cannot leave */
-  opened;
-  /** How many undone changes of the present text can be redone. */
-  undone = 0;
+  /** The browser's own undoing misses what a script writes, and then applies its changes to another text. */
+  #versions = new Versions("");
 
   constructor() {
-    // A browser keeps the changes of an earlier text, and would undo or redo them in this one.
-    this.input.addEventListener("beforeinput", (event) => {
-      const step = { historyUndo: 1, historyRedo: -1 }[event.inputType];
-      if (this.opened === undefined) return;
-      if (!step) this.undone = 0;
-      else if (step > 0 ? this.input.value === this.opened : this.undone === 0) event.preventDefault();
-      else this.undone += step;
+    /** @type {(event: Event, step: number | undefined) => void} */
+    const takeOver = (event, step) => {
+      if (!step || !event.cancelable) return;
+      event.preventDefault();
+      if (this.#travel(step)) this.input.dispatchEvent(new Event("input", { bubbles: true }));
+    };
+    this.input.addEventListener("keydown", (event) => takeOver(event, undoStepOf(event)));
+    this.input.addEventListener("beforeinput", (event) => takeOver(event, undoSteps[event.inputType]));
+    this.input.addEventListener("input", (event) => {
+      const { inputType = "", data, isComposing } = /** @type {InputEvent} */ (event);
+      const step = undoSteps[inputType];
+      if (step) this.#travel(step); // the browser has undone without asking
+      else this.#record(isComposing || inputType === "insertText" && /^\S$/.test(data ?? ""), isComposing);
     });
   }
 
-  /** Begins with another text. @param {string} text */
+  #record(isTyping = false, isRevision = false) {
+    this.#versions.record({ text: this.input.value, caret: this.input.selectionEnd, isTyping }, isRevision);
+  }
+
+  /** Tells whether the text has changed. @param {number} step */
+  #travel(step) {
+    const { text, caret } = this.#versions.travel(step);
+    if (text === this.input.value) return false;
+    this.input.value = text;
+    this.input.setSelectionRange(caret, caret);
+    this.reveal(this.caretLine());
+    return true;
+  }
+
+  /** Begins with another text, which undoing cannot leave. @param {string} text */
   open(text) {
     this.input.value = text;
-    this.opened = this.input.value;
-    this.undone = 0;
+    this.#versions = new Versions(this.input.value);
   }
 
   /** @param {(line: number) => string} classOf counts from 1 */
@@ -49,24 +73,14 @@ export class LineEditor {
   }
 
   /**
-   * Replaces a part of the text so that Ctrl+Z undoes it, which needs the editor to be on screen.
-   * The caret goes to the end of the new part, and the focus stays where it is.
+   * Replaces a part of the text as one change for Ctrl+Z. The caret goes to the end of the new part.
    * @param {number} from
    * @param {number} to
    * @param {string} part
    */
   replace(from, to, part) {
-    const { input } = this;
-    const focused = document.activeElement;
-    this.isWriting = true;
-    input.focus({ preventScroll: true });
-    input.setSelectionRange(from, to);
-    const isInserted = document.activeElement === input && part.length <= undoableLengthMax &&
-      document.execCommand("insertText", false, part); // nothing newer keeps the undo stack
-    if (!isInserted) input.setRangeText(part, from, to, "end");
-    if (focused !== input) input.blur();
-    if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
-    this.isWriting = false;
+    this.input.setRangeText(part, from, to, "end");
+    this.#record();
   }
 
   caretLine() {

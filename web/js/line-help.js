@@ -65,7 +65,7 @@ export function wireLineHelp(editor, edited) {
     announce(word);
   };
   const follow = () => {
-    if (editor.isWriting || document.activeElement !== input) return;
+    if (document.activeElement !== input) return;
     hasCaret = true;
     if (input.selectionStart !== typedTo) typedTo = undefined;
     showLineHelp(editor);
@@ -76,7 +76,6 @@ export function wireLineHelp(editor, edited) {
     typedTo = undefined;
   });
   input.addEventListener("input", () => {
-    if (editor.isWriting) return;
     typedTo = input.selectionEnd;
     follow();
     speakHelp();
