@@ -4,13 +4,17 @@ package browser
 
 import (
 	"strconv"
+	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
 	"highwater/internal/base/packed"
+	"highwater/internal/testutil/released"
 )
 
 const (
@@ -51,9 +55,91 @@ func (p *tab) reloadEditor() {
 	p.await("the page", loaded)
 }
 
-func (p *tab) undo() {
-	call(p, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: kb.KeyDown, Key: "z",
-		Code: "KeyZ", WindowsVirtualKeyCode: 'Z', Modifiers: int64(chromedp.ModifierCtrl)})
+// pressWithControl takes a key's letter in the layout, and its position.
+func (p *tab) pressWithControl(letter, code string) {
+	call(p, input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: kb.KeyDown, Key: letter,
+		Code: code, Modifiers: int64(chromedp.ModifierCtrl)})
+}
+
+func (p *tab) undo() { p.pressWithControl("z", "KeyZ") }
+
+func TestUndoReturnsALongHistoryFromItsOffersAndGoesNoFurther(t *testing.T) {
+	p := openEditor(t, setup{})
+	example := eval[string](p, historyLines)
+	long := "cluster\nwiat 1s\n" + strings.Repeat("# "+strings.Repeat("long ", 20)+"\n", 100) +
+		"wiat 2s"
+	p.runHistory(long)
+	p.awaitText("#history-errors", "Line 103")
+	p.click("#history-errors .all-offers")
+	p.await("the run", `highwater.last.history.text.endsWith("wait 2s")`)
+	p.click("#history textarea")
+	for _, want := range []string{long, example, example} {
+		p.undo()
+		assertValue(p, want, historyLines)
+	}
+	p.pressWithControl("y", "KeyY")
+	assertValue(p, long, historyLines)
+	p.reloadEditor()
+	p.awaitLines(long)
+}
+
+func TestUndoFollowsTheLayoutAndTheBrowsersMenu(t *testing.T) {
+	p := openEditor(t, setup{})
+	p.writeLines("wait ")
+	for layout, undo := range map[string]func(){
+		"French":  func() { p.pressWithControl("z", "KeyW") },
+		"German":  func() { p.pressWithControl("z", "KeyY") },
+		"Russian": func() { p.pressWithControl("я", "KeyZ") },
+		"menu":    func() { p.do(`document.execCommand("undo")`) },
+	} {
+		p.press("10s")
+		undo()
+		assertValue(p, "wait ", historyLines, layout)
+	}
+}
+
+func TestTwoTabsOnOneDraftKeepBothTexts(t *testing.T) {
+	const begun = "# Shared\ncluster"
+	first := openEditor(t, setup{})
+	first.writeLines(begun)
+	second := openHistory(t, setup{})
+	second.click("#history-back")
+	second.await("the run", "highwater.last.history.text === "+strconv.Quote(begun))
+	second.writeLines("# Second")
+	second.awaitText("#history-examples optgroup", "Shared") // the first tab has saved it again
+
+	call(first, page.BringToFront, cdp.Empty{})
+	first.writeLines("# First")
+	first.reloadEditor()
+	first.awaitLines("# First")
+	call(second, page.BringToFront, cdp.Empty{})
+	second.reloadEditor()
+	second.awaitLines("# Second")
+}
+
+func TestATabThatHasMissedAnothersChangeDoesNotOverwriteIt(t *testing.T) {
+	const stored = `Object.keys(localStorage).filter((key) => key.includes("draft"))`
+	p := openEditor(t, setup{})
+	for _, own := range []string{"# Mine again", " "} {
+		p.writeLines("# Mine")
+		p.do(stored + `.forEach((key) => localStorage[key] = "1 # Theirs")`)
+		theirs := eval[[]string](p, stored)
+		p.writeLines(own)
+		for _, key := range theirs {
+			assertValue(p, "1 # Theirs", "localStorage["+strconv.Quote(key)+"]", own)
+		}
+	}
+}
+
+func TestAReleasedDraftOpens(t *testing.T) {
+	for key, value := range released.ReadBrowser(t, released.Dir3ed2c29a).LocalStorage {
+		p := openEditor(t, setup{before: "if (origin !== 'null') localStorage[" +
+			strconv.Quote(key) + "] ??= " + strconv.Quote(value)})
+		_, text, _ := strings.Cut(value, " ")
+		p.click("#history-back")
+		p.awaitLines(text)
+		p.awaitText("#title", "Отказ дважды")
+	}
 }
 
 func TestADraftSurvivesAReloadAnExampleBackAndALink(t *testing.T) {
@@ -98,6 +184,8 @@ func TestADraftThatCannotBeStoredSaysSoAndSurvivesAnExample(t *testing.T) {
 			p := openEditor(t, setup{before: storage})
 			p.writeLines(refusedDraft)
 			p.assertVisible("#history-unstored")
+			assertValue(p, false, `dispatchEvent(new Event("beforeunload", { cancelable: true }))`,
+				"the browser is to ask before it leaves")
 			p.chooseLines("option:nth-child(3)")
 			p.click("#history-back")
 			p.awaitLines(refusedDraft)

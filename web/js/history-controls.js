@@ -1,9 +1,10 @@
 // What the reader can do with the lines of a history: edit, replace, run, stop and send them.
 import { around, byID, text as setText } from "./dom.js";
 import { historyFile } from "./file-drop.js";
-import { leaveEntry } from "./history-drafts.js";
+import { hasUnstoredDraft, leaveEntry } from "./history-drafts.js";
 import { wireHistorySharing } from "./history-share.js";
-import { editor, isEdited, keepEdits, otherDrafts, restoreLines, showDraft, showLines, unfold } from "./history.js";
+import { editor, isEdited, keepEdits, keepOvertakenDraft, otherDrafts, restoreLines, showDraft, showLines,
+  unfold } from "./history.js";
 import { needHistory, openOwnLesson } from "./lesson-file.js";
 import { wireLineHelp } from "./line-help.js";
 import { historyID, nameNow } from "./link.js";
@@ -87,7 +88,11 @@ export function wireHistory() {
   byID("history-stop").addEventListener("click", stop);
   unfold(location.hash === `#lesson=${historyID}`); // the reader has come to write
   editor.input.setAttribute("aria-describedby", "history-errors history-form");
-  editor.input.addEventListener("input", () => editor.isWriting || keepEdits());
+  editor.input.addEventListener("input", keepEdits);
+  for (const type of ["storage", "pageshow"]) addEventListener(type, keepOvertakenDraft);
+  addEventListener("beforeunload", (event) => {
+    if (hasUnstoredDraft()) event.preventDefault(); // the browser asks before it leaves
+  });
   wireLineHelp(editor, keepEdits);
   ownKeys(byID("history-words"));
   addEventListener("popstate", restoreLines);

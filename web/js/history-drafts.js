@@ -1,6 +1,7 @@
 // Keeps the lines that the reader has written. A draft has its own key in the browser's storage, so
 // that tabs do not overwrite each other's. An entry of the browser's history names the draft that
-// is in its editor, which a reload and Back therefore find, and somebody's link does not.
+// is in its editor, which a reload and Back therefore find, and somebody's link does not. Two tabs
+// can open one draft; it then belongs to the first that changes it, and the other begins a new one.
 
 /**
  * @typedef {{id: string, text: string, time: number}} Draft
@@ -39,10 +40,28 @@ export function drafts() {
   return [...unstored.values(), ...stored.filter(({ id }) => !unstored.has(id))].sort((a, b) => b.time - a.time);
 }
 
+/** @type {Map<string, string | undefined>} by id, what was stored when this tab last opened or saved a draft */
+const known = new Map();
+
+/** Asks the storage itself, because the news of another tab's change comes later. @param {string} id */
+function storedText(id) {
+  stored = readStorage();
+  return stored.find((draft) => draft.id === id)?.text;
+}
+
+/** Notes that the editor has taken a draft's present text. @param {string} id */
+export function noteOpened(id) {
+  known.set(id, storedText(id));
+}
+
+/** Reports whether another tab has changed or deleted a draft since then. @param {string} id */
+export const isOvertaken = (id) => storedText(id) !== known.get(id);
+
 /** @param {string} id */
 function forget(id) {
   stored = undefined;
   unstored.delete(id);
+  known.delete(id);
   try {
     localStorage.removeItem(keyPrefix + id);
   } catch {
@@ -99,16 +118,25 @@ export function leaveEntry() {
  */
 export function saveDraft(text, beside) {
   const time = Date.now();
+  const isForked = isOvertaken(heldID(beside));
+  if (isForked) {
+    unstored.delete(heldID(beside));
+    release();
+  }
   const id = heldID(beside) || `${time}-${Math.random().toString(36).slice(2)}`;
   if (!text) return forget(id);
   hold({ id, beside });
   stored = undefined;
   try {
     localStorage.setItem(keyPrefix + id, `${time} ${text}`);
+    known.set(id, text);
     unstored.delete(id);
   } catch {
     unstored.set(id, { id, text, time });
   }
+  // Tabs that save each other's deleted drafts again must come to rest, and a draft that was not
+  // stored must not push out one that is.
+  if (isForked || unstored.size > 0) return;
   for (const old of drafts().slice(draftsMax)) forget(old.id);
 }
 

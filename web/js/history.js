@@ -1,6 +1,6 @@
 // The console of a history: its lines, which stay editable beside their steps.
 import { byID, el, part, text as setText } from "./dom.js";
-import { drafts, hasUnstoredDraft, heldID, hold, release, saveDraft } from "./history-drafts.js";
+import { drafts, hasUnstoredDraft, heldID, hold, isOvertaken, noteOpened, release, saveDraft } from "./history-drafts.js";
 import { followEdits, listNotes } from "./history-notes.js";
 import { LineEditor } from "./line-editor.js";
 import { showLineHelp } from "./line-help.js";
@@ -81,6 +81,11 @@ export function keepEdits() {
   draw();
 }
 
+/** Saves the editor's lines anew if another tab has changed or deleted their draft. */
+export function keepOvertakenDraft() {
+  if (shown && isOvertaken(heldID(shown.text))) keepEdits();
+}
+
 /**
  * Puts other lines into the editor.
  * @param {string} text
@@ -88,6 +93,7 @@ export function keepEdits() {
  */
 export function showLines(text, id) {
   if (id && shown) hold({ id, beside: shown.text });
+  if (id) noteOpened(id);
   editor.open(text);
   editor.reveal(1);
   refused = { text, errors: [] };
@@ -98,6 +104,7 @@ export function showLines(text, id) {
 export function restoreLines() {
   if (!shown) return;
   const text = heldDraft()?.text ?? shown.text;
+  noteOpened(heldID(shown.text));
   refused = { text, errors: [] };
   if (!editorHas(text)) editor.open(text);
   setText(byID("history-result"), isEdited() ? t("history-restored") : "");
