@@ -260,7 +260,7 @@ func (a *App) poll(now time.Time) {
 	if a.screen != filesScreen && !a.opening {
 		a.closeInspector() // open files would keep a broker's deleted segments on disk
 	}
-	if a.Idle() || now.Sub(a.store.writtenAt) > 10*time.Second {
+	if a.Idle() || now.Sub(a.store.triedAt) > 10*time.Second {
 		a.save()
 	}
 }
@@ -272,7 +272,8 @@ func (a *App) Quitting() bool { return a.quitting }
 
 // Close saves the settings and releases the open files.
 func (a *App) Close() {
-	a.save()
+	a.noteSettings()
+	a.writeSettings() // even unchanged ones, as another window may have replaced the open draft
 	a.closeInspector()
 }
 
@@ -388,13 +389,26 @@ func (a *App) rememberPlace() {
 	}
 }
 
+// save writes the settings if they have changed.
 func (a *App) save() {
+	a.noteSettings()
+	if a.store.lacks(&a.settings) {
+		a.writeSettings()
+	}
+}
+
+func (a *App) noteSettings() {
 	a.rememberPlace()
 	status, s := a.session.Status(), &a.settings
 	s.Lang, s.Theme, s.Motion = status.Lang, status.Theme, status.Motion
-	if err := a.store.save(*s); err != nil && !a.store.reported {
-		a.store.reported = true
+}
+
+// writeSettings reports a failure once, until it has succeeded again.
+func (a *App) writeSettings() {
+	err := a.store.save(&a.settings, a.history.draft)
+	if err != nil && !a.store.reported {
 		a.system.Log(err.Error())
 		a.notify(a.say("desktop.settings-unsaved", "error", err.Error()))
 	}
+	a.store.reported = err != nil
 }

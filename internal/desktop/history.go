@@ -20,8 +20,8 @@ type history struct {
 	focused  bool
 	// yields says that the panel closes if the window has no room for the picture beside it.
 	yields bool
-	// isDraft says that the lines are the latest draft, which a further change replaces.
-	isDraft bool
+	// draft is the one that the lines are, which a further change replaces. It may be "".
+	draft string
 	// pictured is the text in the picture when the lines last followed it, or "" for a lesson.
 	pictured string
 	// refused is the text that has the errors. isStopped says that its run was not waited for.
@@ -77,19 +77,18 @@ func (a *App) setLines(text string) {
 	h := &a.history
 	if h.errors, h.isStopped, a.dirty = nil, false, true; text != h.lines.String() {
 		h.lines.open(text)
-		h.isDraft, h.marked, h.scroller.Offset = false, 0, 0
+		h.draft, h.marked, h.scroller.Offset = "", 0, 0
 	}
 }
 
 // keepDraft saves the lines as the latest draft.
 func (a *App) keepDraft() {
-	h, drafts := &a.history, a.settings.Drafts
-	if h.isDraft {
-		drafts = drafts[:len(drafts)-1]
-	}
-	text := h.lines.String()
-	drafts = slices.DeleteFunc(drafts, func(draft string) bool { return draft == text })
-	if h.isDraft = strings.TrimSpace(text) != "" && len(text) <= lesson.BytesMax; h.isDraft {
+	h, text := &a.history, a.history.lines.String()
+	drafts := slices.DeleteFunc(slices.Clone(a.settings.Drafts),
+		func(draft string) bool { return draft == h.draft || draft == text })
+	h.draft = ""
+	if strings.TrimSpace(text) != "" && len(h.lines.text) <= h.lines.maxLength() {
+		h.draft = text
 		drafts = append(drafts, text)
 	}
 	a.settings.Drafts = keepLast(drafts, maxDrafts)
@@ -190,7 +189,8 @@ func (a *App) showPlayed() {
 		h.lines.set(text)
 		h.lines.caret = min(caret, h.lines.caret)
 		h.lines.anchor = h.lines.caret
-		if h.lines.record(); h.isDraft {
+		h.lines.record()
+		if h.draft != "" {
 			a.keepDraft()
 		}
 	}

@@ -46,11 +46,15 @@ type place struct {
 	File  string `json:"file,omitempty"` // for a lesson that is not built in
 }
 
+// settingsFile is where the settings are kept. Several windows may share it, so each one adds its
+// changes to what it finds there.
 type settingsFile struct {
-	path      string
-	written   []byte
-	writtenAt time.Time
-	reported  bool // the user has been told that saving fails
+	path string
+	// known is what the file held when this window last read or wrote it.
+	known   []byte
+	triedAt time.Time
+	// reported says that the user has been told that saving fails.
+	reported bool
 }
 
 const maxSettingsBytes = 16 << 20
@@ -58,12 +62,10 @@ const maxSettingsBytes = 16 << 20
 // load returns the valid settings of the file; the others are zero.
 func (f *settingsFile) load() (settings, error) {
 	var s settings
-	data, err := readFile(f.path, maxSettingsBytes)
-	if f.path == "" || errors.Is(err, fs.ErrNotExist) {
-		return s, nil
-	}
+	data, err := f.read()
 	if err == nil {
-		err = json.Unmarshal([]byte(lesson.Normalize(data)), &s)
+		f.known = data
+		s, err = parseSettings(data)
 	}
 	for value, allowed := range map[*string][]string{
 		&s.Lang: languages, &s.Theme: themes, &s.Motion: motions,
@@ -87,30 +89,86 @@ func (f *settingsFile) load() (settings, error) {
 	return s, nil
 }
 
-// save replaces the file atomically, if the settings have changed.
-func (f *settingsFile) save(s settings) error {
+// read returns nil if there is no file.
+func (f *settingsFile) read() ([]byte, error) {
+	data, err := readFile(f.path, maxSettingsBytes)
+	if f.path == "" || errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	return data, err
+}
+
+// parseSettings returns what it could read even with an error.
+func parseSettings(data []byte) (s settings, err error) {
+	if data != nil {
+		err = json.Unmarshal([]byte(lesson.Normalize(data)), &s)
+	}
+	return s, err
+}
+
+func (s *settings) encode() []byte {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("", "  ")
-	err := encoder.Encode(s)
-	if err != nil || f.path == "" || bytes.Equal(text.Bytes(), f.written) {
+	if err := encoder.Encode(s); err != nil {
+		panic(err) // it has only strings and integers
+	}
+	return text.Bytes()
+}
+
+// lacks reports whether the settings have changed since they were saved.
+func (f *settingsFile) lacks(s *settings) bool {
+	return f.path != "" && !bytes.Equal(s.encode(), f.known)
+}
+
+// save takes into the settings what other windows have saved, and then replaces the file. The
+// draft that is being edited stays, whatever they have done to it. A damaged file is copied first,
+// since its drafts may still be of use.
+func (f *settingsFile) save(s *settings, openDraft string) error {
+	if f.path == "" {
+		return nil
+	}
+	f.triedAt = time.Now()
+	found, err := f.read()
+	if err != nil {
 		return err
 	}
-	f.written, f.writtenAt = text.Bytes(), time.Now()
-	if err := os.MkdirAll(filepath.Dir(f.path), 0o700); err != nil {
+	theirs, damage := parseSettings(found)
+	if damage != nil {
+		if err := replaceFile(f.path+".damaged", found); err != nil {
+			return err
+		}
+	} else if found != nil && !bytes.Equal(found, f.known) {
+		base, _ := parseSettings(f.known) // load has reported its damage
+		s.merge(&base, &theirs, openDraft)
+		f.known = found
+	}
+	text := s.encode()
+	if !bytes.Equal(text, found) {
+		if err := replaceFile(f.path, text); err != nil {
+			return err
+		}
+	}
+	f.known = text
+	return nil
+}
+
+// replaceFile is atomic.
+func replaceFile(path string, data []byte) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	temp, err := os.CreateTemp(filepath.Dir(f.path), "desktop-*.tmp")
+	temp, err := os.CreateTemp(filepath.Dir(path), "desktop-*.tmp")
 	if err != nil {
 		return err
 	}
 	defer os.Remove(temp.Name())
-	_, err = temp.Write(f.written)
+	_, err = temp.Write(data)
 	if err := errors.Join(err, temp.Close()); err != nil {
 		return err
 	}
-	return os.Rename(temp.Name(), f.path)
+	return os.Rename(temp.Name(), path)
 }
 
 // readFile reads at most limit bytes of a regular file. Opening a pipe could block the window.
