@@ -86,6 +86,9 @@ func printIncident(out io.Writer, link string, overrides []string) error {
 	if err != nil {
 		return err
 	}
+	if showsWhatIf(s) {
+		return errors.New(`-json cannot describe the link's "What if"; leave -json out to print it`)
+	}
 	finishStudy(s)
 	status := s.Status()
 	if status.Incident == nil {
@@ -95,11 +98,25 @@ func printIncident(out io.Writer, link string, overrides []string) error {
 	return printJSON(out, joinedObjects{run, status.Incident})
 }
 
+func showsWhatIf(s *app.Session) bool { return strings.Contains(s.Link(), "&whatif=") }
+
+// printWhatIf prints a branch to its end, because the link's own step may lie before the fault.
+func printWhatIf(out io.Writer, s *app.Session, until string) error {
+	if until != "" {
+		return errors.New(`the link's "What if" has no stops; leave -until out to print it`)
+	}
+	branch := s.History()
+	return printTrace(out, branch, branch.Timeline.Len(), "", s.Status().Lang)
+}
+
 // runLink prints the trace of a link's history up to the moment that it names, or up to a stop.
 func runLink(out io.Writer, link, until string, overrides []string) error {
 	s, err := openLink(link, app.Canvas, overrides)
 	if err != nil {
 		return err
+	}
+	if showsWhatIf(s) {
+		return printWhatIf(out, s, until)
 	}
 	if until != "" {
 		_ = s.Do("seek stop=(" + until + ")") // opens the file that has it; printTrace reports none

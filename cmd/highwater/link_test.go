@@ -4,10 +4,12 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
 
+	linktext "highwater/internal/base/packed"
 	"highwater/viz/app"
 
 	"github.com/stretchr/testify/assert"
@@ -24,6 +26,28 @@ func TestRunLinkStopsAtItsMoment(t *testing.T) {
 		status, got, errs := runWith("run", "-link", link)
 		require.Zero(t, status, errs)
 		assert.Equal(t, want, got, link)
+	}
+}
+
+func TestRunLinkPrintsTheBranchOfAWhatIf(t *testing.T) {
+	const history = "cluster\ntopic t\nproducer shop\nproduce shop t records=(a=1)"
+	s, err := openLink("#lesson=lines&steps=start&history="+linktext.Pack(history), app.Canvas, nil)
+	require.NoError(t, err)
+	for step := 1; s.Do("steps if=1") != nil; step++ {
+		require.Less(t, step, 10, "no step offers a fault")
+		require.NoError(t, s.Do(fmt.Sprint("steps to=", step)))
+	}
+	atStart := s.Link()
+	require.NoError(t, s.Do("steps to=1000"))
+	for _, link := range []string{atStart, s.Link()} {
+		status, got, errs := runWith("run", "-link", link)
+		require.Zero(t, status, errs)
+		assert.Regexp(t, `(?s)(drop-response shop|kill b1).*produce shop t.*wait 35s`, got, link)
+	}
+	for _, flags := range [][]string{{"-json"}, {"-until", "start"}} {
+		status, _, errs := runWith(append([]string{"run", "-link", atStart}, flags...)...)
+		assert.NotZero(t, status)
+		assert.Contains(t, errs, "What if")
 	}
 }
 
