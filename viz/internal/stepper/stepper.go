@@ -27,7 +27,7 @@ type Stepper struct {
 	steps   turns.Range
 	told    *turns.Told // nil while it is being read
 	reading *reading
-	fault   string // the place in the Parent and the name of the fault, as a link has them
+	fault   addedFault // zero without a Parent
 	presses []*press
 	written []conversation.Record
 	at      int

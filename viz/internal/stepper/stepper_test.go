@@ -73,6 +73,24 @@ func TestAWhatIfPlaysTheRestOfItsSceneAndStartsTheBrokerAgain(t *testing.T) {
 	assert.ErrorIs(t, err, ErrNoFault)
 }
 
+func TestEveryStepOfAWhatIfNamesItsFaults(t *testing.T) {
+	s := atScene(t, "high-watermark/slow-follower")
+	s.goToFirst(t, conversation.Append)
+	branch, err := s.WhatIf(1)
+	require.NoError(t, err)
+	s.GoTo(0)
+	assert.Regexp(t, `^What if broker.1 is switched off\?`, branch.Caption(i18n.EN))
+	assert.Regexp(t, `^Что, если брокер.1 выключится\?`, branch.Caption(i18n.RU))
+	for _, p := range branch.presses[1:] {
+		assert.Regexp(t, `^What if broker.1 is`, branch.sentencesOf(p, i18n.EN).Heading)
+	}
+
+	branch.GoTo(slices.IndexFunc(branch.presses, func(p *press) bool { return p.Faults != nil }))
+	second, err := branch.WhatIf(1)
+	require.NoError(t, err)
+	assert.Regexp(t, `^What if broker.1 is switched off, and .+\?`, second.Caption(i18n.EN))
+}
+
 func TestAWhatIfNamesStandingHarmAndImpossibleCommands(t *testing.T) {
 	s := atScene(t, "leader-change/early-ok")
 	s.goToFirst(t, conversation.FetchDiverging)

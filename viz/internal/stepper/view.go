@@ -55,7 +55,11 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 
 func (s *Stepper) sentencesOf(p *press, lang i18n.Lang) stepview.Sentences {
 	words := s.wordsOf(p, lang)
-	return stepview.Sentences{Heading: words.Reached, Headline: words.Headline,
+	heading := words.Reached
+	if s.Parent != nil && p != s.presses[0] { // a link can open any step of a branch
+		heading = s.whatIfQuestion(lang)
+	}
+	return stepview.Sentences{Heading: heading, Headline: words.Headline,
 		Detail: strings.TrimSpace(words.Explanation + " " + words.Origin)}
 }
 
@@ -100,7 +104,7 @@ func (s *Stepper) opening(lang i18n.Lang) (headline, explanation string) {
 	case len(s.presses) == 1:
 		return say("steps.none")
 	case s.Parent != nil:
-		return say("steps.branch")
+		return s.whatIfQuestion(lang), s.texts.Say(lang, "steps.branch-says")
 	case s.told.Heading() != "":
 		return s.told.Heading(), s.texts.Say(lang, "steps.follow-says")
 	}

@@ -101,6 +101,11 @@ func (c *Told) Words(t *conversation.Turn) Words {
 	return w
 }
 
+// FaultClause says what one of a turn's faults does, in words that hold away from that turn too.
+func (c *Told) FaultClause(t *conversation.Turn, f conversation.Fault) string {
+	return c.say("steps.fault-"+f.Name, "actor", c.ownName(t, f.Node))
+}
+
 // repeatsKey reports whether a key has several values among a few records.
 func repeatsKey(all conversation.Records) bool {
 	values := map[string]string{}
