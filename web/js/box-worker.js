@@ -1,4 +1,5 @@
 // Talks to internal/ops/box, in a worker that is downloaded on first use and then stays.
+import { explainWorkerFailure } from "./late-failure.js";
 import { language, t } from "./say.js";
 
 /**
@@ -38,9 +39,9 @@ async function start() {
 /** @param {Request} request */
 async function send(request) {
   started ??= start();
-  const reply = await started.then((worker) => exchange(worker, request)).catch((cause) => {
+  const reply = await started.then((worker) => exchange(worker, request)).catch(async (cause) => {
     started = null; // the next request tries again
-    throw new Error(t("layout-failed"), { cause });
+    throw new Error(await explainWorkerFailure(cause.message, t("layout-failed")), { cause });
   });
   if (reply.error) throw new Error(reply.error);
   return reply.view;

@@ -2,6 +2,7 @@
 // internal/ops/symptom decides all that it says.
 import { linesOf, sceneAddress } from "./answer.js";
 import { el, part, rich, setAttribute } from "./dom.js";
+import { noticeUpdate } from "./late-failure.js";
 import { language, t } from "./say.js";
 
 /**
@@ -22,6 +23,7 @@ async function showRecording(name, place) {
   if (!response.ok) {
     place.replaceChildren(el("button", { type: "button", onclick: () => showRecording(name, place) },
       t("box-scene-failed")));
+    noticeUpdate();
     return;
   }
   const { body } = new DOMParser().parseFromString(await response.text(), "text/html");

@@ -1,4 +1,5 @@
 // Renders images and checks layouts in a worker, which is downloaded on first use.
+import { explainWorkerFailure } from "./late-failure.js";
 import { openedFiles } from "./lesson-file.js";
 import { language, t } from "./say.js";
 
@@ -36,7 +37,8 @@ export async function runInWorker(request, { signal, progress } = {}) {
   const worker = new Worker(url("worker"));
   return new Promise((resolve, reject) => {
     signal?.addEventListener("abort", () => reject(signal.reason));
-    worker.onerror = () => reject(new Error("image" in request ? t("export-failed") : t("layout-failed")));
+    worker.onerror = async ({ message }) => reject(new Error(
+      await explainWorkerFailure(message, "image" in request ? t("export-failed") : t("layout-failed"))));
     worker.onmessage = ({ data }) => {
       if (data.bytes || data.table || data.pasted) resolve(data);
       else if (data.error) reject(new Error(data.error));

@@ -91,9 +91,12 @@ async function instantiate(response, go, size, progress) {
   }
 }
 
+/** @param {string} message of an error */
+export const isPolicyError = (message) => /Content Security Policy|unsafe-eval|blocked by CSP/i.test(message);
+
 function why(e) {
   const words = String(e?.message ?? e);
-  if (/Content Security Policy|unsafe-eval|blocked by CSP/i.test(words)) {
+  if (isPolicyError(words)) {
     return new Failure("csp", words);
   }
   if (e instanceof WebAssembly.LinkError || e instanceof TypeError && /import/i.test(words)) {

@@ -1,4 +1,5 @@
 // Lets a worker search for what the program asks for, and ends it when that is no longer wanted.
+import { noticeUpdate } from "./late-failure.js";
 import { program } from "./program.js";
 
 const files = document.documentElement.dataset;
@@ -24,6 +25,9 @@ export function search(quest) {
   }
   worker.onmessage = ({ data }) => data.runs === undefined ? told(data, false)
     : program()?.counted(quest.id, data.runs, data.broken, data.seeds, data.over);
-  worker.onerror = () => told({}, true);
+  worker.onerror = () => {
+    told({}, true);
+    noticeUpdate();
+  };
   worker.postMessage({ task: quest, loader: whole(files.loader), program: whole(files.finder) });
 }
