@@ -74,7 +74,7 @@ function terms(index, words) {
   const known = (word) => Object.hasOwn(index.words, term(word));
   const stems = words.flatMap((word, i) => (known(word) ? [word] : word.split(/[._]/))
     .filter((part) => !index.ignored.includes(part))
-    .map((part) => known(part) || i < words.length - 1 ? term(part) : complete(index, part)));
+    .map((part) => known(part) || i < words.length - 1 || /^\d+$/.test(part) ? term(part) : complete(index, part)));
   return new Set([...stems, ...stems.slice(1).map((next, i) => `${stems[i]} ${next}`)]);
 }
 

@@ -45,8 +45,13 @@ func New(vocabulary string) (*Index, error) {
 func (x *Index) AddPlace(owner int) { x.Owners = append(x.Owners, owner) }
 
 // Add indexes the words of a text for the latest place; a repeated one counts once. The parts of a
-// name such as min.insync.replicas count half.
+// name such as min.insync.replicas count half. A number counts only together with the name that it
+// is attached to, as in KIP-1279 or acks=1.
 func (x *Index) Add(weight int, text string) {
+	for _, numbered := range numberedName.FindAllString(text, -1) {
+		words := Words(numbered)
+		x.raise(weight, x.Term(words[0])+" "+x.Term(words[len(words)-1]))
+	}
 	for _, word := range Words(text) {
 		x.addWord(weight, word)
 		for part := range strings.FieldsFuncSeq(word, isJoiner) {
@@ -65,7 +70,9 @@ func (x *Index) AddHeading(weight int, text string) {
 		}
 	}
 	for _, pair := range pairs(terms) {
-		x.raise(pairWeight, pair)
+		if !slices.ContainsFunc(strings.Fields(pair), IsNumber) {
+			x.raise(pairWeight, pair)
+		}
 	}
 }
 
@@ -73,7 +80,7 @@ func (x *Index) AddHeading(weight int, text string) {
 func (x *Index) Ignores(word string) bool { return slices.Contains(x.Ignored, word) }
 
 func (x *Index) addWord(weight int, word string) {
-	if weight > 0 && !x.Ignores(word) {
+	if weight > 0 && !x.Ignores(word) && !IsNumber(x.Term(word)) {
 		x.raise(weight, x.Term(word))
 	}
 }

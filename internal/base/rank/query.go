@@ -21,7 +21,7 @@ func (x *Index) terms(words []string) (terms []string) {
 		}
 		for _, part := range parts {
 			term := x.Term(part)
-			if x.Words[term] == nil && i == len(words)-1 {
+			if x.Words[term] == nil && i == len(words)-1 && !IsNumber(part) {
 				term = x.complete(part)
 			}
 			if !x.Ignores(part) {

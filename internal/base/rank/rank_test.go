@@ -32,3 +32,20 @@ func TestWordsThatMeetInOnePlaceOutrankScatteredOnes(t *testing.T) {
 	}
 	assert.Equal(t, []int{3, 0}, places)
 }
+
+func TestANumberCountsOnlyWithItsName(t *testing.T) {
+	x, err := New(Vocabulary)
+	require.NoError(t, err)
+	for i, text := range []string{"Broker 1 runs 3.9.1 for 1000ms", "KIP-1279, acks=0", "KIP-98"} {
+		x.AddPlace(i)
+		x.AddHeading(TitleWeight, text)
+	}
+	x.Finish()
+	for _, query := range []string{"1,2,3", "9", "100", "1279", "1.2.3"} {
+		assert.Empty(t, x.Rank(Words(query)), query)
+	}
+	assert.Equal(t, x.Rank(Words("broker")), x.Rank(Words("broker 1")))
+	for query, want := range map[string]int{"3.9.1": 0, "kip 1279": 1, "KIP-98": 2} {
+		assert.Equal(t, want, x.Rank(Words(query))[0].Place, query)
+	}
+}

@@ -11,6 +11,11 @@ var javaPackage = regexp.MustCompile(`\borg\.apache\.(?:[a-z]+\.)+`)
 
 var wordPattern = regexp.MustCompile(`[\p{L}\p{N}]+(?:[._][\p{L}\p{N}]+)*`)
 
+var numberedName = regexp.MustCompile(`\p{L}+(?:[._]\p{L}+)*[-=]\d+\b`)
+
+// IsNumber reports whether a word has only digits. A version such as 3.9.1 is a name.
+func IsNumber(word string) bool { return strings.Trim(word, "0123456789") == "" }
+
 func isJoiner(r rune) bool { return r == '.' || r == '_' }
 
 // Words splits a text into words in lower case. A name such as retention.ms is one.
