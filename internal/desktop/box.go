@@ -24,6 +24,8 @@ type ownProblem struct {
 	pasted   bool
 	expanded map[int]bool // rows of a failure table
 	figure   answerFigure
+	// showsMore says that the folded answers to a complaint are open.
+	showsMore bool
 	// scene is the lesson that an answer has opened, and back returns to that answer.
 	scene string
 	back  func()

@@ -1,34 +1,59 @@
 package desktop
 
 import (
+	"slices"
 	"strconv"
 
+	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ops/symptom"
 	"highwater/internal/ui/form"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )
 
-// suggestions draws the causes to choose from, the way to all symptoms, and the book's sections.
+// suggestions draws the causes and sections to choose from, and the way to all symptoms.
 func (c *column) suggestions() {
 	s := c.boxView().Suggestions
 	if s.Title != "" {
 		c.part(form.Part{Title: s.Title})
 	}
-	c.groups("cause/", s.Groups)
-	c.hint(c.say("page.box-covers"))
+	if s.Ranked == nil {
+		c.groups("cause/", s.Groups)
+	} else {
+		c.ranked(s)
+	}
 	c.fold("page.box-none", &c.form.unfolded)
 	if c.form.unfolded {
 		c.paragraph(c.say("page.box-all"))
 		c.groups("all/", s.All)
 	}
-	if c.boxView().Query == "" || len(c.catalog.results) == 0 {
-		return
+	c.hint(c.say("page.box-covers"))
+}
+
+// ranked draws the first entries, and folds the others.
+func (c *column) ranked(s *symptom.Suggestions) {
+	var sections []lessonsearch.Place
+	if c.boxView().Query != "" {
+		sections = c.catalog.results
 	}
-	const sectionsMax = 3
-	c.part(form.Part{Title: c.say("page.box-sections")})
-	for i, p := range c.catalog.results[:min(len(c.catalog.results), sectionsMax)] {
-		c.formCard("section/"+strconv.Itoa(i), c.resultCard(p))
+	entries := slices.DeleteFunc(slices.Clone(s.Ranked),
+		func(e symptom.Entry) bool { return e.Section > len(sections) })
+	drawAll := func(entries []symptom.Entry) {
+		for _, e := range entries {
+			if e.Section > 0 {
+				c.formCard("section/"+strconv.Itoa(e.Section), c.resultCard(sections[e.Section-1]))
+			} else {
+				c.formCard("cause/"+e.ID,
+					card{title: e.Title, detail: e.Detail, open: c.placeOpener(e.ID)})
+			}
+		}
+	}
+	shown := min(len(entries), symptom.SuggestedMax)
+	drawAll(entries[:shown])
+	c.fold("page.box-more", &c.own.showsMore)
+	if c.own.showsMore {
+		drawAll(entries[shown:])
+		c.groups("symptom/", s.Groups)
 	}
 }
 
@@ -48,9 +73,6 @@ func (c *column) groups(prefix string, groups []symptom.Group) {
 		for _, choice := range group.Choices {
 			cell.formCard(prefix+strconv.Itoa(i)+"/"+choice.ID,
 				card{title: choice.Title, open: c.placeOpener(choice.ID)})
-		}
-		if more := group.More; more != nil {
-			cell.formButton("more/"+more.ID, action{label: more.Title, run: c.placeOpener(more.ID)})
 		}
 		c.y, c.target = max(c.y, cell.y+gap), cell.target
 	}

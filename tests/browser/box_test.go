@@ -92,12 +92,31 @@ func TestTheBoxAnswersAPasteAndKeepsItsSecrets(t *testing.T) {
 const stuckReader = "My hush consumer gets nothing new, but the topic grows.\n" +
 	"isolation.level=read_committed"
 
+// shownAnswers has A for a section of the book, and BUTTON for a cause.
+const shownAnswers = `[...document.querySelectorAll(".suggestion-list li > *")]
+	.filter((answer) => answer.checkVisibility()).map((answer) => answer.tagName)`
+
+func TestAQuestionBeginsWithTheBooksAnswerAndItsLinkHasTheCauses(t *testing.T) {
+	p := openBox(t)
+	p.fillBox("consumer lag is growing on only one partition")
+	p.press(kb.Enter)
+	p.awaitText(".suggestion-list li", "hot key")
+	assertValue(p, []string{"A", "BUTTON", "BUTTON"}, shownAnswers)
+
+	link := eval[string](p, "location.href")
+	p.visit("about:blank")
+	p.visit(link)
+	p.awaitAnswer("A possible cause of")
+	assertValue(p, []string{"BUTTON", "BUTTON", "BUTTON"}, shownAnswers)
+}
+
 func TestAComplaintListsCausesWithRecordedScenes(t *testing.T) {
 	const plays = `document.querySelector(".diagnosis highwater-figure[scene=%s]")?.ready`
 	p := openBox(t)
 	p.fillBox(stuckReader)
 	p.press(kb.Enter)
-	p.await("the book's sections", `!!document.querySelector(".suggestion-sections a")`)
+	p.await("the book's sections", `!!document.querySelector(".suggestion-list a")`)
+	assertValue(p, []string{"BUTTON", "BUTTON", "A"}, shownAnswers)
 	p.click(".suggestions .diagnosis-fold")
 	p.axeInBothThemes("the suggestions")
 	p.see("nothing-read/open-transaction")
@@ -107,7 +126,7 @@ func TestAComplaintListsCausesWithRecordedScenes(t *testing.T) {
 	p.awaitAnswer("Abort a hanging transaction")
 	p.axeInBothThemes("a cause")
 	p.do("history.back()")
-	p.await("the list again", `!!document.querySelector(".suggestion-sections a")`)
+	p.await("the list again", `!!document.querySelector(".suggestion-list a")`)
 	p.see("nothing-read/hanging-transaction")
 	p.await("the other scene", fmt.Sprintf(plays, "frozen"))
 

@@ -8,7 +8,7 @@ import { goToPlayer, historyFile } from "./file-drop.js";
 import { failureGrid } from "./layout-table.js";
 import { BYTES_MAX, isOversized, refuseOversized } from "./paste-limit.js";
 import { t } from "./say.js";
-import { isLookup, loadIndex, mayBeComplaint, mayBeMore, showResults } from "./search.js";
+import { isLookup, loadIndex, mayBeComplaint, mayBeMore, sectionsFor, showResults } from "./search.js";
 import { buttonsOf, suggestionsOf } from "./suggestions.js";
 
 /** @typedef {import("./box-worker.js").View} View */
@@ -123,12 +123,14 @@ async function show(v) {
     return;
   }
   const { table, suggestions, query, answer: { symptoms } } = v;
+  const sections = suggestions?.ranked ? await sectionsFor(query) : []; // or the list would change under the reader
+  if (current !== v) return;
   showSurroundings(v);
   diagnosisView.show(v.diagnosis, v.figure);
   part(view.extra, [symptoms, table], () => [
     symptoms && el("div", { class: "answer-symptoms" }, el("h3", {}, t("box-symptoms")), buttonsOf(symptoms, turn)),
     table && el("div", { id: "layout-result" }, failureGrid(table, (link) => ({ href: sceneAddress(link) })))]);
-  part(view.under, [suggestions, query], () => suggestions && suggestionsOf(suggestions, query, turn));
+  part(view.under, [suggestions, query, !sections], () => suggestions && suggestionsOf(suggestions, sections, turn));
   view.show(v.answer);
   view.complain("");
   visited.set(v.link || UNLINKED, v.place);

@@ -12,8 +12,6 @@ import { lookUp } from "./search-index.js";
 /** A question with a value of one of Kafka's configs may be a complaint. */
 const SETTING = /\b(acks|retries|[a-z]+(\.[a-z]+)+) ?= ?\S/;
 
-const SECTIONS_MAX = 3;
-
 /** @type {Promise<SearchData | null> | null} */
 let download = null;
 
@@ -80,14 +78,14 @@ function resultOf({ title, text, href }) {
 }
 
 /**
- * Returns the first results for a complaint's words, as list items.
+ * Returns the results for a complaint's words, as list items.
  * @param {string} query
+ * @returns {Promise<HTMLElement[] | null>} null if the index could not be loaded
  */
 export async function sectionsFor(query) {
   if (!query) return [];
   const data = await loadIndex();
-  if (!data) return [el("li", {}, byID("nothing").dataset.failed)];
-  return (lookUp(data.index, query) ?? []).slice(0, SECTIONS_MAX).map((place) => resultOf(data.summaries[place]));
+  return data && (lookUp(data.index, query) ?? []).map((place) => resultOf(data.summaries[place]));
 }
 
 /**

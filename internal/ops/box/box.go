@@ -95,7 +95,7 @@ func (b *Box) paste(text string, isAdded bool) error {
 		next.kind = kind
 	case !isAdded:
 		next.kind, next.complaint.place = Question, ownAnswer
-		next.suggest([]string{r.text}, symptom.Hear([]string{r.text}))
+		next.suggest([]string{r.text})
 		return b.become(next)
 	case r.sentences == nil || b.kind == "":
 		return refuse("box.nothing-to-add")

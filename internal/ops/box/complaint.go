@@ -24,6 +24,8 @@ type complaint struct {
 	// suggested are the symptoms that fit the reader's sentences, and query is their first words.
 	suggested []string
 	query     string
+	// fits are the causes that those sentences single out.
+	fits []string
 	// messages are the kinds of all pasted log messages.
 	messages []string
 	// named are the words of the pastes that point to a cause.
@@ -52,7 +54,8 @@ func (b *Box) pasted(kind Kind) (form.Setup, bool) {
 var assumedKinds = []Kind{Topic, Producer, Consumer, Replication, Mirror}
 
 func (b *Box) evidence() symptom.Case {
-	c := symptom.Case{Messages: b.complaint.messages, Named: b.complaint.named}
+	c := symptom.Case{Messages: b.complaint.messages, Named: b.complaint.named,
+		Fits: b.complaint.fits}
 	var given []Kind
 	for _, kind := range append([]Kind{b.kind}, kinds...) {
 		if setup, ok := b.pasted(kind); ok && !slices.Contains(given, kind) {
@@ -79,7 +82,7 @@ func (b *Box) hear(r *reading) {
 		c.messages = append(slices.Clip(c.messages), f.Key)
 	}
 	if r.heard.NamesSymptom || r.complain {
-		b.suggest(r.sentences, r.heard)
+		b.suggest(r.prose)
 		c.place = suggestions
 	}
 	if kind := b.faultyKind(); kind != "" && c.isOpen() {
@@ -91,10 +94,14 @@ func (b *Box) hear(r *reading) {
 	}
 }
 
-func (b *Box) suggest(sentences []string, heard symptom.Complaint) {
+func (b *Box) suggest(sentences []string) {
+	c := &b.complaint
 	words := rank.Words(strings.Join(sentences, " "))
-	b.complaint.query = strings.Join(words[:min(len(words), questionWordsMax)], " ")
-	b.complaint.suggested = b.evidence().Closest(heard)
+	c.query = strings.Join(words[:min(len(words), questionWordsMax)], " ")
+	c.fits = nil // those of earlier words must not order the equals
+	evidence := b.evidence()
+	c.suggested = evidence.Closest(symptom.Hear(sentences))
+	c.fits = evidence.Fitting(c.suggested, sentences)
 }
 
 // faultyKind is the first whose values cannot work, or "".

@@ -13,12 +13,22 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/amount"
+	"highwater/internal/ops/symptom"
 	"highwater/internal/ui/form"
 )
 
-// listed are the places of the causes on display.
+// listed are the places of the causes in a list, folded or not.
 func listed(b *Box) (places []string) {
-	if s := b.View(amount.EN).Suggestions; s != nil {
+	s := b.View(amount.EN).Suggestions
+	if s == nil {
+		return nil
+	}
+	for _, entry := range s.Ranked {
+		if entry.Section == 0 {
+			places = append(places, entry.ID)
+		}
+	}
+	if s.Ranked == nil {
 		for _, group := range s.Groups {
 			places = append(places, idsOf(group.Choices)...)
 		}
@@ -166,8 +176,8 @@ func TestASceneSaysWhetherItHasTheReadersValues(t *testing.T) {
 func TestTheReaderTurnsToAnotherCauseOrAnotherSymptom(t *testing.T) {
 	b := paste(t, stuckReader)
 	first := listed(b)
-	assert.Len(t, first, 9)
-	require.NoError(t, b.See(b.View(amount.EN).Suggestions.Groups[0].More.ID))
+	assert.Greater(t, len(first), symptom.SuggestedMax)
+	require.NoError(t, b.See(b.View(amount.EN).Suggestions.Groups[0].Choices[0].ID))
 	assert.Contains(t, listed(b), "nothing-read/no-coordinator")
 	assert.Error(t, b.See("nothing-read/acks-none"), "it is no cause of this symptom")
 	require.NoError(t, b.See(suggestions))
@@ -251,6 +261,7 @@ func TestNoKnownMessageIsTakenForAComplaint(t *testing.T) {
 func TestALinkHasTheAnswerAndNoneOfTheWords(t *testing.T) {
 	for _, b := range []*Box{paste(t, stuckReader), firstCard(t, stuckReader),
 		firstCard(t, otherSubject), firstCard(t, "We lose hush records.\nSSL handshake failed"),
+		paste(t, "The hush records were acknowledged, but lost after the leader changed.\nHelp!"),
 		paste(t, "The hush reader skips events.\ncleanup.policy=compact", "auto.offset.reset=none"),
 		paste(t, "Old hush records with future timestamps are not deleted.\nretention.ms=9"),
 		paste(t, "The hush reader is stuck.\nINFO Seeking to offset 5120 for partition hush-3"),

@@ -16,6 +16,7 @@ const (
 	withKey     = "&with." // and a kind, with the values of one more paste
 	messagesKey = "&messages="
 	namedKey    = "&named="
+	fitsKey     = "&fits="
 	askKey      = "&ask="
 	symptomKey  = "&symptom="
 	likelyKey   = "&likely=" // in older links, the cause unless they have causeKey
@@ -63,6 +64,7 @@ func (b *Box) complaintKeys() (keys string) {
 	}
 	add(messagesKey, slices.Compact(slices.Sorted(slices.Values(c.messages)))...)
 	add(namedKey, c.named...)
+	add(fitsKey, c.fits...)
 	add(askKey, c.suggested...)
 	if key, cause, _ := strings.Cut(c.place, "/"); c.place != suggestions {
 		add(symptomKey, key)
@@ -97,6 +99,7 @@ func (b *Box) openComplaint(fragment string) error {
 	c.messages = slices.DeleteFunc(list(messagesKey),
 		func(kind string) bool { return linkedLog(kind) == nil })
 	c.named = symptom.NamedIn(strings.Join(list(namedKey), " "))
+	c.fits = slices.DeleteFunc(list(fitsKey), func(key string) bool { return !symptom.IsCause(key) })
 	for _, key := range list(askKey) {
 		if key = mergedSymptoms.Replace(key); !slices.Contains(c.suggested, key) {
 			c.suggested = append(c.suggested, key)

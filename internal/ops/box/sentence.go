@@ -57,6 +57,8 @@ var (
 // ownWords are the reader's sentences, without the values that they state.
 type ownWords struct {
 	sentences []string
+	// prose also has the questions that are no complaint themselves, but name its subject.
+	prose []string
 	// complain is false if the sentences only state values.
 	complain bool
 }
@@ -89,7 +91,11 @@ func isProse(line string) bool {
 func (w *ownWords) add(piece string) {
 	sentence := strings.TrimSpace(statedValue.ReplaceAllString(piece, ""))
 	isComputed := wondering.MatchString(sentence) || measuring.MatchString(sentence)
-	if isSentence(sentence) && !lead.MatchString(sentence) && !isComputed {
+	if !isSentence(sentence) || lead.MatchString(sentence) {
+		return
+	}
+	w.prose = append(w.prose, sentence)
+	if !isComputed {
 		w.sentences = append(w.sentences, sentence)
 		isLabel := ordinaryWords(sentence) == sentenceWordsMin
 		w.complain = w.complain || doubt.MatchString(piece) ||

@@ -25,7 +25,7 @@ type View struct {
 	// Ways lead to other places, and stand above the headline. With HasParent, the first goes back.
 	Ways      []form.Part `json:"ways,omitempty"`
 	HasParent bool        `json:"-"`
-	// Suggestions follow the answer's parts, with what the search finds for Query.
+	// Suggestions follow the answer's parts. Their sections are what the search finds for Query.
 	Suggestions *symptom.Suggestions `json:"suggestions,omitempty"`
 	Query       string               `json:"query"`
 	// Diagnosis is set if the answer is a cause's card.

@@ -96,10 +96,13 @@ func (x *namedIndex) scores(words []string) map[string]int {
 // symptomIndexes score the symptoms by their complaints, and by their key terms alone.
 type symptomIndexes struct{ complaints, terms *namedIndex }
 
+var weakLine = regexp.MustCompile(`(?m)^weak:.*\n`)
+
+// weakWords are the lines of vocabulary among the complaints.
+func weakWords() string { return strings.Join(weakLine.FindAllString(complaintsFile, -1), "") }
+
 var symptomIndex = sync.OnceValue(func() symptomIndexes {
-	weakLine := regexp.MustCompile(`(?m)^weak:.*\n`)
-	weak := strings.Join(weakLine.FindAllString(complaintsFile, -1), "")
-	x := symptomIndexes{complaints: newIndex(weak), terms: newIndex("")}
+	x := symptomIndexes{complaints: newIndex(weakWords()), terms: newIndex("")}
 	symptom := ""
 	for line := range strings.SplitSeq(weakLine.ReplaceAllString(complaintsFile, ""), "\n") {
 		if complaint, isIndented := strings.CutPrefix(line, "  "); isIndented {

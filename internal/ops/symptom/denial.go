@@ -36,7 +36,7 @@ func (x *namedIndex) markDenials(text string) (words []string) {
 				isDenied = true
 			case word == "still" || word == "еще": // the search ignores them
 				words = append(words, "stay")
-			case x.Ignores(word):
+			case x.Ignores(word), rank.IsNumber(x.Term(word)):
 			case isDenied && !slices.Contains(passedOver, x.Term(word)):
 				words = append(words, denied+x.Term(word))
 				isDenied = false

@@ -18,13 +18,15 @@ type Case struct {
 	Messages []string
 	// Named are the words that NamedIn has found.
 	Named []string
+	// Fits are the causes that Fitting has found.
+	Fits []string
 }
 
 // candidate is a cause, with the list whose values it is worded with.
 type candidate struct {
 	key  string
 	list *list
-	// Causes stand by their grounds, and then by their place in their list.
+	// Causes stand by their grounds, and then by their place in their list, or in Fits.
 	grounds, place int
 }
 
@@ -33,6 +35,7 @@ const (
 	byMessage = iota
 	byName
 	byPastedValues
+	byWords
 	byDefaults
 	notRuledOut
 )
@@ -64,6 +67,8 @@ func (c Case) rank(lists []*list, symptom string) (ranked []candidate) {
 				grounds = byName
 			case applies && l.isPasted:
 				grounds = byPastedValues
+			case slices.Contains(c.Fits, key):
+				grounds, place = byWords, slices.Index(c.Fits, key)
 			case applies && s.isOffered:
 				grounds = byDefaults
 			}
