@@ -128,6 +128,12 @@ func TestMakeAFigure(t *testing.T) {
 	p.await("the text after a reload",
 		`!window.stale && document.querySelector("#figure-maker textarea")`)
 	assertValue(p, written, text)
+	p.click("#figure-maker textarea")
+	p.typeText("x")
+	for range 2 {
+		p.undo()
+		assertValue(p, written, text, "undoing stops at the text that was opened")
+	}
 	p.click("[data-id=finish]")
 	block := eval[string](p, `document.querySelector(".copyable pre").textContent`)
 	assert.Equal(t, "```highwater\n"+written+"```", block)

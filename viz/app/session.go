@@ -168,14 +168,9 @@ func (s *Session) Tick(elapsed time.Duration) {
 func (s *Session) Idle() bool { return s.idle() }
 
 // History returns the timeline on screen, including the learner's own commands, with its stops.
-// In a "What if" it is that branch, whose steps Status.Step counts. Failed and Warnings are those
-// of the lesson itself.
+// Failed and Warnings are those of the lesson itself.
 func (s *Session) History() *lesson.Run {
-	shown := s.run()
-	if s.steps != nil && s.steps.Parent != nil {
-		shown = s.steps.Head.Run
-	}
-	r := &lesson.Run{Lesson: shown.Lesson, Timeline: shown.Timeline, Stops: shown.Stops}
+	r := &lesson.Run{Lesson: s.run().Lesson, Timeline: s.run().Timeline, Stops: s.run().Stops}
 	if p := s.run().Home().Played; p != nil {
 		r.Variant, r.Set, r.Failed, r.Warnings = p.Variant, p.Set, p.Failed, p.Warnings
 		r.Displaced = p.Displaced

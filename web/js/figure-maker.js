@@ -22,9 +22,6 @@ let draft = { id: "", preview: "", problems: [], stops: [], ends: [] };
 /** @typedef {"start" | "edit" | "snippet"} View */
 /** @type {View} */
 let view = "start";
-/** @type {string[]} earlier texts, for Undo */
-const earlier = [];
-let typing = false; // the latest change was typed
 let timer = 0; // waits for a pause in typing
 let playedLine = 0; // the line that the picture shows
 let failure = ""; // of the latest action
@@ -32,10 +29,6 @@ let shownLesson = "";
 
 ownKeys(panel);
 onSpeak(() => panel.isConnected && render());
-editor.input.addEventListener("beforeinput", () => {
-  if (!typing) earlier.push(editor.input.value);
-  typing = true;
-});
 editor.input.addEventListener("input", () => {
   storeText(editor.input.value);
   clearTimeout(timer);
@@ -51,7 +44,7 @@ editor.input.addEventListener("blur", () => timer && replayTyped());
 export function openFigureMaker() {
   document.body.append(panel);
   document.documentElement.dataset.making = "";
-  editor.input.value ||= storedText();
+  if (!editor.input.value) replace(storedText());
   if (shownLesson === previewID && editor.input.value) resume();
   else show("start");
   panel.scrollIntoView({ block: "nearest" });
@@ -109,9 +102,8 @@ function startFrom(source) {
 
 /** @param {string} text */
 function replace(text) {
-  if (editor.input.value && editor.input.value !== text) earlier.push(editor.input.value);
-  typing = false;
-  editor.input.value = text;
+  if (editor.input.value || editor.canUndo()) editor.replace(0, editor.input.value.length, text);
+  else editor.open(text);
 }
 
 function replay() {
@@ -163,8 +155,7 @@ function addStop() {
 }
 
 function undo() {
-  editor.input.value = earlier.pop() ?? editor.input.value;
-  typing = false;
+  editor.undoEdit();
   replay();
   say("end");
 }
@@ -179,7 +170,7 @@ function showText() {
     draft.problems.map(({ line, message, warning }) => el("button", {
       type: "button", class: warning ? "warning" : "error", onclick: () => editor.select(line),
     }, el("b", {}, t("maker-line", { n: line })), " ", rich(message)))]);
-  panel.querySelector("[data-id=undo]")?.toggleAttribute("disabled", !earlier.length);
+  panel.querySelector("[data-id=undo]")?.toggleAttribute("disabled", !editor.canUndo());
 }
 
 function render() {

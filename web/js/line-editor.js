@@ -1,5 +1,6 @@
 // A text area with line numbers and marked lines. A copy of the text lies under it, wraps in the
-// same way and carries the numbers and the marks.
+// same way and carries the numbers and the marks. Write into it only with open and replace, or
+// undoing loses that text.
 import { childrenOf, el, keyed, text } from "./dom.js";
 import { codeOf } from "./key-code.js";
 import { Versions } from "./versions.js";
@@ -38,13 +39,23 @@ export class LineEditor {
     this.input.addEventListener("input", (event) => {
       const { inputType = "", data, isComposing } = /** @type {InputEvent} */ (event);
       const step = undoSteps[inputType];
+      const isTyping = isComposing || inputType === "insertText" && /^\S$/.test(data ?? "");
       if (step) this.#travel(step); // the browser has undone without asking
-      else this.#record(isComposing || inputType === "insertText" && /^\S$/.test(data ?? ""), isComposing);
+      else this.#versions.record({ ...this.#present(), isByPage: false, isTyping }, isComposing);
     });
   }
 
-  #record(isTyping = false, isRevision = false) {
-    this.#versions.record({ text: this.input.value, caret: this.input.selectionEnd, isTyping }, isRevision);
+  #present() {
+    return { text: this.input.value, caret: this.input.selectionEnd };
+  }
+
+  canUndo() {
+    return this.#versions.canUndo();
+  }
+
+  /** Takes back the page's latest change, or else all that the reader has written since. */
+  undoEdit() {
+    this.#travel(this.#versions.stepOverEdit());
   }
 
   /** Tells whether the text has changed. @param {number} step */
@@ -80,7 +91,7 @@ export class LineEditor {
    */
   replace(from, to, part) {
     this.input.setRangeText(part, from, to, "end");
-    this.#record();
+    this.#versions.record({ ...this.#present(), isByPage: true, isTyping: false }, false);
   }
 
   caretLine() {

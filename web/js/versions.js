@@ -4,6 +4,7 @@
  * @typedef {object} Version
  * @property {string} text
  * @property {number} caret where the change that made it ends
+ * @property {boolean} isByPage the page has written it, and not the reader
  * @property {boolean} isTyping a letter of a word has made it, so the word's next letter replaces it
  */
 
@@ -17,7 +18,7 @@ export class Versions {
 
   /** @param {string} text the one that undoing cannot leave */
   constructor(text) {
-    this.#all = [{ text, caret: 0, isTyping: false }];
+    this.#all = [{ text, caret: 0, isByPage: true, isTyping: false }];
   }
 
   /**
@@ -32,6 +33,16 @@ export class Versions {
     let length = this.#all.reduce((sum, { text }) => sum + text.length, 0);
     while (length > lengthMax && this.#all.length > 2) length -= this.#all.shift()?.text.length ?? 0;
     this.#at = this.#all.length - 1;
+  }
+
+  canUndo() {
+    return this.#at > 0;
+  }
+
+  /** The step that undoes the page's latest change, or else all that the reader has written since. */
+  stepOverEdit() {
+    if (this.#all[this.#at].isByPage) return -1;
+    return this.#all.findLastIndex(({ isByPage }, i) => isByPage && i < this.#at) - this.#at;
   }
 
   /**
