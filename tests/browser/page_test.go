@@ -64,6 +64,12 @@ func TestKeys(t *testing.T) {
 	p.atRest()
 	require.Equal(t, stop+1, status[int](p, "stopIndex"))
 
+	for _, sign := range []struct{ layout, code string }{{"German", "Minus"}, {"French", "KeyM"}} {
+		p.pressCode(sign.code, "?")
+		p.await("the keys in "+sign.layout, `highwater.last.panel === "keys"`)
+		p.press(kb.Escape)
+		p.await("the panel to close", `!highwater.last.panel`)
+	}
 	p.pressCode("Digit3", "№")
 	p.await("double speed", "highwater.last.speed === 2")
 	p.press(" ")

@@ -46,8 +46,8 @@ var keys = [...]key{
 	{"Escape", "Esc", "select", "key.escape"},
 }
 
-// Key performs the line of a key chord such as "Space", "Shift+ArrowRight" or "KeyL" (the physical
-// code, as in KeyboardEvent.code) and reports whether there is one.
+// Key performs the line of a key chord such as "Space", "Shift+ArrowRight" or "KeyL" (in the words
+// of KeyboardEvent.code) and reports whether there is one.
 func (s *Session) Key(chord string) bool {
 	switch {
 	case s.menuKey(chord), s.stepKey(chord), s.answerKey(chord):

@@ -117,7 +117,7 @@ func (in *input) keyboard(s Session, now time.Time) {
 		if modifier(k) {
 			continue
 		}
-		name := chord(k)
+		name := chord(k, text)
 		if text != "" {
 			// Control counts as held for the whole update in which it is released. Shortcuts
 			// produce no text, so these keys were typed without it.
@@ -136,7 +136,7 @@ func (in *input) keyboard(s Session, now time.Time) {
 		in.repeat = time.Time{}
 	} else if !now.Before(in.repeat) {
 		in.repeat = now.Add(repeatEvery)
-		s.Key(chord(in.held))
+		s.Key(chord(in.held, ""))
 	}
 }
 
@@ -171,10 +171,16 @@ func repeats(s Session, k ebiten.Key) bool {
 		k == ebiten.KeyDelete
 }
 
-// chord is the key with its modifiers in the words of KeyboardEvent.code.
-func chord(k ebiten.Key) string {
+// chord is the key with its modifiers in the words of KeyboardEvent.code. It takes the text that
+// was typed with the key, because a layout may have a sign on any key, with Shift or AltGr.
+func chord(k ebiten.Key, typed string) string {
+	label := ebiten.KeyName(k) // "" for a key that types nothing
+	isPlainDigitKey := typed == label && strings.HasPrefix(code(k), "Digit")
+	if signCodes[typed] != "" && label != "" && !isPlainDigitKey {
+		return signCodes[typed]
+	}
 	withControl := ebiten.IsKeyPressed(ebiten.KeyControl) || ebiten.IsKeyPressed(ebiten.KeyMeta)
-	name := codeInLayout(code(k), ebiten.KeyName(k), withControl)
+	name := codeInLayout(code(k), label, withControl)
 	if ebiten.IsKeyPressed(ebiten.KeyShift) {
 		name = "Shift+" + name
 	}
@@ -196,12 +202,13 @@ func code(k ebiten.Key) string {
 	return name
 }
 
-// zoomCodes are those of the signs that go with Control.
-var zoomCodes = map[string]string{"+": "Equal", "=": "Equal", "-": "Minus"}
+// signCodes name the signs that are shortcuts by their keys on a US keyboard.
+var signCodes = map[string]string{"+": "Equal", "=": "Equal", "-": "Minus", "?": "Slash",
+	"[": "BracketLeft", "]": "BracketRight", "`": "Backquote", ".": "Period"}
 
 // codeInLayout names a key by what the layout has on it, so that Ctrl+A is the key that writes an
 // A. A key without a Latin letter, as in Russian, keeps the name of its position on a US keyboard.
-// web/js/key-code.js has the same rule for letters.
+// web/js/key-code.js has the same rule.
 func codeInLayout(position, label string, withControl bool) string {
 	isASCII := len(label) == 1
 	switch {
@@ -209,8 +216,8 @@ func codeInLayout(position, label string, withControl bool) string {
 		return position
 	case unicode.IsLetter(rune(label[0])):
 		return "Key" + strings.ToUpper(label)
-	case withControl && zoomCodes[label] != "":
-		return zoomCodes[label]
+	case withControl && signCodes[label] != "":
+		return signCodes[label]
 	case strings.HasPrefix(position, "Key"): // a sign, and that letter is elsewhere
 		return "Unidentified"
 	}

@@ -224,3 +224,11 @@ func TestWindowShortcutsFollowTheLayout(t *testing.T) {
 		x.await("the window to close", func() bool { return x.title() == "" })
 	}
 }
+
+func TestWindowSignsFollowTheLayout(t *testing.T) {
+	x := newX11(t)
+	require.NoError(t, x.command("setxkbmap", "fr").Run())
+	x.launch("-lang", "en", "-lesson", "reorder")
+	const altGr, seven = "108", "16" // together they write a backquote
+	x.send("keydown", altGr, "key", seven, "keyup", altGr).titled("Console")
+}

@@ -3,7 +3,7 @@
 // key itself, and Tab is never touched.
 import { $ } from "./dom.js";
 import { passKey } from "./frame.js";
-import { codeOf } from "./key-code.js";
+import { chordOf, codeOf } from "./key-code.js";
 import { say } from "./program.js";
 
 // Until the program has arrived, these move between stills.
@@ -49,9 +49,8 @@ export function keys(program) {
     if (passKey(e)) return;
     const answer = document.querySelectorAll("#question .unanswered button")[e.code.match(/^Digit(\d)$/)?.[1] - 1];
     if (answer && !e.shiftKey) return answer.click();
-    const chord = (e.shiftKey ? "Shift+" : "") + codeOf(e);
     if (!program() && earlyKeys[e.code]) say(earlyKeys[e.code]);
-    else if (!program()?.key(chord)) return;
+    else if (!program()?.key(chordOf(e))) return;
     e.preventDefault();
   });
 }
