@@ -48,6 +48,16 @@ func TestTheBoxNamesWhyItsWorkerFailed(t *testing.T) {
 	p.takeReloadOffer()
 }
 
+func TestASearchOfAnOutdatedPageOffersAReload(t *testing.T) {
+	p := newTab(t, setup{})
+	p.visit(siteURL + "en/")
+	p.await("the box", `!document.getElementById("box").hidden`)
+	p.outliveSite()
+	p.do(`document.getElementById("search").dataset.index = "gone.json"`)
+	p.click("#search")
+	p.takeReloadOffer()
+}
+
 func TestAnImageOfAnOutdatedPageOffersAReloadThatKeepsTheLines(t *testing.T) {
 	const history = "# Mine\ncluster\ntopic t"
 	p := openEditor(t, setup{})

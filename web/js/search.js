@@ -1,5 +1,6 @@
 // The questions of the front page's box. The index is downloaded when the box is first used.
 import { byID, el } from "./dom.js";
+import { noticeUpdate } from "./late-failure.js";
 import { lookUp } from "./search-index.js";
 
 /** @typedef {{title: string, text: string, href: string}} Summary */
@@ -21,6 +22,7 @@ let download = null;
 export function loadIndex() {
   download ??= fetch(byID("search").dataset.index ?? "").then((response) => response.json()).catch(() => {
     download = null;
+    noticeUpdate();
     return null;
   });
   return download;
