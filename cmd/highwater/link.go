@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/lesson"
 	"highwater/viz/app"
 )
 
@@ -98,14 +99,14 @@ func printIncident(out io.Writer, link string, overrides []string) error {
 	return printJSON(out, joinedObjects{run, status.Incident})
 }
 
-func showsWhatIf(s *app.Session) bool { return strings.Contains(s.Link(), "&whatif=") }
+func showsWhatIf(s *app.Session) bool { return s.Timeline() != s.History().Timeline }
 
 // printWhatIf prints a branch to its end, because the link's own step may lie before the fault.
 func printWhatIf(out io.Writer, s *app.Session, until string) error {
 	if until != "" {
 		return errors.New(`the link's "What if" has no stops; leave -until out to print it`)
 	}
-	branch := s.History()
+	branch := &lesson.Run{Lesson: s.History().Lesson, Timeline: s.Timeline()}
 	return printTrace(out, branch, branch.Timeline.Len(), "", s.Status().Lang)
 }
 

@@ -40,7 +40,7 @@ func (a *App) namesOnScreen() (n completion.Names) {
 	for _, v := range status.Variants {
 		n.Variants = append(n.Variants, v.ID)
 	}
-	w := a.session.History().Timeline.World(status.Step)
+	w := a.session.Timeline().World(status.Step)
 	for b := range w.AllBrokers() {
 		n.Brokers = append(n.Brokers, b.ID.String())
 	}

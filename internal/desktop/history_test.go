@@ -201,3 +201,15 @@ consume c t`)
 	u.click("Leave")
 	assert.Equal(t, startScreen, u.screen)
 }
+
+func TestTheConsoleCompletesInAWhatIfThatIsLongerThanItsHistory(t *testing.T) {
+	u := launch(t, Options{Lang: "en"})
+	u.pasteText("# Mine" + oneRecord)
+	for step := 1; u.session.Do("steps if=1") != nil; step++ {
+		require.Less(t, step, 10, "no step offers a fault")
+		require.NoError(t, u.session.Do("steps next"))
+	}
+	require.NoError(t, u.session.Do("steps to=1000"))
+	require.Greater(t, u.session.Status().Step, u.session.History().Timeline.Len())
+	assert.Contains(t, u.namesOnScreen().Brokers, "b1")
+}

@@ -172,7 +172,7 @@ func (c *column) labelled(label string) draw.Box {
 
 func (a *App) checkOwnCluster() {
 	input, shown := a.ownCluster, a.dialog
-	now := a.session.History().Timeline.World(a.session.Status().Step).Clone()
+	now := a.session.Timeline().World(a.session.Status().Step).Clone()
 	a.background(a.say("page.layout-working"), func() func() {
 		result, err := input.check(now)
 		return func() {

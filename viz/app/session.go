@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"highwater/core/lesson"
+	"highwater/core/trace"
 	"highwater/internal/course/published"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/column"
@@ -166,6 +167,15 @@ func (s *Session) Tick(elapsed time.Duration) {
 
 // Idle reports that no call of Tick will change the picture until a line arrives.
 func (s *Session) Idle() bool { return s.idle() }
+
+// Timeline returns the one whose steps Status.Step counts. That is History's, except in a "What if",
+// which has a timeline of its own.
+func (s *Session) Timeline() *trace.Timeline {
+	if s.steps != nil && s.steps.Parent != nil {
+		return s.steps.Head.Run.Timeline
+	}
+	return s.run().Timeline
+}
 
 // History returns the timeline on screen, including the learner's own commands, with its stops.
 // Failed and Warnings are those of the lesson itself.

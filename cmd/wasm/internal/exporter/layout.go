@@ -40,7 +40,7 @@ func layoutResult(task, request js.Value) (*layout.Result, error) {
 		if err != nil {
 			return nil, err
 		}
-		return layout.CheckWorld(s.History().Timeline.World(s.Status().Step))
+		return layout.CheckWorld(s.Timeline().World(s.Status().Step))
 	case "paste":
 		files := make([]layout.File, request.Get("files").Length())
 		for i := range files {
