@@ -72,7 +72,7 @@ func TestUndoReturnsALongHistoryFromItsOffersAndGoesNoFurther(t *testing.T) {
 	p.awaitText("#history-errors", "Line 103")
 	p.click("#history-errors .all-offers")
 	p.await("the run", `highwater.last.history.text.endsWith("wait 2s")`)
-	p.click("#history textarea")
+	p.do(`document.querySelector("#history textarea").focus()`)
 	for _, want := range []string{long, example, example} {
 		p.undo()
 		assertValue(p, want, historyLines)

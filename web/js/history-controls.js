@@ -3,7 +3,7 @@ import { around, byID, text as setText } from "./dom.js";
 import { historyFile } from "./file-drop.js";
 import { hasUnstoredDraft, leaveEntry } from "./history-drafts.js";
 import { wireHistorySharing } from "./history-share.js";
-import { editor, isEdited, keepEdits, keepOvertakenDraft, otherDrafts, restoreLines, showDraft, showLines,
+import { editor, followOtherTabs, isEdited, keepEdits, otherDrafts, restoreLines, showDraft, showLines,
   unfold } from "./history.js";
 import { needHistory, openOwnLesson } from "./lesson-file.js";
 import { wireLineHelp } from "./line-help.js";
@@ -89,7 +89,7 @@ export function wireHistory() {
   unfold(location.hash === `#lesson=${historyID}`); // the reader has come to write
   editor.input.setAttribute("aria-describedby", "history-errors history-form");
   editor.input.addEventListener("input", keepEdits);
-  for (const type of ["storage", "pageshow"]) addEventListener(type, keepOvertakenDraft);
+  for (const type of ["storage", "pageshow"]) addEventListener(type, followOtherTabs);
   addEventListener("beforeunload", (event) => {
     if (hasUnstoredDraft()) event.preventDefault(); // the browser asks before it leaves
   });

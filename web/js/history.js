@@ -81,9 +81,11 @@ export function keepEdits() {
   draw();
 }
 
-/** Saves the editor's lines anew if another tab has changed or deleted their draft. */
-export function keepOvertakenDraft() {
-  if (shown && isOvertaken(heldID(shown.text))) keepEdits();
+/** Lists the drafts of other tabs, and saves the editor's lines anew if one has changed or deleted theirs. */
+export function followOtherTabs() {
+  if (!shown) return;
+  if (isOvertaken(heldID(shown.text))) keepEdits();
+  else showChoices();
 }
 
 /**
