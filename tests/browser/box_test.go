@@ -127,6 +127,7 @@ func TestAComplaintListsCausesWithRecordedScenes(t *testing.T) {
 	p.axeInBothThemes("a cause")
 	p.do("history.back()")
 	p.await("the list again", `!!document.querySelector(".suggestion-list a")`)
+	p.click(".suggestions .diagnosis-fold")
 	p.see("nothing-read/hanging-transaction")
 	p.await("the other scene", fmt.Sprintf(plays, "frozen"))
 

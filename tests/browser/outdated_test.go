@@ -53,6 +53,7 @@ func TestASearchOfAnOutdatedPageOffersAReload(t *testing.T) {
 	p.visit(siteURL + "en/")
 	p.await("the box", `!document.getElementById("box").hidden`)
 	p.outliveSite()
+	p.expect("404")
 	p.do(`document.getElementById("search").dataset.index = "gone.json"`)
 	p.click("#search")
 	p.takeReloadOffer()
