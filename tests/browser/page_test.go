@@ -69,6 +69,7 @@ func TestKeys(t *testing.T) {
 		p.await("the keys in "+sign.layout, `highwater.last.panel === "keys"`)
 		p.press(kb.Escape)
 		p.await("the panel to close", `!highwater.last.panel`)
+		p.do(`document.getElementById("stage").focus()`)
 	}
 	p.pressCode("Digit3", "№")
 	p.await("double speed", "highwater.last.speed === 2")
