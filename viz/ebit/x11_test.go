@@ -205,19 +205,25 @@ func TestDesktopWithRealInput(t *testing.T) {
 func TestWindowShortcutsFollowTheLayout(t *testing.T) {
 	x := newX11(t)
 	history := filepath.Join(x.home, "history.txt")
-	require.NoError(t, os.WriteFile(history, []byte("cluster"), 0o600))
-	// These are X11's codes of the keys that a US keyboard calls Q, Y, A and Z.
-	const q, y, a, z = "24", "29", "38", "52"
+	// These are X11's codes of the keys that a US keyboard calls Q, W, E, Y, A, Z and X.
+	const q, w, edit, y, a, z, cut = "24", "25", "26", "29", "38", "52", "53"
 	for _, layout := range []struct{ name, selectAll, undo string }{
-		{"fr", q, "25"}, {"de", a, y}, {"ru", a, z},
+		{name: "fr", selectAll: q, undo: w},
+		{name: "de", selectAll: a, undo: y},
+		{name: "ru", selectAll: a, undo: z},
 	} {
+		lastLine := "topic in-" + layout.name
+		require.NoError(t, os.WriteFile(history, []byte("# Mine\ncluster\n"+lastLine), 0o600))
 		require.NoError(t, x.command("setxkbmap", layout.name).Run())
 		x.launch("-lang", "en", history)
-		x.send("keydown", "ctrl", "key", "26", "sleep", "0.5", "key", layout.selectAll,
-			"sleep", "0.5", "keyup", "ctrl", "sleep", "0.5")
-		x.key("space").key("BackSpace").key("KP_Multiply").remembers(`"*"`)
-		x.send("keydown", "ctrl", "key", layout.undo).await("the undoing", func() bool {
-			return !strings.Contains(x.settings(), `"*"`)
+		x.await("the history", func() bool { return strings.Contains(x.title(), "Mine") })
+		x.send("keydown", "ctrl", "key", edit).await("the cut lines", func() bool {
+			x.key(layout.selectAll).key(cut) // the keys of one update lose their order
+			return strings.Contains(x.output("xclip", "-o", "-selection", "clipboard"), lastLine)
+		})
+		require.NotContains(t, x.settings(), lastLine)
+		x.await("the lines as a draft", func() bool {
+			return strings.Contains(x.key(layout.undo).settings(), lastLine)
 		})
 		x.send("keyup", "ctrl")
 		require.NoError(t, x.stopApplication())
