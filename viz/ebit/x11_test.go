@@ -201,3 +201,40 @@ func TestDesktopWithRealInput(t *testing.T) {
 	x.key("ctrl+q").await("the window to close", func() bool { return x.title() == "" })
 	assert.Contains(t, x.settings(), "lesson=orders&j=")
 }
+
+func TestWindowShortcutsFollowTheLayout(t *testing.T) {
+	x := newX11(t)
+	history := filepath.Join(x.home, "history.txt")
+	// These are X11's codes of the keys that a US keyboard calls Q, W, E, Y, A, Z and X.
+	const q, w, edit, y, a, z, cut = "24", "25", "26", "29", "38", "52", "53"
+	for _, layout := range []struct{ name, selectAll, undo string }{
+		{name: "fr", selectAll: q, undo: w},
+		{name: "de", selectAll: a, undo: y},
+		{name: "ru", selectAll: a, undo: z},
+	} {
+		lastLine := "topic in-" + layout.name
+		require.NoError(t, os.WriteFile(history, []byte("# Mine\ncluster\n"+lastLine), 0o600))
+		require.NoError(t, x.command("setxkbmap", layout.name).Run())
+		x.launch("-lang", "en", history)
+		x.await("the history", func() bool { return strings.Contains(x.title(), "Mine") })
+		x.send("keydown", "ctrl", "key", edit).await("the cut lines", func() bool {
+			x.key(layout.selectAll).key(cut) // the keys of one update lose their order
+			return strings.Contains(x.output("xclip", "-o", "-selection", "clipboard"), lastLine)
+		})
+		require.NotContains(t, x.settings(), lastLine)
+		x.await("the lines as a draft", func() bool {
+			return strings.Contains(x.key(layout.undo).settings(), lastLine)
+		})
+		x.send("keyup", "ctrl")
+		require.NoError(t, x.stopApplication())
+		x.await("the window to close", func() bool { return x.title() == "" })
+	}
+}
+
+func TestWindowSignsFollowTheLayout(t *testing.T) {
+	x := newX11(t)
+	require.NoError(t, x.command("setxkbmap", "fr").Run())
+	x.launch("-lang", "en", "-lesson", "reorder")
+	const altGr, seven = "108", "16" // together they write a backquote
+	x.send("keydown", altGr, "key", seven, "keyup", altGr).titled("Console")
+}

@@ -1,5 +1,6 @@
 // The questions of the front page's box. The index is downloaded when the box is first used.
 import { byID, el } from "./dom.js";
+import { noticeUpdate } from "./late-failure.js";
 import { lookUp } from "./search-index.js";
 
 /** @typedef {{title: string, text: string, href: string}} Summary */
@@ -12,8 +13,6 @@ import { lookUp } from "./search-index.js";
 /** A question with a value of one of Kafka's configs may be a complaint. */
 const SETTING = /\b(acks|retries|[a-z]+(\.[a-z]+)+) ?= ?\S/;
 
-const SECTIONS_MAX = 3;
-
 /** @type {Promise<SearchData | null> | null} */
 let download = null;
 
@@ -23,6 +22,7 @@ let download = null;
 export function loadIndex() {
   download ??= fetch(byID("search").dataset.index ?? "").then((response) => response.json()).catch(() => {
     download = null;
+    noticeUpdate();
     return null;
   });
   return download;
@@ -80,14 +80,14 @@ function resultOf({ title, text, href }) {
 }
 
 /**
- * Returns the first results for a complaint's words, as list items.
+ * Returns the results for a complaint's words, as list items.
  * @param {string} query
+ * @returns {Promise<HTMLElement[] | null>} null if the index could not be loaded
  */
 export async function sectionsFor(query) {
   if (!query) return [];
   const data = await loadIndex();
-  if (!data) return [el("li", {}, byID("nothing").dataset.failed)];
-  return (lookUp(data.index, query) ?? []).slice(0, SECTIONS_MAX).map((place) => resultOf(data.summaries[place]));
+  return data && (lookUp(data.index, query) ?? []).map((place) => resultOf(data.summaries[place]));
 }
 
 /**
