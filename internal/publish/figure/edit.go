@@ -38,7 +38,7 @@ func Empty(lang, title string) string {
 func FromScreen(s *app.Session, title, caption string) string {
 	screen, focus := s.ScreenAndFocus()
 	status := s.Status()
-	lines := script(s.History().Timeline, 0, max(status.Step, 1))
+	lines := script(s.Timeline(), 0, max(status.Step, 1))
 	if focus != "" {
 		lines = append(lines, "", "say at=stop-1 focus="+focus+" why=none",
 			status.Lang+": "+caption)

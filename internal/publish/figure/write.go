@@ -34,7 +34,7 @@ func Write(s *app.Session, producer, topic, key, value string) error {
 	if value == "" {
 		send += " tombstone"
 	}
-	brokers := len(s.History().Timeline.World(max(s.Status().Step, 1)).Brokers())
+	brokers := len(s.Timeline().World(max(s.Status().Step, 1)).Brokers())
 	topic = fmt.Sprintf("topic %s replicas=%d", topic, min(brokers, 3))
 	done := 0
 	for _, command := range []string{topic, "producer " + producer, send} {

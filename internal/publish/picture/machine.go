@@ -115,7 +115,7 @@ func possibleObjects(move *lesson.Move, commands []string) []string {
 }
 
 func clockOf(s *app.Session) api.Time {
-	return s.History().Timeline.World(s.FigureReport().Step).Now
+	return s.Timeline().World(s.FigureReport().Step).Now
 }
 
 // play starts the machine again, and yields each frame with the session at it.
