@@ -8,7 +8,6 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/mirror"
 	"highwater/core/why"
-	"math"
 )
 
 // Phase is how far a broker's life has got (BrokerState).
@@ -171,12 +170,12 @@ func (b *Broker) checkpointed(now api.Time) api.Time {
 	return first + (now-first)/every*every
 }
 
-// Tear leaves the newest batch of each log half written.
+// Tear leaves the newest batch of each log half written, unless it has been flushed.
 func (b *Broker) Tear(now api.Time, e *effect.Effects) {
 	for i := range b.Replicas {
 		r := b.Own(i)
 		before := r.Log.EndOffset
-		if flushedOnRequest(r) < before {
+		if r.Log.Flushed() < before {
 			r.log().Tear(now.MS())
 		}
 		if r.Log.EndOffset != before {
@@ -187,26 +186,18 @@ func (b *Broker) Tear(now api.Time, e *effect.Effects) {
 	}
 }
 
-// LoseTail loses the newest batches of each log: the power failed before they reached the disk.
-func (b *Broker) LoseTail(now api.Time, batches int64, e *effect.Effects) {
-	b.loseTail(now, batches, make([]int64, len(b.Replicas)), e)
-}
-
-// PowerOff is Down and LoseTail, except that it keeps what flush.messages has forced to the disk.
-// Only a running broker knows how much that is.
+// PowerOff is Down and LoseTail.
 func (b *Broker) PowerOff(now api.Time, batches int64, e *effect.Effects) {
-	var flushed []int64
-	for _, r := range b.Replicas {
-		flushed = append(flushed, flushedOnRequest(r))
-	}
 	b.Down(now, false, e)
-	b.loseTail(now, batches, flushed, e)
+	b.LoseTail(now, batches, e)
 }
 
-func (b *Broker) loseTail(now api.Time, batches int64, flushed []int64, e *effect.Effects) {
+// LoseTail loses the newest batches of each log, as far as they have not been flushed: the power
+// failed before they reached the disk.
+func (b *Broker) LoseTail(now api.Time, batches int64, e *effect.Effects) {
 	for i := range b.Replicas {
 		r := b.Own(i)
-		to := max(tailStart(r, batches), flushed[i])
+		to := max(tailStart(r, batches), r.Log.Flushed())
 		if to >= r.Log.EndOffset {
 			continue
 		}
@@ -220,15 +211,6 @@ func (b *Broker) loseTail(now api.Time, batches int64, flushed []int64, e *effec
 // Wipe forgets a log whose directory somebody has deleted while the broker was down. When it starts
 // it finds none and makes an empty one, as for a partition that is new to it.
 func (b *Broker) Wipe(tp api.TP, e *effect.Effects) { b.forget(tp, why.DirectoryDeleted, e) }
-
-// flushedOnRequest is the offset below which flush.messages has forced a log to the disk, so that
-// no power failure can take it. It is -1 without that setting.
-func flushedOnRequest(r *Replica) int64 {
-	if r.Log.Config.FlushMessages == math.MaxInt64 {
-		return -1
-	}
-	return r.Log.RecoveryPoint
-}
 
 // tailStart is where the newest batches of a log begin.
 func tailStart(r *Replica, batches int64) int64 {

@@ -267,8 +267,15 @@ func (l *Log) Reopen(clean bool, recoveryPoint, now int64) (LoadReport, error) {
 	if l.LogStart > l.Segments[0].BaseOffset || l.Config.Tiered() {
 		o.LogStart = l.LogStart
 	}
-	return l.reload(o)
+	flushed := l.flushedBeforeCrash
+	report, err := l.reload(o)
+	l.flushedBeforeCrash = min(flushed, l.EndOffset)
+	return report, err
 }
+
+// Flushed is the offset below which no power failure can take a record: a roll, a clean stop or
+// flush.messages has forced those to the disk.
+func (l *Log) Flushed() int64 { return max(l.RecoveryPoint, l.flushedBeforeCrash) }
 
 // Unflushed are the files that a start after a crash reads from end to end: from the one that holds
 // the recovery point on. Those before it are believed.
@@ -284,6 +291,7 @@ func (l *Log) Crash(ms int64) {
 			point = s.BaseOffset
 		}
 	}
+	l.flushedBeforeCrash = l.Flushed()
 	l.RecoveryPoint = min(l.RecoveryPoint, point)
 }
 

@@ -44,6 +44,9 @@ type Log struct {
 	Doomed []DoomedFile
 	// JitterSeed is the state of the generator that draws the roll jitter of segments.
 	JitterSeed uint64
+	// flushedBeforeCrash is the highest recovery point that a crash has set back to its checkpoint.
+	// The broker has forgotten that those records are on the disk, but they are.
+	flushedBeforeCrash int64
 	// sharing says who else may hold the memory of Segments and Staged.
 	sharing sharing
 	// hwPlaced says that the place of HW in a file is known.
@@ -232,6 +235,7 @@ func (l *Log) existingOffset(offset int64) int64 {
 func (l *Log) setEnd(end int64) {
 	l.EndOffset = end
 	l.RecoveryPoint = min(l.RecoveryPoint, end)
+	l.flushedBeforeCrash = min(l.flushedBeforeCrash, end)
 }
 
 // doom renames a file to .deleted. One of that name that still waits is overwritten by that

@@ -43,7 +43,7 @@ func (l *Log) mixOffsets(k *key.Key) {
 	k.Two(l.LogStart, l.HW)
 	k.Two(l.EndOffset, l.FirstUnstable)
 	k.Two(l.RecoveryPoint, l.CleanerCheckpoint)
-	k.Int(int64(l.JitterSeed))
+	k.Two(int64(l.JitterSeed), l.Flushed())
 }
 
 func (s *Segment) mix(k *key.Key) {
