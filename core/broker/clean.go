@@ -147,8 +147,12 @@ func (b *Broker) pass(now api.Time, r *Replica, e *effect.Effects) {
 	b.Tasks.files(r)
 	b.measure(now, r, e)
 	e.Passes = append(e.Passes, effect.Pass{TP: r.TP(), Before: before, End: plan.EndOffset})
-	e.Work += plan.Stats.BytesBefore/2000 + plan.Stats.RecordsBefore
+	e.Work += plan.Stats.BytesBefore/2000 + plan.Stats.RecordsBefore +
+		workPerBatch*plan.Stats.BatchesBefore
 }
+
+// workPerBatch is what a pass and its check spend on a batch, besides its records and bytes.
+const workPerBatch = 6
 
 // passBegins tells what a pass will clean, and which keys it has found there.
 func (b *Broker) passBegins(r *Replica, plan *cleaner.Plan, e *effect.Effects) {

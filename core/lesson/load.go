@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"unicode/utf8"
 
+	"highwater/core/api"
 	"highwater/core/line"
 	"highwater/core/trace"
 )
@@ -139,11 +140,31 @@ func (r *runner) checkLimits() error {
 	case !r.Lesson.limited:
 	case r.player.Len() >= trace.StepsMax:
 		return &line.Error{Key: line.ErrManySteps}
-	case r.player.Work()+r.player.Sent()/bytesPerWork > workMax:
+	case r.cost() > workMax:
 		return ErrTooSlow
 	case len(r.Stops) > 0:
 		s := &r.Stops[len(r.Stops)-1]
 		return checkTextSize(s.Say, s.Watch, s.WhyQuestion, s.WhyAnswer)
 	}
 	return nil
+}
+
+// cost is what counts towards workMax.
+func (r *runner) cost() int64 { return r.player.Work() + r.player.Sent()/bytesPerWork }
+
+// withinLimit also stops a run in the middle of a command, which may take hours of its own. goOn
+// may be nil.
+func (r *runner) withinLimit(goOn func(api.Time) bool) func(api.Time) bool {
+	return func(now api.Time) bool {
+		return !r.isOverworkedInCommand() && (goOn == nil || goOn(now))
+	}
+}
+
+// isOverworkedInCommand is false while the clock runs, which has a budget of its own.
+func (r *runner) isOverworkedInCommand() bool {
+	if !r.Lesson.limited || len(r.Outputs) == len(r.Lesson.Blocks) {
+		return false
+	}
+	verb, _ := line.Find(r.Lesson.Blocks[len(r.Outputs)].Verb)
+	return r.cost() > workMax && verb.Group == line.OnWorld && verb.Name != ""
 }

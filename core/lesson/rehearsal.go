@@ -134,11 +134,13 @@ func (p *rehearsal) play(r *runner, b *Block) (at int, err error) {
 	if err = r.Lesson.take(b, 1); err != nil {
 		return b.At, err
 	}
-	cost := func() int64 { return r.player.Work() + r.player.Sent()/bytesPerWork }
-	before := cost()
-	r.player.While(func(api.Time) bool { p.pulses++; return !p.isSpent() },
-		func() { _, err = r.block(b) })
-	p.work += cost() - before
+	others := p.work - r.cost()
+	goOn := func(api.Time) bool {
+		p.work, p.pulses = others+r.cost(), p.pulses+1
+		return !p.isSpent()
+	}
+	r.player.While(goOn, func() { _, err = r.block(b) })
+	p.work = others + r.cost()
 	return r.blame(b, err)
 }
 

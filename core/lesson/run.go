@@ -121,9 +121,16 @@ func (l *Lesson) play(until, variant string, own []Setting, similar *trace.Timel
 	if similar != nil {
 		r.player.Retrace(similar)
 	}
-	if !r.player.While(goOn, func() { err = r.playBlocks() }) {
+	if l.limited && similar == nil { // a retraced run is shared, and must get no pulse of ours
+		goOn = r.withinLimit(goOn)
+	}
+	isFinished := r.player.While(goOn, func() { err = r.playBlocks() })
+	switch {
+	case !isFinished && r.isOverworkedInCommand():
+		return nil, &Error{l.Name, l.Blocks[len(r.Outputs)].At, ErrTooSlow}
+	case !isFinished:
 		return nil, nil
-	} else if err != nil {
+	case err != nil:
 		return nil, l.blameRename(variant, own, err)
 	}
 	r.Timeline = r.player.Timeline()

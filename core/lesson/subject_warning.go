@@ -35,7 +35,7 @@ func (r *runner) awaitSubject(b *Block, ln line.Line) {
 func (r *runner) warnOfUnmatchedSubjects() {
 	if search := r.Lesson.search; search != nil {
 		search.items = r.withoutMatched(search.items)
-		search.work += r.player.Work() + r.player.Sent()/bytesPerWork
+		search.work += r.cost()
 		return
 	}
 	items := r.withoutMatched(slices.DeleteFunc(r.unmatched, r.namesUnknownClient))

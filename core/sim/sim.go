@@ -51,6 +51,7 @@ type step struct {
 	// may be changed after time has passed.
 	observer *observe.Observer
 	pulse    func(api.Time) // Run.Pulse
+	worked   *int64         // Run.Work, which is up to date at each pulse
 }
 
 // Do carries out one command. An error says why it cannot be done; then nothing has changed.
@@ -59,7 +60,7 @@ func Do(r *Run, c world.Command) (event.Step, error) {
 		return event.Step{}, &line.Error{Key: line.ErrFirst, Want: "cluster brokers=1"}
 	}
 	s := step{w: r.W, sent: &r.Sent, keepOffsets: r.KeepOffsets, jumping: c.Verb == world.Jump,
-		observer: r.Observer, pulse: r.Pulse}
+		observer: r.Observer, pulse: r.Pulse, worked: &r.Work}
 	if c.Verb == world.WaitFor {
 		if err := r.beginWait(c); err != nil {
 			return event.Step{}, err

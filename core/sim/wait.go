@@ -34,7 +34,7 @@ func Next(r *Run) (event.Step, bool) {
 	if r.Wait.Kind == world.WaitNone {
 		return event.Step{}, false
 	}
-	s := step{w: r.W, fell: r.Wait.Fell, observer: r.Observer, pulse: r.Pulse}
+	s := step{w: r.W, fell: r.Wait.Fell, observer: r.Observer, pulse: r.Pulse, worked: &r.Work}
 	for ; s.fell < fallsMax && !r.waitOver(&s); s.fell++ {
 		at, ok := s.nextAt()
 		if !ok || at > r.Wait.Until {
@@ -124,6 +124,7 @@ func (s *step) nextAt() (api.Time, bool) {
 // fall lets happen what is due first, and returns the cause of what followed.
 func (s *step) fall() event.Cause {
 	if s.pulse != nil {
+		*s.worked, s.work = *s.worked+s.work, 0
 		s.pulse(s.w.Now)
 	}
 	s.observer.End()
