@@ -101,11 +101,22 @@ func (s *step) scheduleClassic(m *world.Member) {
 	default:
 		m.HeartbeatAt = min(m.HeartbeatAt, now.Add(s.w.Net.Latency))
 	}
-	if !s.missesPartitions(m) {
+	if s.missesPartitions(m) {
+		m.MetadataAt = min(orNever(m.MetadataAt), s.nextRefresh(m))
+	} else {
 		m.MetadataAt = 0
-	} else if m.MetadataAt == 0 {
-		m.MetadataAt = nextPeriod(m.StartedAt, m.Config.MetadataMaxAge(), s.w.Now)
 	}
+}
+
+// nextRefresh is when a member next asks for metadata. An unknown topic, in the response to a fetch
+// or to that request, makes it ask again after retry.backoff.ms.
+func (s *step) nextRefresh(m *world.Member) api.Time {
+	const retryBackoff = 100 * api.Millisecond
+	periodic := nextPeriod(m.StartedAt, m.Config.MetadataMaxAge(), s.w.Now)
+	if s.w.Clusters[m.Cluster].Image().Topics[m.Topic].Exists() {
+		return periodic
+	}
+	return min(periodic, s.w.Now.Add(retryBackoff))
 }
 
 // missesPartitions reports whether a metadata refresh would make a member rejoin. The leader alone
