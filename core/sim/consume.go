@@ -22,8 +22,13 @@ import (
 // consume reads a partition to its end: from what the group has committed, or else from where
 // auto.offset.reset says, by default from its beginning.
 func (s *step) consume(c *world.Command) error {
-	b, r, err := s.replica(c.Topic, c.Part)
+	tp, err := s.tp(c.Topic, c.Part)
 	if err != nil {
+		return err
+	}
+	b, r, err := s.replica(c.Topic, c.Part)
+	isEarly := err != nil && s.hearsOfElection(tp)
+	if err != nil && !isEarly {
 		return err
 	}
 	if s.w.Consumer(c.Who) == nil {
@@ -35,15 +40,52 @@ func (s *step) consume(c *world.Command) error {
 		s.w.NextClient++
 	}
 	id := s.w.Consumer(c.Who).ID
+	if isEarly {
+		s.awaitLeader(tp)
+		b, r, err = s.replica(c.Topic, c.Part)
+	}
+	if err != nil {
+		s.emit(event.Event{Kind: event.Refused, Node: id, Topic: tp.Topic, Part: tp.Partition,
+			From: -1, To: -1, Code: errcode.NotLeaderOrFollower, Why: why.NotTheLeader})
+		return nil
+	}
+	s.readToEnd(c, id, b, r)
+	return nil
+}
+
+// hearsOfElection reports whether the elected leader runs, and the controller can tell it so.
+func (s *step) hearsOfElection(tp api.TP) bool {
+	b := s.w.Broker(s.home().Partition(tp.Topic, tp.Partition).Leader)
+	return b != nil && b.Up && !b.Paused && b.Life.Phase == broker.Running &&
+		!s.w.Net.IsCut(b.ID, s.home().Controller.ID)
+}
+
+// awaitLeader is a consumer's retries while a new leader takes over: a few round trips, in which
+// that learns of its election and its high watermark catches up.
+func (s *step) awaitLeader(tp api.TP) {
+	s.rearm()
+	limit := s.w.Now.Add(10 * s.w.Net.Latency)
+	for s.fell < fallsMax {
+		_, r := s.w.ActiveLeader(s.at, tp)
+		at, isDue := s.nextAt()
+		if r != nil && r.Log.HW >= r.EpochStart || !isDue || at > limit {
+			return
+		}
+		s.runUntil(at)
+	}
+}
+
+// readToEnd is the read of consume, from a leader that serves it.
+func (s *step) readToEnd(c *world.Command, id api.NodeID, b *broker.Broker, r *broker.Replica) {
 	if slices.Contains(s.topics()[r.Topic].Denied, id) {
 		s.emit(event.Event{Kind: event.Refused, Node: id, Topic: r.Topic, Part: r.Part, From: -1,
 			To: -1, Code: errcode.TopicAuthorizationFailed, Why: why.NotAuthorized})
-		return nil
+		return
 	}
 	s.w.EditAudit().BeginVisit()
 	at, found := s.startPosition(id, c, b.ID, r)
 	if !found {
-		return nil
+		return
 	}
 	nothing := world.Reading{From: at.Offset, Next: at.Offset}
 	got, served := world.ReadFrom(r.Log, c.Committed, at.Offset), true
@@ -84,7 +126,6 @@ func (s *step) consume(c *world.Command) error {
 		s.reportRead(&e, r.Log, c.Committed)
 	}
 	s.work += k.Reading.Records / 2
-	return nil
 }
 
 // startPosition validates the group's committed offset as a member would, and applies
