@@ -102,6 +102,9 @@ func (s *step) fetchRecords(m *world.Member, p *world.Position, leader api.NodeI
 	e := s.partitionEvent(event.MemberFetched, m, p, why.None)
 	fetch := audit.Fetch{Consumer: auditedMember(m), TP: m.TP(p.Partition), From: p.Offset,
 		Start: s.w.Now.Add(api.Span(m.Batch.Records) * m.Processing), PerRecord: m.Processing}
+	if l.OnlyRemote(p.Offset) {
+		limit.end, _ = s.remote(leader).ServedTo(l, p.Offset, limit.end)
+	}
 	var stoppedAt int64
 	e.A, e.B, stoppedAt = s.countReads(fetch, l, m.Config.ReadCommitted, limit)
 	m.Records += e.A

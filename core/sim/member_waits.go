@@ -43,6 +43,9 @@ func (s *step) silentWaits(m *world.Member) (waits []event.Event) {
 		case consumer.NoCoordinator:
 			needsCoordinator = true
 		}
+		if e, isUnread := s.remoteWait(m, p); isUnread {
+			waits = append(waits, e)
+		}
 		needsCoordinator = needsCoordinator ||
 			m.Config.AutoCommit && p.Offset != g.Offset(m.TP(p.Partition)).Committed
 	}

@@ -5,6 +5,7 @@ import (
 	"highwater/core/broker"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/internal/consumer"
 	"highwater/core/line"
 	"highwater/core/tier"
 	"highwater/core/why"
@@ -70,4 +71,28 @@ func (s *step) fromStore(reader api.NodeID, b *broker.Broker, r *broker.Replica,
 	s.emit(e)
 	s.reportTest(&e, decision.LocalStart, got.From, r.Log.LocalStart())
 	return e.Kind == event.RemoteRead, took
+}
+
+// remote is how a leader serves the members of groups from remote storage.
+func (s *step) remote(leader api.NodeID) consumer.Remote {
+	b := s.w.Broker(leader)
+	return consumer.NewRemote(b.Store, b.Config.RemoteWaitMS, world.FetchBytes)
+}
+
+// remoteWait returns the event for a position at which remote storage gives a member nothing.
+func (s *step) remoteWait(m *world.Member, p world.Position) (e event.Event, waits bool) {
+	leader, r := s.w.ActiveLeader(m.Cluster, m.TP(p.Partition))
+	if r == nil || m.Denied || !r.Log.OnlyRemote(p.Offset) {
+		return e, false
+	}
+	e = event.Event{Kind: event.RemoteUnread, Node: m.ID, Peer: leader, Topic: r.Topic,
+		Part: r.Part, From: p.Offset, To: p.Offset - 1, B: s.w.Broker(leader).Config.RemoteWaitMS}
+	switch s.w.PositionWait(m, p) {
+	case consumer.NoRemoteStorage:
+		e.Code, e.Why = errcode.UnknownServerError, why.StoreFails
+	case consumer.SlowRemoteStorage:
+		_, takes := s.remote(leader).ServedTo(r.Log, p.Offset, p.Offset+1)
+		e.Why, e.A = why.StoreTooSlow, takes.MS()
+	}
+	return e, e.Why != why.None
 }

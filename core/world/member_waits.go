@@ -73,6 +73,12 @@ func (w *World) PositionWait(m *Member, p Position) consumer.Wait {
 		return consumer.OpenTransaction
 	case r.Log.OnlyRemote(p.Offset) && w.Broker(leader).Store.Down:
 		return consumer.NoRemoteStorage
+	case r.Log.OnlyRemote(p.Offset):
+		b := w.Broker(leader)
+		remote := consumer.NewRemote(b.Store, b.Config.RemoteWaitMS, FetchBytes)
+		if _, takes := remote.ServedTo(r.Log, p.Offset, p.Offset+1); takes > 0 {
+			return consumer.SlowRemoteStorage
+		}
 	}
 	return ""
 }

@@ -35,4 +35,6 @@ const (
 	// OpenTransaction: a read_committed member has reached the last stable offset.
 	OpenTransaction Wait = "open-transaction"
 	NoRemoteStorage Wait = "no-remote-storage"
+	// SlowRemoteStorage: a fetch from it takes longer than remote.fetch.max.wait.ms.
+	SlowRemoteStorage Wait = "slow-remote-storage"
 )
