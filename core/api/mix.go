@@ -49,6 +49,10 @@ func (r *Response) Mix(k *key.Key, client int) {
 		k.Two(p.BaseOffset, p.LogStartOffset)
 		k.Int(int64(p.Code))
 	}
+	for _, invalid := range r.RecordErrors {
+		invalid.TP.Mix(k)
+		k.Int(int64(invalid.Index))
+	}
 	k.Int(int64(len(r.Topics)))
 	for _, t := range r.Topics {
 		k.Two(int64(t.Topic), int64(t.Partitions))

@@ -144,6 +144,15 @@ type Response struct {
 	OldFetch bool
 	// Body is what the answer to a request with a Body carries.
 	Body Body
+	// RecordErrors, of Produce, are the records for which their batches were rejected (KIP-467).
+	RecordErrors []RecordError
+}
+
+// RecordError lets a client tell an invalid record from the others of its batch. Index counts from
+// the first record of the request's batch for that partition.
+type RecordError struct {
+	TP    TP
+	Index int
 }
 
 // ResponsePart is the answer for one partition of a Produce request.

@@ -33,7 +33,11 @@ func (b *Broker) append(now api.Time, in Incoming, parts []Verified, e *effect.E
 	}
 	refused := false
 	for i := range q.Parts {
-		part, need := b.appendPart(now, in, &q.Parts[i], parts[i], e)
+		part, need, invalid := b.appendPart(now, in, &q.Parts[i], parts[i], e)
+		for _, index := range invalid {
+			answer.RecordErrors = append(answer.RecordErrors,
+				api.RecordError{TP: part.TP, Index: index})
+		}
 		refused = refused || part.Code != errcode.None
 		answer.Parts, d.Needs = append(answer.Parts, part), append(d.Needs, need)
 		answer.Leaders = append(answer.Leaders, b.leaderHint(part)...)
@@ -73,9 +77,9 @@ func (b *Broker) appended(now api.Time, tp api.TP, e *effect.Effects) {
 // appendPart appends one batch of a produce request. The checks before the log's own come in the
 // order of KafkaApis.handleProduceRequest and Partition.appendRecordsToLeader.
 func (b *Broker) appendPart(now api.Time, in Incoming, part *api.RequestPart, v Verified,
-	e *effect.Effects) (api.ResponsePart, Need) {
-	out := api.ResponsePart{TP: part.TP, BaseOffset: api.NoOffset, LogStartOffset: api.NoOffset}
-	need := Need{TP: part.TP, Done: true}
+	e *effect.Effects) (out api.ResponsePart, need Need, invalidRecords []int) {
+	out = api.ResponsePart{TP: part.TP, BaseOffset: api.NoOffset, LogStartOffset: api.NoOffset}
+	need = Need{TP: part.TP, Done: true}
 	x := event.Event{Kind: event.Refused, Node: b.ID, Peer: in.From, Topic: part.Topic,
 		Part: part.Partition, Msg: in.Msg}
 	x.Code, x.Why, x.A, x.B = b.mayAppend(in, part.TP)
@@ -87,7 +91,7 @@ func (b *Broker) appendPart(now api.Time, in Incoming, part *api.RequestPart, v 
 	}
 	if out.Code = x.Code; out.Code != errcode.None {
 		e.Tell(x)
-		return out, need
+		return out, need, nil
 	}
 	r := b.own(part.TP)
 	origin := log.FromClient
@@ -104,13 +108,13 @@ func (b *Broker) appendPart(now api.Time, in Incoming, part *api.RequestPart, v 
 		x.From, x.To = int64(part.Data.BaseSequence), int64(part.Data.LastSequence())
 		x.C, x.D = part.Data.ProducerID, int64(part.Data.ProducerEpoch)
 		e.Tell(x)
-		return out, need
+		return out, need, res.InvalidRecords
 	}
 	out.BaseOffset = res.First
 	b.tellAppend(r, x, &res, &part.Data, e)
 	b.reportAppend(r, in.Request, &res, known, e)
 	need.Offset, need.Epoch, need.Done = res.First+int64(part.Data.Count), r.LeaderEpoch, false
-	return out, need
+	return out, need, nil
 }
 
 // mayAppend are the checks that need no look into the log: permission, existence, leadership, ISR.
@@ -168,7 +172,7 @@ func (b *Broker) leaderHint(part api.ResponsePart) []api.Leader {
 // Judge appends one batch as if its request were in hand, and answers nobody: what would be said of
 // a batch that is still on its way, or that was made by hand.
 func (b *Broker) Judge(now api.Time, in Incoming, part *api.RequestPart, e *effect.Effects) bool {
-	out, _ := b.appendPart(now, in, part, Verified{}, e)
+	out, _, _ := b.appendPart(now, in, part, Verified{}, e)
 	if out.Code != errcode.None {
 		return false
 	}

@@ -12,7 +12,7 @@ func (f *finder) answer(e *event.Event) (Ref, bool) {
 		why.RetryUnresolved, why.RetryStartUnknown, why.RetryDeleted, why.FailRetries,
 		why.SplitTooLarge:
 		return f.judged(e)
-	case why.FailDefinite:
+	case why.FailDefinite, why.FailBesideInvalid, why.FailSeveralInvalid:
 		if e.Kind == event.SendDone {
 			return f.of(event.ClientFailed, e.Node, e.From)
 		}

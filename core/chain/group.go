@@ -46,8 +46,11 @@ func (f *finder) consumerGroup(e *event.Event) (Ref, bool) {
 		return f.back(func(x *event.Event) bool {
 			return x.Node == e.Node && x.Kind == event.MemberLeft
 		})
-	case why.PollIntervalExceeded:
-		return f.back(func(x *event.Event) bool { return own(x, why.ConsumerHung) })
+	case why.PollIntervalExceeded, why.CommitWithoutPositions:
+		isCommit := e.Kind == event.Refused || e.Kind == event.NothingCommitted
+		return f.back(func(x *event.Event) bool {
+			return own(x, why.ConsumerHung) || isCommit && own(x, why.BatchTooSlow)
+		})
 	case why.RecordsReread, why.NoCommittedOffset:
 		return f.back(func(x *event.Event) bool {
 			return x.Node == e.Node && x.Kind == event.PartitionAssigned && samePart(x, e) ||

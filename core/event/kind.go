@@ -353,6 +353,9 @@ const (
 	// If it has given up, that was after A ms.
 	QuorumMissed
 
+	// NothingCommitted: commitSync of member Node has returned normally, and stored no offset.
+	NothingCommitted
+
 	kindEnd
 )
 
@@ -389,6 +392,7 @@ var kindKeys = [kindEnd]string{
 	"position-reset", "poll-failed", "poll-changed", "traffic-set", "traffic-stopped",
 	"group-blocked", "rebalance-started", "member-behind", "offset-expired",
 	"maintenance", "quorum", "quorum-missed",
+	"nothing-committed",
 }
 
 // traits lists the kinds that the simulator treats specially.

@@ -179,6 +179,7 @@ func (l *Log) newResult() AppendResult {
 // set records a verdict and returns its code.
 func (r *AppendResult) set(v verdict) errcode.Code {
 	r.Why, r.Want, r.Got, r.Text = v.why, v.want, v.got, v.text
+	r.InvalidRecords = v.invalid
 	return v.code
 }
 

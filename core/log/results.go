@@ -64,6 +64,8 @@ type AppendResult struct {
 	Converted bool
 	// Rolls has at most one element. A refused append can have rolled.
 	Rolls []Roll
+	// InvalidRecords are the indexes of the records for which the batch was refused, if any.
+	InvalidRecords []int
 	// Why is the verdict: why accepted, or why refused. Want and Got are its numbers:
 	//   SequenceNext, SequenceGap, SequenceBehind, SequenceNotZero, SequenceUnknownNotZero,
 	//   SequenceNewEpoch, SequenceFirst, SequenceDuplicate   expected and received sequence

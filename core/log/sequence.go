@@ -16,6 +16,8 @@ type verdict struct {
 	text      string
 	// kind is the damage, when bytes could not be decoded.
 	kind *record.Error
+	// invalid are the indexes of the records that have failed their own checks.
+	invalid []int
 }
 
 func refuse(code errcode.Code, w why.Why, want, got int64) verdict {

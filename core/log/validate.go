@@ -87,10 +87,14 @@ func (v *validation) record(r *record.Record) error {
 	}
 	v.maxTimestamp = max(v.maxTimestamp, r.Timestamp)
 	bad := v.check(r, index)
-	if bad.refused() && (!v.bad.refused() || bad.code == errcode.InvalidTimestamp &&
-		v.bad.code != errcode.InvalidTimestamp) {
+	if !bad.refused() {
+		return nil
+	}
+	invalid := append(v.bad.invalid, int(index))
+	if !v.bad.refused() || bad.code == errcode.InvalidTimestamp && v.bad.code != bad.code {
 		v.bad = bad
 	}
+	v.bad.invalid = invalid
 	return nil
 }
 

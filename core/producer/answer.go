@@ -51,13 +51,45 @@ func (c *Client) onProduce(now api.Time, request api.Request, r api.Response, e 
 	for _, got := range r.Parts {
 		i := slices.IndexFunc(left, func(part api.RequestPart) bool { return part.TP == got.TP })
 		if i >= 0 {
+			before, records := len(e.Outcomes), c.Batch(left[i].Batch).Records
 			c.answer(now, left[i], got, why.None, e)
+			blameRecords(e.Outcomes[before:], records, invalidIn(&r, got.TP))
 			left = slices.Delete(left, i, i+1)
 		}
 	}
 	for _, part := range left {
 		c.answer(now, part, api.ResponsePart{TP: part.TP, Code: errcode.UnknownServerError,
 			BaseOffset: api.NoOffset, LogStartOffset: api.NoOffset}, why.None, e)
+	}
+}
+
+// invalidIn lists the indexes of the records that a response names in a partition's batch.
+func invalidIn(r *api.Response, tp api.TP) (indexes []int) {
+	for _, invalid := range r.RecordErrors {
+		if invalid.TP == tp {
+			indexes = append(indexes, invalid.Index)
+		}
+	}
+	return indexes
+}
+
+// blameRecords gives each record of a rejected batch its own reason, as Sender.failBatch gives it
+// its own exception. The outcomes are in the order of the records, without the refused ones.
+func blameRecords(outcomes []Outcome, records []Sent, invalid []int) {
+	if len(invalid) == 0 {
+		return
+	}
+	for index, sent := range records {
+		if len(outcomes) == 0 || outcomes[0].Send != sent.Send {
+			continue
+		}
+		_, isInvalid := slices.BinarySearch(invalid, index)
+		if !isInvalid {
+			outcomes[0].Why = why.FailBesideInvalid
+		} else if len(invalid) > 1 && outcomes[0].Code != errcode.InvalidRecord {
+			outcomes[0].Why = why.FailSeveralInvalid
+		}
+		outcomes = outcomes[1:]
 	}
 }
 

@@ -197,6 +197,9 @@ func (o TxnOutcome) Exception() string {
 		return "IllegalStateException"
 	case o.Why == why.TxnCallTimeout:
 		return "TimeoutException"
+	case o.Why == why.TxnInError && o.Code != errcode.ProducerFenced &&
+		o.Code != errcode.InvalidProducerEpoch:
+		return "KafkaException" // TransactionManager.maybeFailWithError wraps the earlier error
 	case o.Code == errcode.UnknownServerError:
 		return "KafkaException" // "Unexpected error in …", from the client itself
 	case o.Code == errcode.IllegalGeneration || o.Code == errcode.UnknownMemberID:

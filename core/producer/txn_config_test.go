@@ -89,5 +89,5 @@ func TestACoordinatorOfAGroupMoves(t *testing.T) {
 	r.back(api.Response{Body: &api.AddPartitionsToTxnResponse{Results: []api.PartitionError{
 		{TP: p0, ErrorCode: errcode.TopicAuthorizationFailed}}}})
 	assert.Equal(t, errcode.TopicAuthorizationFailed, r.c.Txn.LastError)
-	assert.Equal(t, "TOPIC_AUTHORIZATION_FAILED "+why.TxnDropped.Key(), r.sent())
+	assert.Equal(t, "TOPIC_AUTHORIZATION_FAILED "+why.TxnDroppedInError.Key(), r.sent())
 }

@@ -190,8 +190,10 @@ func (c *Client) nextTxn(e *Effects) bool {
 		c.dequeue()
 		lookup := x.State == AbortableError && head.Kind == api.FindCoordinator
 		switch {
-		case x.State.failed() && !lookup:
-			c.done(head.Result, x.LastError, why.TxnInError, e)
+		case x.State == FatalError: // a call that already waits gets the error itself
+			c.done(head.Result, x.LastError, why.TxnFatalError, e)
+		case x.State == AbortableError && !lookup:
+			c.done(head.Result, x.LastError, why.TxnAbortableError, e)
 		case head.Kind == api.EndTxn && !x.Started:
 			c.done(head.Result, errcode.None, why.TxnNothingToEnd, e)
 			c.completeTransaction(e)
@@ -266,9 +268,9 @@ func (c *Client) lookUpCoordinator(kind api.CoordinatorType, key string) {
 
 // dropUnsent is RecordAccumulator.abortUndrainedBatches: what has no sequence will not be sent.
 func (c *Client) dropUnsent(e *Effects) {
-	code := c.Txn.LastError
-	if code == errcode.None {
-		code = errcode.TransactionAbortable // TransactionAbortedException, the client's own
+	code, reason := c.Txn.LastError, why.TxnDroppedInError
+	if code == errcode.None { // TransactionAbortedException, the client's own
+		code, reason = errcode.TransactionAbortable, why.TxnDropped
 	}
 	var drop []api.BatchID
 	for i := range c.Batches {
@@ -280,7 +282,7 @@ func (c *Client) dropUnsent(e *Effects) {
 		b := c.Batch(id)
 		p := c.partition(b.TP)
 		p.Deque = removeID(p.Deque, id)
-		c.failBatch(p, b, code, why.TxnDropped, e)
+		c.failBatch(p, b, code, reason, e)
 		c.reap(id)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/internal/consumer"
 	"highwater/core/line"
@@ -111,9 +110,7 @@ func (s *step) controlProcess(m *world.Member, c *world.Command) error {
 		return s.controlPoll(m, c.How)
 	case c.Verb == world.CommitOffset && m.Epoch == 0 && (m.Busy() || m.Hung) &&
 		s.w.ReachesCoordinator(m): // it has left its group for not polling
-		e := s.memberEvent(event.Refused, m, why.PollIntervalExceeded)
-		e.Topic, e.From, e.To, e.Code = m.Topic, -1, -1, errcode.UnknownMemberID
-		s.emit(e)
+		s.commitLate(m)
 	case c.Verb == world.CommitOffset:
 		if !s.canCommit(m) {
 			return &line.Error{Key: line.ErrCannotCommit, Got: c.Who}

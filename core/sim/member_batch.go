@@ -99,7 +99,11 @@ func (s *step) endBatch(m *world.Member) {
 		return
 	}
 	s.tellBehind(m, &done)
-	s.commitProcessed(m)
+	if m.Config.CommitSync && m.Epoch == 0 && s.w.ReachesCoordinator(m) {
+		s.commitLate(m)
+	} else {
+		s.commitProcessed(m)
+	}
 	commits := nextPeriod(m.StartedAt, max(m.Config.CommitInterval, api.Millisecond),
 		done.Start) <= s.w.Now
 	switch {

@@ -88,6 +88,17 @@ func (s *step) commitProcessed(m *world.Member) {
 	}
 }
 
+// commitLate is the commitSync, without arguments, of a member that has left its group for not
+// polling. The classic client throws. That of KIP-848 returns normally, and stores nothing.
+func (s *step) commitLate(m *world.Member) {
+	e := s.memberEvent(event.NothingCommitted, m, why.CommitWithoutPositions)
+	e.Topic, e.From, e.To = m.Topic, -1, -1
+	if m.Config.Classic {
+		e.Kind, e.Code, e.Why = event.Refused, errcode.UnknownMemberID, why.PollIntervalExceeded
+	}
+	s.emit(e)
+}
+
 // commitPositions writes the positions that have changed to __consumer_offsets.
 func (s *step) commitPositions(m *world.Member) {
 	g := s.groupOf(m)

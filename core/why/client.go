@@ -142,6 +142,11 @@ const (
 	LeaderHint
 	// MetadataOlder refuses metadata: its leader epoch A is below B, which the client has met.
 	MetadataOlder
+	// FailBesideInvalid fails a valid record, because the broker has named another of its batch.
+	FailBesideInvalid
+	// FailSeveralInvalid fails one of several records that the broker has named. The client cannot
+	// tell which of them the response's code is about, and calls them all invalid.
+	FailSeveralInvalid
 )
 
 var clientKeys = [...]string{
@@ -215,4 +220,6 @@ var clientKeys = [...]string{
 	"metadata-stale",
 	"leader-hint",
 	"metadata-older",
+	"fail-beside-invalid",
+	"fail-several-invalid",
 }

@@ -18,6 +18,8 @@ const (
 	ConfigLibrdkafka
 	// ConfigNeedsAlias is a setting that MirrorMaker 2 reads only behind a cluster's alias.
 	ConfigNeedsAlias
+	// ConfigNoGroup is a group.id for MirrorMaker 2, which keeps its position in no consumer group.
+	ConfigNoGroup
 )
 
 var configKeys = [...]string{
@@ -29,4 +31,5 @@ var configKeys = [...]string{
 	"config-too-new",
 	"config-librdkafka",
 	"config-needs-alias",
+	"config-no-group",
 }

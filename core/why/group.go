@@ -81,6 +81,8 @@ const (
 	InstanceFenced
 	// NoCommonAssignor: the member has none of the assignors that all the others have.
 	NoCommonAssignor
+	// CommitWithoutPositions: a KIP-848 client that has left its group has nothing to commit.
+	CommitWithoutPositions
 )
 
 var groupKeys = [...]string{
@@ -123,4 +125,5 @@ var groupKeys = [...]string{
 	"assignment-skipped",
 	"instance-fenced",
 	"no-common-assignor",
+	"commit-without-positions",
 }

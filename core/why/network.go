@@ -59,6 +59,8 @@ const (
 	ConfigFixed
 	// ResponseDropPending marks the next Produce response to a producer to be dropped.
 	ResponseDropPending
+	// RequestDropPending marks a producer's next Produce request to be dropped.
+	RequestDropPending
 )
 
 var networkKeys = [...]string{
@@ -90,4 +92,5 @@ var networkKeys = [...]string{
 	"too-much-happened",
 	"config-fixed",
 	"response-drop-pending",
+	"request-drop-pending",
 }

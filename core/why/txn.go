@@ -69,6 +69,9 @@ const (
 	TxnNoProducerIDs
 	// OffsetsUnstable refuses a group's position: an open transaction commits another one.
 	OffsetsUnstable
+	// TxnDroppedInError drops a batch that was never sent, because an error has left its
+	// transaction nothing but an abort.
+	TxnDroppedInError
 )
 
 var txnKeys = [...]string{
@@ -105,4 +108,5 @@ var txnKeys = [...]string{
 	"txn-invalid",
 	"txn-no-producer-ids",
 	"offsets-unstable",
+	"txn-dropped-in-error",
 }

@@ -35,7 +35,7 @@ func groupDetail(e event.Event) string {
 		return fmt.Sprintf("%s members=%d", e.Group, e.A)
 	case event.MemberBehind:
 		return fmt.Sprintf("processed=%d arrived=%d left=%d", e.A, e.B, e.D)
-	case event.OffsetExpired:
+	case event.OffsetExpired, event.NothingCommitted:
 		return e.Group
 	case event.TrafficSet:
 		return "every " + (api.Span(e.A) * api.Millisecond).String()

@@ -33,7 +33,8 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []*Turn) {
 	for i := range h.Events {
 		e := &h.Events[i]
 		name, alike := nameOf(e, fails, w), class{e.Kind, e.Why}
-		if after[alike]--; kinds[name].role == housekeeping {
+		after[alike]--
+		if kinds[name].role == housekeeping || failsNoSend(e, h.Events) {
 			continue
 		}
 		t := r.ofEvent(h, i, name, w)
@@ -58,6 +59,16 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []*Turn) {
 	mergeSimultaneous(turns)
 	deferEffects(turns)
 	return slices.Concat(turns, r.silent(h, w), r.queuedProposals(h))
+}
+
+// failsNoSend reports whether an event discards a batch whose calls of send have all thrown, so
+// that nobody hears of it.
+func failsNoSend(e *event.Event, events []event.Event) bool {
+	isDropped := e.Why == why.TxnDropped || e.Why == why.TxnDroppedInError
+	return e.Kind == event.ClientFailed && isDropped &&
+		!slices.ContainsFunc(events, func(o event.Event) bool {
+			return o.Kind == event.SendDone && o.Node == e.Node && o.From == e.From
+		})
 }
 
 // nameOf is the name of an event's turn, or "" if another turn says the same. batchFails is

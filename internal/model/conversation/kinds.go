@@ -147,5 +147,5 @@ var kindRows = []struct {
 	{names{Assigned, Revoked}, ordinary, acts | perNode, plays{event.PartitionAssigned}},
 	{names{Commit, GroupBlocked, MemberLeft, PositionReset}, ordinary, acts, nil},
 	{names{MemberJoined, Rebalance}, mechanics, acts | early | carrier, nil},
-	{names{PollFailed, MemberBehind, OffsetExpired}, mishap, acts, nil},
+	{names{PollFailed, MemberBehind, OffsetExpired, NothingCommitted}, mishap, acts, nil},
 }

@@ -170,21 +170,22 @@ const (
 
 // Consumers.
 const (
-	Consume         Name = "read"
-	Poll            Name = "member-fetched"
-	Commit          Name = "commit"
-	MemberJoined    Name = "member-joined"
-	MemberLeft      Name = "member-left"
-	MemberBehind    Name = "member-behind"
-	Rebalance       Name = "rebalance-started"
-	Assigned        Name = "partition-assigned"
-	Revoked         Name = "partition-revoked"
-	PositionReset   Name = "position-reset"
-	PollFailed      Name = "poll-failed"
-	GroupBlocked    Name = "group-blocked"
-	OffsetExpired   Name = "offset-expired"
-	MetadataRefused Name = "metadata-refused"
-	Resume          Name = "resume"
+	Consume          Name = "read"
+	Poll             Name = "member-fetched"
+	Commit           Name = "commit"
+	MemberJoined     Name = "member-joined"
+	MemberLeft       Name = "member-left"
+	MemberBehind     Name = "member-behind"
+	Rebalance        Name = "rebalance-started"
+	Assigned         Name = "partition-assigned"
+	Revoked          Name = "partition-revoked"
+	PositionReset    Name = "position-reset"
+	PollFailed       Name = "poll-failed"
+	GroupBlocked     Name = "group-blocked"
+	OffsetExpired    Name = "offset-expired"
+	NothingCommitted Name = "nothing-committed"
+	MetadataRefused  Name = "metadata-refused"
+	Resume           Name = "resume"
 )
 
 // Case is the condition under which a turn has other words than its reason gives it. It is a

@@ -75,6 +75,16 @@ func ErrorName(c errcode.Code, reason why.Why) string {
 		return "BufferExhaustedException"
 	case why.RecordOverRequestSize, why.RecordOverBuffer:
 		return "RecordTooLargeException"
+	case why.FailBesideInvalid:
+		return "KafkaException"
+	case why.FailSeveralInvalid:
+		return errcode.InvalidRecord.String()
+	case why.TxnDropped:
+		return "TransactionAbortedException"
+	case why.TxnInError: // the client wraps the earlier error, unless it has been fenced
+		if c != errcode.ProducerFenced && c != errcode.InvalidProducerEpoch {
+			return "KafkaException"
+		}
 	}
 	return c.String()
 }

@@ -149,6 +149,7 @@ var table = []row{
 	{kind: event.MemberBehind, tone: Warning, variants: of(
 		long("behind-on-one", because(why.SlowOnOnePartition), Warning))},
 	{kind: event.OffsetExpired, tone: Warning},
+	{kind: event.NothingCommitted, tone: Warning},
 	{kind: event.PartitionRevoked, variants: of(
 		long("revoked-eager", because(why.EagerRebalance), Warning),
 		long("revoked-overdue", because(why.BatchTooSlow), Warning))},
@@ -186,6 +187,7 @@ var table = []row{
 		short("link-healed", because(why.LinkHealed)),
 		short("message-dropped", because(why.DroppedByCommand)),
 		short("drop-pending", because(why.ResponseDropPending)),
+		short("request-drop-pending", because(why.RequestDropPending)),
 		short("message-delayed", because(why.DelayedByCommand)),
 		short("stalled", because(why.ConnStalled)),
 		short("fetch-delayed", because(why.FollowerDelayed)),

@@ -102,8 +102,12 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 		says: "a=1 went to t-0, but a=2, which has the same key, went to t-1", never: "more key"},
 	{rule: "a member that has left its group cannot commit",
 		commands: oneBroker + "produce p t count=1; consumer c t group=g processing=6m " +
-			"auto.offset.reset=earliest; wait 330s; commit c",
+			"group.protocol=classic auto.offset.reset=earliest; wait 330s; commit c",
 		says: "CommitFailedException"},
+	{rule: "under KIP-848, that commit throws nothing",
+		commands: oneBroker + "produce p t count=1; consumer c t group=g processing=6m " +
+			"auto.offset.reset=earliest; wait 330s; commit c",
+		says: "no offset was stored", never: "CommitFailedException"},
 	{rule: "a marker is no gap",
 		commands: inTransaction + "txn p commit; consume c t group=g; commit c; txn p begin; " +
 			"produce p t records=(b=2); txn p commit; consume c t group=g",
