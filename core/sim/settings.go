@@ -19,7 +19,7 @@ import (
 )
 
 // unmodelled are the real settings of a command that the model does not read.
-type unmodelled struct{ ignored, librdkafka, needAlias []string }
+type unmodelled struct{ ignored, librdkafka, needAlias, noGroup []string }
 
 // commandWithSettings carries out a command without its unmodelled settings, and warns of them.
 func (s *step) commandWithSettings(c *world.Command) error {
@@ -52,6 +52,7 @@ func (s *step) commandWithSettings(c *world.Command) error {
 		s.warnAll(left.ignored, why.ConfigIgnored)
 		s.warnAll(left.librdkafka, why.ConfigLibrdkafka)
 		s.warnAll(left.needAlias, why.ConfigNeedsAlias)
+		s.warnAll(left.noGroup, why.ConfigNoGroup)
 		s.observeIgnored(modelled)
 	}
 	return err
@@ -115,6 +116,8 @@ func (s *step) checkMakerSettings(source, target string, list []mirrormaker.Prop
 		switch {
 		case slices.Contains(read, target+"."+key), slices.Contains(read, source+".consumer."+key):
 			s.unmodelled.needAlias = append(s.unmodelled.needAlias, key)
+		case owner.Has(name) && name == "group.id":
+			s.unmodelled.noGroup = append(s.unmodelled.noGroup, key)
 		case owner.Has(name):
 			s.unmodelled.ignored = append(s.unmodelled.ignored, key)
 		default:

@@ -24,6 +24,7 @@ var warningTexts = map[why.Why]string{
 	why.ConfigLibrdkafka:  "Only librdkafka has it; the simulated Java client ignores it.",
 	why.ConfigNeedsAlias: "MirrorMaker 2 ignores it here: it needs a prefix with a cluster's " +
 		"alias, such as B. or A.consumer.",
+	why.ConfigNoGroup: "MirrorMaker 2 keeps its own position, in no consumer group.",
 }
 
 var (

@@ -123,7 +123,8 @@ func reads(t *testing.T, beginning *sim.Run, command, name string) bool {
 		require.ErrorAs(t, err, &refusal)
 		return refusal.Key == line.ErrSetting
 	}
-	ignored := []why.Why{why.ConfigIgnored, why.ConfigLibrdkafka, why.ConfigNeedsAlias}
+	ignored := []why.Why{why.ConfigIgnored, why.ConfigLibrdkafka, why.ConfigNeedsAlias,
+		why.ConfigNoGroup}
 	isIgnored := func(e event.Event) bool { return slices.Contains(ignored, e.Why) }
 	return !slices.ContainsFunc(step.Events, isIgnored) &&
 		!strings.Contains(step.Words, "Unknown topic config") &&
