@@ -221,6 +221,8 @@ func simple(verb string) world.Verb {
 		return world.ResumeBroker
 	case "drop":
 		return world.DropMessage
+	case "drop-request":
+		return world.DropRequest
 	case "drop-response":
 		return world.DropResponse
 	case "cut":
@@ -338,8 +340,8 @@ func (l Line) named(c *world.Command) error {
 		return nil
 	}
 	for _, text := range a.Vals {
-		ms, err := strconv.ParseInt(text, 10, 64)
-		if err != nil || ms < -api.Start.MS() || ms > timestampMax {
+		ms, isTime := timestampMS(text)
+		if !isTime || ms < -api.Start.MS() || ms > timestampMax {
 			return &Error{Key: ErrNumber, Col: a.Col, Got: clip(text), Form: FormNumber,
 				Low: -api.Start.MS(), High: timestampMax}
 		}
@@ -350,6 +352,20 @@ func (l Line) named(c *world.Command) error {
 			Want: "records=(a=1, b=2) timestamps=(10, 20)"}
 	}
 	return nil
+}
+
+// timestampMS reads a number of milliseconds, or a duration of whole ones. Both may be negative.
+func timestampMS(text string) (ms int64, ok bool) {
+	ms, err := strconv.ParseInt(text, 10, 64)
+	if err == nil {
+		return ms, true
+	}
+	length, isPast := strings.CutPrefix(text, "-")
+	span, err := api.ParseSpan(length)
+	if isPast {
+		span = -span
+	}
+	return int64(span / api.Millisecond), err == nil && span%api.Millisecond == 0
 }
 
 // raw reads a batch that is made by hand.

@@ -145,6 +145,7 @@ var sentences = [...]struct{ key, says string }{
 	{ErrNoBroker, "there is no broker {got}"},
 	{ErrNoPartition, "there is no partition {got}"},
 	{ErrNoMessage, "message {n} is not in flight"},
+	{"no-client-message", "no message to or from a client is in flight"},
 	{ErrNoConnection, "there is no connection to {got}"},
 	{ErrNoSetting, "no config was specified"},
 	{ErrExists, "{got} already exists"},

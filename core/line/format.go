@@ -50,10 +50,10 @@ func Format(c world.Command) string {
 		b.wait(c)
 	case world.DropMessage:
 		b.words("drop", messageName(c))
+	case world.DropRequest:
+		b.words("drop-request", c.Who).anyBroker(c.Node)
 	case world.DropResponse:
-		if b.words("drop-response", c.Who); c.Node != 0 {
-			b.words(c.Node.String())
-		}
+		b.words("drop-response", c.Who).anyBroker(c.Node)
 	case world.DelayMessage:
 		b.words("delay", messageName(c)).span("by", c.Span, -1)
 	case world.StallLink:
@@ -349,6 +349,13 @@ func (b *builder) named(c world.Command) {
 		times = append(times, itoa(ms))
 	}
 	b.list("timestamps", times)
+}
+
+// anyBroker prints a broker, and nothing for 0.
+func (b *builder) anyBroker(id api.NodeID) {
+	if id != 0 {
+		b.words(id.String())
+	}
 }
 
 // list prints values in parentheses, nothing when there are none.

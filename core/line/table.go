@@ -113,7 +113,9 @@ func clusterVerbs() []Verb {
 			"application sends the record again after a failed send or a restart.",
 			Settings: true,
 			Args:     []Spec{place("client", IsName), on(), choice("keep", "memory", "outbox")}},
-		{Name: "produce", Help: "Sends records and waits for all the results, in a single step.",
+		{Name: "produce", Help: "Sends records and waits for all the results, in a single step. " +
+			"timestamps= counts from the start of the history, in milliseconds or as in " +
+			"(-30d, 2h).",
 			Args: append([]Spec{place("client", IsName), place("topic", IsName)}, records()...)},
 		{Name: "send", Help: "Calls send without waiting for the result. brief hides the " +
 			"output. customers= sends the next order numbers, with these keys in turn.",
@@ -206,7 +208,8 @@ func brokerVerbs() []Verb {
 		{Name: "kill",
 			Help: "Kills a broker without a flush or clean shutdown. losing=N simulates a power " +
 				"failure that loses the last N batches of each log; torn leaves the last batch " +
-				"half written; cleaning= interrupts compaction of the dirtiest log when its " +
+				"half written; both spare what a roll, a clean stop or flush.messages has " +
+				"flushed. cleaning= interrupts compaction of the dirtiest log when its " +
 				"files have that suffix.",
 			Args: []Spec{place("broker", IsBroker), number("losing", 0, RecordsMax),
 				choice("cleaning", "cleaned", "swap", "deleted"),
@@ -270,6 +273,9 @@ func networkVerbs() []Verb {
 		{Name: "drop",
 			Help: "Drops an in-flight message and all later ones on its connection.",
 			Args: []Spec{place("message", IsMessage)}},
+		{Name: "drop-request", Help: "Drops a producer's next Produce request, to one broker or " +
+			"to any, and all later requests on its connection.",
+			Args: []Spec{place("client", IsName), optional(place("broker", IsBroker))}},
 		{Name: "drop-response", Help: "Drops the next Produce response to a producer, from one " +
 			"broker or from any, and all later responses on its connection.",
 			Args: []Spec{place("client", IsName), optional(place("broker", IsBroker))}},

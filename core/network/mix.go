@@ -24,7 +24,7 @@ func (n *Net) Mix(k *key.Key) {
 	if len(n.pendingDrops) > 0 { // histories without any keep their released hashes
 		k.Int(int64(len(n.pendingDrops)))
 		for _, d := range n.pendingDrops {
-			k.Two(int64(d.client), int64(d.broker))
+			k.Two(int64(d.client)|key.Flag(d.isRequest)<<32, int64(d.broker))
 		}
 	}
 }

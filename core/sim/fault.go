@@ -39,8 +39,9 @@ func (s *step) drop(m *network.Message) {
 	s.w.Net.Drop(s.w.Now, m.ID)
 }
 
-// dropResponse drops the next Produce response to a producer: one in flight, or else a future one.
-func (s *step) dropResponse(c *world.Command) error {
+// dropNext drops a producer's next Produce request or response: one in flight, or else a future
+// one.
+func (s *step) dropNext(c *world.Command) error {
 	p := s.w.Producer(c.Who)
 	if p == nil {
 		return s.noClient(c.Who)
@@ -50,11 +51,15 @@ func (s *step) dropResponse(c *world.Command) error {
 			return err
 		}
 	}
-	if !s.w.Net.DropNextResponse(p.ID, c.Node) {
+	dropNext, reason := s.w.Net.DropNextResponse, why.ResponseDropPending
+	if c.Verb == world.DropRequest {
+		dropNext, reason = s.w.Net.DropNextRequest, why.RequestDropPending
+	}
+	if !dropNext(p.ID, c.Node) {
 		return &line.Error{Key: line.ErrAlready}
 	}
 	e := plain(event.Faulted, p.ID)
-	e.Peer, e.Why = c.Node, why.ResponseDropPending
+	e.Peer, e.Why = c.Node, reason
 	s.emit(e)
 	for _, m := range s.w.Net.Messages {
 		if s.applyPendingDrop(m) {
@@ -64,7 +69,7 @@ func (s *step) dropResponse(c *world.Command) error {
 	return nil
 }
 
-// applyPendingDrop drops a message if drop-response is waiting for it.
+// applyPendingDrop drops a message if drop-request or drop-response is waiting for it.
 func (s *step) applyPendingDrop(m *network.Message) bool {
 	pending := s.w.Net.TakePendingDrop(m)
 	if pending {
@@ -87,6 +92,9 @@ func (s *step) onTheWay(c *world.Command) (*network.Message, error) {
 			return nil, err
 		}
 		m, name = s.w.Net.OnLink(from, to), c.Who+">"+c.Peer
+	}
+	if m == nil && c.Who == "" && c.Msg < 0 { // first or last
+		return nil, &line.Error{Key: "no-client-message"}
 	}
 	if m == nil {
 		return nil, &line.Error{Key: line.ErrNoMessage, Got: name}

@@ -172,8 +172,8 @@ func (s *step) command(c *world.Command) error {
 		return s.wipe(c)
 	case world.DropMessage, world.DelayMessage:
 		return s.faultMessage(c)
-	case world.DropResponse:
-		return s.dropResponse(c)
+	case world.DropRequest, world.DropResponse:
+		return s.dropNext(c)
 	case world.CutLink, world.HealLink:
 		return s.faultLink(c)
 	case world.StallLink, world.CloseConn:

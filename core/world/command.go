@@ -151,6 +151,8 @@ const (
 	// SetBandwidth limits the link between clusters to Count bytes a second. On it, a record stands
 	// for Scale records of Size bytes.
 	SetBandwidth
+	// DropRequest drops the next Produce request of producer Who, to Node or (0) any broker.
+	DropRequest
 )
 
 // Fill says what a value of a given size is made of.

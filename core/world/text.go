@@ -321,7 +321,7 @@ func faultDetail(e event.Event) string {
 		return network.MessageName(e.Msg) + " " + api.Span(e.A).String()
 	case e.Msg != 0:
 		return network.MessageName(e.Msg)
-	case e.Why == why.ResponseDropPending && e.Peer != 0:
+	case (e.Why == why.RequestDropPending || e.Why == why.ResponseDropPending) && e.Peer != 0:
 		return e.Peer.String()
 	case e.Why == why.FollowerDelayed:
 		return (api.Span(e.A) * api.Millisecond).String()

@@ -14,7 +14,7 @@ import (
 
 // usualVerbs are offered first, in the order in which a history tends to need them.
 var usualVerbs = []string{"cluster", "topic", "producer", "produce", "consumer", "consume", "wait",
-	"txn", "kill", "stop", "start", "alter", "send", "drop-response"}
+	"txn", "kill", "stop", "start", "alter", "send", "drop-response", "drop-request"}
 
 func historyVerbs() []string {
 	names := slices.Clone(usualVerbs)

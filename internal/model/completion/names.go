@@ -63,7 +63,7 @@ func (n Names) clients(verb string) []string {
 	switch verb {
 	case "producer", "consumer", "mirrormaker":
 		return nil
-	case "produce", "send", "txn", "traffic", "flush", "drop-response":
+	case "produce", "send", "txn", "traffic", "flush", "drop-request", "drop-response":
 		return n.Producers
 	case "consume":
 		return n.Readers

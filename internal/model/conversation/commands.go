@@ -72,7 +72,7 @@ func (r *reader) withCommand(h *trace.Happening, decisions []*Turn, w *world.Wor
 		t.call(Setup)
 	}
 	if r.Scene != nil && r.Branch == nil { // how a lesson has staged its faults
-		if verb == "drop-response" {
+		if verb == "drop-request" || verb == "drop-response" {
 			t.call(Setup)
 		} else if verb == "slow" && t.From.IsBroker() && w.Broker(t.From).FetchDelay == 0 {
 			t.call(Repair)

@@ -19,6 +19,13 @@ func faultMessage(a *action) string {
 	return a.format("acted."+a.verb+kind, "api", m.Request.Kind.String())
 }
 
+func dropRequest(a *action) string {
+	if a.command.Node == 0 {
+		return a.format("acted.drop-next-request")
+	}
+	return a.format("acted.drop-next-request-to")
+}
+
 func dropResponse(a *action) string {
 	if a.command.Node == 0 {
 		return a.format("acted.drop-next")

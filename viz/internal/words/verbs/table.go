@@ -79,6 +79,7 @@ var table = map[string]row{
 
 	"drop":          {sentence: faultMessage, lookAhead: roundTrips},
 	"delay":         {sentence: faultMessage, lookAhead: roundTrips},
+	"drop-request":  {sentence: dropRequest, lookAhead: roundTrips},
 	"drop-response": {sentence: dropResponse, lookAhead: roundTrips},
 	"stall":         {sentence: textAbout(event.Faulted), lookAhead: roundTrips},
 	"disconnect":    {sentence: textAbout(event.Faulted), lookAhead: roundTrips},
