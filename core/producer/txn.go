@@ -188,7 +188,8 @@ type TxnOutcome struct {
 // Ok tells whether the call succeeded.
 func (o TxnOutcome) Ok() bool { return o.Code == errcode.None }
 
-// Exception is the Java class that the application catches; empty when the call succeeded.
+// Exception is the Java class that the application catches; empty when the call succeeded. Of a
+// plain KafkaException that only wraps an earlier error, it is the cause.
 func (o TxnOutcome) Exception() string {
 	switch {
 	case o.Ok():
@@ -197,9 +198,6 @@ func (o TxnOutcome) Exception() string {
 		return "IllegalStateException"
 	case o.Why == why.TxnCallTimeout:
 		return "TimeoutException"
-	case o.Why == why.TxnInError && o.Code != errcode.ProducerFenced &&
-		o.Code != errcode.InvalidProducerEpoch:
-		return "KafkaException" // TransactionManager.maybeFailWithError wraps the earlier error
 	case o.Code == errcode.UnknownServerError:
 		return "KafkaException" // "Unexpected error in …", from the client itself
 	case o.Code == errcode.IllegalGeneration || o.Code == errcode.UnknownMemberID:
