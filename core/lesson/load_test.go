@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/core/api"
 	"golang.org/x/text/encoding/unicode"
 )
 
@@ -106,6 +108,16 @@ func TestLoadEnforcesLimits(t *testing.T) {
 		_, err := loadAndPlay(src)
 		assert.ErrorContains(t, err, want)
 	}
+}
+
+func TestTheLimitStopsACommandThatKeepsTheCleanerBusy(t *testing.T) {
+	l, err := LoadHistory("history", []byte("cluster brokers=3\n"+
+		"topic t replicas=3 cleanup.policy=compact segment.ms=1 min.cleanable.dirty.ratio=0\n"+
+		"producer p\nproduce p t count=10000 key=k%d value=v every=1min"))
+	require.NoError(t, err)
+	const aTenthOfTheWrites = 1000 * 60 * api.Second
+	_, err = l.PlayWhile(func(now api.Time) bool { return now < api.Start.Add(aTenthOfTheWrites) })
+	assert.ErrorIs(t, err, ErrTooSlow)
 }
 
 func FuzzLoad(f *testing.F) {
