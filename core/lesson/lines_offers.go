@@ -29,9 +29,7 @@ func (l *Lesson) withOffers(found *problems) error {
 	}
 	v := review{rehearsal: newRehearsal(l), causes: map[int]error{},
 		texts: map[int]proofread.Text{}}
-	for _, b := range l.Blocks[1:] {
-		v.typed = append(v.typed, scripted{line: b.At, text: b.Text})
-	}
+	v.typed = l.script()
 	v.mended = v.typed
 	for _, command := range v.typed {
 		if len(v.causes) > problemsMax || !v.check(command.line) {
@@ -76,7 +74,8 @@ func (v *review) check(line int) bool {
 		}
 		v.texts[at] = v.texts[at].And(next.text)
 		for _, other := range v.typed {
-			if n := other.line; n != at && !slices.Equal(v.mended.of(n), next.script.of(n)) {
+			n := other.line
+			if n != at && !slices.Equal(v.mended.of(n).texts(), next.script.of(n).texts()) {
 				v.texts[n] = v.texts[n].And(proofread.NeededBy(at))
 				v.texts[at] = v.texts[at].And(proofread.SeeLine(n))
 			}
@@ -107,8 +106,8 @@ func (v *review) readWrite(line int) {
 
 // remarkOn is empty for a command that can stay.
 func (v *review) remarkOn(command scripted) (remark proofread.Remark) {
-	if others := v.mended.of(command.line); !slices.Equal(others, script{command}) {
-		remark.Offer = others.texts()
+	if others := v.mended.of(command.line).texts(); !slices.Equal(others, []string{command.text}) {
+		remark.Offer = others
 	}
 	if cause := v.causes[command.line]; cause != nil {
 		remark = proofread.Explain(command.text, cause, remark.Offer)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/event"
 	"highwater/core/line"
 	"highwater/internal/model/proofread"
 )
@@ -36,9 +37,6 @@ func (r *runner) read(b *Block, ln line.Line) *proofread.Remark {
 		return nil
 	}
 	remark := r.reader.Read(w, ln, b.Text)
-	if ln.Verb == "consume" && r.unsettled() != "" {
-		return cmp.Or(proofread.TooEarly(w, ln, b.Text), remark)
-	}
 	if remark != nil && strings.Contains(b.Text, "$$") { // the reader has seen it filled in
 		remark.Offer = nil
 	}
@@ -47,12 +45,45 @@ func (r *runner) read(b *Block, ln line.Line) *proofread.Remark {
 
 // noteRemark keeps a remark on a command that has played, unless it is nil.
 func (r *runner) noteRemark(b *Block, remark *proofread.Remark) {
-	if r.lastRemark = remark; remark == nil || r.isRehearsal {
-		return
-	} else if r.Lesson.hasOnlyLines() {
-		remark = r.Lesson.fitted(*remark, b.At)
+	r.lastRemark = remark
+	if remark != nil && !r.isRehearsal {
+		r.Warnings = append(r.Warnings, &Error{r.Lesson.Name, b.At, remark})
 	}
-	r.Warnings = append(r.Warnings, &Error{r.Lesson.Name, b.At, remark})
+}
+
+// readPlayed keeps the remarks on what the steps of a history's command have shown.
+func (r *runner) readPlayed(b *Block, ln line.Line, steps []event.Step) {
+	if r.isRehearsal {
+		return
+	}
+	for _, found := range r.reader.ReadPlayed(proofread.Played{At: b.At, Command: b.Text, Line: ln,
+		Steps: steps, World: r.player.World()}) {
+		r.Warnings = append(r.Warnings, &Error{r.Lesson.Name, found.At, found.Remark})
+	}
+}
+
+// finishRemarks orders the remarks on a history that plays. It keeps an offer only if the history
+// still plays with it, both alone and after the offers above it.
+func (r *runner) finishRemarks() {
+	r.readLastCommand()
+	slices.SortStableFunc(r.Warnings, func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) })
+	p, typed := newRehearsal(r.Lesson), r.Lesson.script()
+	taken := typed
+	for _, e := range r.Warnings {
+		remark, isRemark := e.Err.(*proofread.Remark)
+		if !isRemark {
+			continue
+		}
+		if remark.Offer != nil {
+			together := taken.withOffer(e.Line, remark.Offer)
+			if p.playsToEnd(typed.withOffer(e.Line, remark.Offer)) && p.playsToEnd(together) {
+				taken = together
+			} else {
+				remark.Offer = nil
+			}
+		}
+		e.Err = r.Lesson.fitted(*remark, e.Line)
+	}
 }
 
 // readLastCommand tells a history's author that its last command has had no time to act. Of two

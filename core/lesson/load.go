@@ -102,8 +102,9 @@ func (r *runner) playBlocks() error {
 			return l.refusal(&found)
 		}
 	}
-	if r.reportRefusal(); l.hasOnlyLines() {
-		r.readLastCommand()
+	r.reportRefusal()
+	if l.hasOnlyLines() && len(found.list) == 0 {
+		r.finishRemarks()
 	}
 	if l.History != nil && len(r.player.World().Brokers()) == 0 {
 		found.add(l.Blocks[1].At, errNoCluster)

@@ -10,12 +10,13 @@ import (
 	"highwater/internal/model/proofread"
 )
 
-// Limits of a rehearsal, which runs while its user waits for an error.
+// Limits of a rehearsal, which runs while its user waits for an error or a note.
 const (
 	rehearsalWorkMax   = workMax / 4
 	rehearsalPulsesMax = 50  // calls from trace.Player.While
 	attemptsMax        = 150 // for one mistake
 	guessingWork       = 4   // for each byte of a refused command
+	commandWork        = 100 // for each command of a script, besides its simulation
 )
 
 // scripted is a command of a rehearsal, with the line that it has come from or replaces.
@@ -28,6 +29,13 @@ type scripted struct {
 
 // script is the commands of a history, with the proposals that have been taken so far.
 type script []scripted
+
+func (l *Lesson) script() (s script) {
+	for _, b := range l.Blocks[1:] {
+		s = append(s, scripted{line: b.At, text: b.Text})
+	}
+	return s
+}
 
 func (s script) texts() (texts []string) {
 	for _, command := range s {
@@ -72,8 +80,14 @@ func (s script) with(changes []proofread.Change) script {
 	return s
 }
 
-// rehearsal plays variations of a refused history. It goes on from the last command that one shares
-// with the one before, so most attempts play a single command.
+// withOffer puts commands in the place of a line that is still as it was typed.
+func (s script) withOffer(line int, offer []string) script {
+	at := slices.IndexFunc(s, func(c scripted) bool { return c.line == line })
+	return s.with([]proofread.Change{{At: at, Commands: offer}})
+}
+
+// rehearsal plays variations of a history. It goes on from the last command that one shares with
+// the one before, so most attempts play a single command.
 type rehearsal struct {
 	start  checkpoint
 	played []checkpoint
@@ -89,7 +103,8 @@ type checkpoint struct {
 }
 
 func newRehearsal(l *Lesson) *rehearsal {
-	r := newRunner(Run{Lesson: l}, trace.Journal{Lesson: l.ID, KeepOffsets: l.KeepOffsets})
+	own := *l // taking a command again may change it
+	r := newRunner(Run{Lesson: &own}, trace.Journal{Lesson: l.ID, KeepOffsets: l.KeepOffsets})
 	r.isRehearsal = true
 	return &rehearsal{start: checkpoint{runner: r, timeline: r.player.Timeline()}}
 }
@@ -123,6 +138,12 @@ func (p *rehearsal) firstMistake(s script, lastLine int) *proofread.Mistake {
 			checkpoint{command: s[i].text, runner: r, timeline: r.player.Timeline()})
 	}
 	return nil
+}
+
+// playsToEnd is false for a script with a mistake, and once the rehearsal is spent.
+func (p *rehearsal) playsToEnd(s script) bool {
+	p.work += commandWork * int64(len(s))
+	return p.firstMistake(s, s[len(s)-1].line) == nil && !p.isSpent()
 }
 
 // play checks and plays one command. With an error, it returns the At of the block to blame.

@@ -223,16 +223,20 @@ func (r *runner) tell(b *Block, ln line.Line) ([]string, error) {
 // act plays a block that changes the cluster.
 func (r *runner) act(b *Block, ln line.Line, text string) ([]string, error) {
 	_, brief := ln.Get("brief")
-	if ln.Verb == "consume" && !r.Lesson.hasOnlyLines() {
-		r.warnIfEarly(b)
-	}
 	before, remark := r.player.Len(), r.read(b, ln)
 	out, err := r.command(ln, text, brief)
-	if err == nil {
-		r.noteRemark(b, remark)
-		r.noteCommand(b, ln, r.player.Last(before))
+	if err != nil {
+		return nil, err
 	}
-	return out, err
+	steps := r.player.Last(before)
+	r.noteRemark(b, remark)
+	if r.Lesson.hasOnlyLines() {
+		r.readPlayed(b, ln, steps)
+	} else if ln.Verb == "consume" {
+		r.warnIfEarly(b)
+	}
+	r.noteCommand(b, ln, steps)
+	return out, nil
 }
 
 func (r *runner) show(b *Block, ln line.Line) ([]string, error) {

@@ -165,6 +165,10 @@ func (g *guesser) guessKey(i int) {
 	switch isSetting := strings.Contains(key, ".") || key == "acks" || key == "retries"; {
 	case key == "from" && (value == "beginning" || value == "earliest"):
 		g.instead(w.replace(i).set("auto.offset.reset", "earliest"))
+	case isSetting && g.err.Key == "topic-setting":
+		g.amend(g.ownTopic(), key, value, moved)
+	case isSetting && strings.Contains(g.Err.Error(), "is a broker setting"):
+		g.amend(g.ownCluster(), key, value, moved)
 	case key == "assign" && w[0] == "consumer":
 		g.leaveOut(i)
 		g.found[len(g.found)-1].Text = say("`consumer` always subscribes. `consume` reads a "+
@@ -179,18 +183,16 @@ func (g *guesser) guessKey(i int) {
 		g.instead(w[:w.places()].plus(value).plus(w.replace(i)[w.places():]...))
 	case w[0] == "consume" && isSetting:
 		g.instead(w.replace(0, "consumer"), words{"wait", joinTime}).Text = say(
-			"Only a member of a group has this setting. It polls while time passes.",
-			"Эта настройка есть только у члена группы. Он опрашивает брокер, пока идёт время.")
+			"The offer starts a member of a group, which polls while time passes.",
+			"В предложенном варианте это член группы. Он опрашивает брокер, пока идёт время.")
+		g.amend(g.ownTopic(), key, value, moved)
 	case sends(w[0]) && isSetting:
 		g.amend(g.earlier("producer", w.at(1)), key, value, moved)
+		g.amend(g.ownTopic(), key, value, moved)
 	case sends(w[0]) && key[0] == '(':
 		g.instead(w.replace(i, "records="+w[i]))
 	case sends(w[0]) && g.err.Key == line.ErrUnknownArg && w.index("records") < 0:
 		g.instead(withRecords(w))
-	case isSetting && g.err.Key == "topic-setting":
-		g.amend(g.earlier("topic"), key, value, moved)
-	case isSetting && strings.Contains(g.Err.Error(), "is a broker setting"):
-		g.amend(g.ownCluster(), key, value, moved)
 	}
 	g.leaveOut(i)
 }

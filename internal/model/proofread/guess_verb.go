@@ -22,6 +22,7 @@ var synonyms = []struct{ verb, words string }{
 	{"start", "up recover"},
 	{"alter", "set config update alter-topic"},
 	{"clean", "compact"},
+	{"drop-request", "lose-request"},
 	{"drop-response", "lose-response lose-ack drop-ack"},
 	{"mirrormaker", "mm2 mirrormaker2 mirror-maker"},
 }
@@ -36,6 +37,7 @@ func (g *guesser) guessVerb() {
 	if _, err := strconv.Atoi(w.at(2)); err == nil && w.at(1) == "broker" {
 		g.instead(words{w[0], "b" + w[2]}.plus(w[3:]...))
 	}
+	g.guessHyphen(typed)
 	g.guessCall(typed)
 	g.guessFault(typed)
 	switch {
@@ -48,8 +50,6 @@ func (g *guesser) guessVerb() {
 	case (typed == "delete" || typed == "tombstone") && len(w) == 4:
 		key := strings.TrimPrefix(w[3], "key=")
 		g.instead(words{"produce", w[1], w[2], "records=(" + key + ")"})
-	case typed == "delete" && w.at(1) == "topic":
-		g.instead(w[1:].replace(0, "delete-topic"))
 	case !isCommand(w[0]) && len(w) > 1 && g.isClient(w[0]): // as in `app commit`
 		g.instead(words{w[1], w[0]}.plus(w[2:]...))
 	}
@@ -61,6 +61,19 @@ func (g *guesser) guessVerb() {
 	}
 	if nearest := nearestVerb(typed); nearest != "" {
 		g.instead(w.replace(0, nearest))
+	}
+}
+
+// guessHyphen takes `drop response p` for a verb of two words.
+func (g *guesser) guessHyphen(typed string) {
+	joined := typed + "-" + strings.ToLower(g.words.at(1))
+	for _, s := range synonyms {
+		if slices.Contains(strings.Fields(s.words), joined) {
+			joined = s.verb
+		}
+	}
+	if isCommand(joined) {
+		g.instead(g.words[1:].replace(0, joined))
 	}
 }
 
@@ -133,6 +146,10 @@ func (g *guesser) guessFault(typed string) {
 			g.instead(words{gentle, name})
 		case "kill":
 			g.instead(words{"crash", name})
+		case "drop":
+			g.instead(words{"drop-request", name}.plus(rest...)).Text = say(
+				"`drop` takes a message. `drop-request` and `drop-response` take a producer.",
+				"`drop` принимает сообщение, а `drop-request` и `drop-response` — продюсера.")
 		case "start":
 			g.instead(words{"restart", name}.plus(rest...))
 		case "pause", "resume", "rewind":
@@ -156,8 +173,8 @@ func (g *guesser) guessFault(typed string) {
 	case "cut", "isolate", "partition", "disconnect":
 		if len(rest) == 0 && typed != "disconnect" {
 			g.instead(words{"split", "brokers=(" + name + ")"}).Text = say(
-				"Clients still reach it. `network cut %s` would cut them off too.",
-				"Клиентам он остаётся доступен. `network cut %s` отрежет и их.", name)
+				"`split` cuts no link to a client, unlike `network cut`.",
+				"`split`, в отличие от `network cut`, не разрывает связь с клиентами.")
 		}
 		g.instead(words{"network", "cut", name}.plus(rest...))
 	case "heal", "reconnect":

@@ -64,11 +64,39 @@ func (g *guesser) guessFromWorld() {
 	}
 }
 
-// ownCluster has the index of the command that has made the refused command's cluster, if any.
+// clusterOf is the number of a command's cluster. A client's commands run in that of the client.
+func (g *guesser) clusterOf(w words) int {
+	if made := g.earlier("producer", w.at(1)); sends(w[0]) && len(made) > 0 {
+		w = split(g.Commands[made[0]])
+	}
+	on, _ := strconv.Atoi(w.value("on"))
+	return max(on, 1)
+}
+
+// ownCluster ends with the index of the command that has made the refused command's cluster.
 func (g *guesser) ownCluster() []int {
-	on, _ := strconv.Atoi(g.words.value("on"))
 	clusters := g.earlier("cluster")
-	return clusters[:min(max(on, 1), len(clusters))]
+	return clusters[:min(g.clusterOf(g.words), len(clusters))]
+}
+
+// ownTopic ends with the index of the command that has made the topic which the refused command
+// names, or else which its client uses first, or else the only one.
+func (g *guesser) ownTopic() []int {
+	topics := slices.DeleteFunc(g.earlier("topic"), func(i int) bool {
+		return g.clusterOf(split(g.Commands[i])) != g.clusterOf(g.words)
+	})
+	for _, command := range g.Commands[g.At:] {
+		if use := split(command); use.at(1) == g.words.at(1) && use.places() > 2 {
+			isOther := func(i int) bool { return split(g.Commands[i]).at(1) != use[2] }
+			if own := slices.DeleteFunc(slices.Clone(topics), isOther); len(own) > 0 {
+				return own
+			}
+		}
+	}
+	if len(topics) > 1 {
+		return nil
+	}
+	return topics
 }
 
 func (g *guesser) amendClusters(key, value string) {
