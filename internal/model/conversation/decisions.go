@@ -281,6 +281,17 @@ func (r *reader) linkTruncation(t *Turn, w *world.World) {
 	}
 }
 
+// resetsToOpenTransaction reports whether auto.offset.reset=latest has taken a member to a last
+// stable offset that is below the high watermark.
+func resetsToOpenTransaction(e *event.Event, w *world.World) bool {
+	m := w.MemberByID(e.Node)
+	leader := replicaOf(w, e.Peer, api.TP{Topic: e.Topic, Partition: e.Part})
+	if m == nil || leader == nil || e.Why != why.NoCommittedOffset {
+		return false
+	}
+	return m.Config.ReadCommitted && m.Config.Reset == "latest" && e.To < leader.Log.HW
+}
+
 // notePosition gives a commit the records that it covers.
 func (r *reader) notePosition(t *Turn, w *world.World) {
 	e, own := &t.Event, route{node: t.Event.Node, TP: t.Partition()}
@@ -293,6 +304,8 @@ func (r *reader) notePosition(t *Turn, w *world.World) {
 	case PositionReset:
 		if t.traits |= early; e.Why == why.ApplicationSeeked {
 			t.role = housekeeping // the command says so
+		} else if resetsToOpenTransaction(e, w) {
+			t.role, t.Case = mishap, BehindOpen
 		} else if e.From < 0 && e.To == 0 {
 			t.role = mechanics
 		} else {
