@@ -35,7 +35,7 @@ func TestEachExampleShowsItsMechanism(t *testing.T) {
 	want := []struct{ screen, says string }{{"stage", "opens a new segment"},
 		{"stage", "drops the tombstone"}, {"producer", "has seen sequence 1"},
 		{"replicas", "wait for broker 3"}, {"mirror", "bumps the leader epoch"},
-		{"cluster", "ABORT"}}
+		{"cluster", "ABORT"}, {"producer", "reverses their order"}}
 	for i, example := range open(t, Options{}).examples("en") {
 		s := withHistory(t, example.Text)
 		assert.Equal(t, example.Title, s.Status().Title)

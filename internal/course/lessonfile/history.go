@@ -90,9 +90,9 @@ type Example struct {
 //go:embed examples
 var examples embed.FS
 
-// Examples returns a history for each of the book's five mechanisms, and one for transactions.
+// Examples returns a history for each of the book's five mechanisms, for transactions and for order.
 func Examples(titleOf func(name string) string) (list []Example) {
-	names := []string{"roll", "tombstone", "retry", "replica", "mirror", "transaction"}
+	names := []string{"roll", "tombstone", "retry", "replica", "mirror", "transaction", "order"}
 	for _, name := range names {
 		commands, err := examples.ReadFile("examples/" + name + ".txt")
 		if err != nil {
