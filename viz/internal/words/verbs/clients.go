@@ -158,6 +158,9 @@ func consume(a *action) string {
 }
 
 func commit(a *action) string {
+	if len(a.ownEvents(event.NothingCommitted)) > 0 {
+		return a.format("event.nothing-committed")
+	}
 	commits := a.ownEvents(event.OffsetCommitted)
 	switch len(commits) {
 	case 0:
