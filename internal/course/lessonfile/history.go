@@ -90,7 +90,7 @@ type Example struct {
 //go:embed examples
 var examples embed.FS
 
-// Examples returns a history for each of the book's five mechanisms, for transactions and for order.
+// Examples returns histories of the book's five mechanisms, of transactions and of order.
 func Examples(titleOf func(name string) string) (list []Example) {
 	names := []string{"roll", "tombstone", "retry", "replica", "mirror", "transaction", "order"}
 	for _, name := range names {
