@@ -188,7 +188,8 @@ type TxnOutcome struct {
 // Ok tells whether the call succeeded.
 func (o TxnOutcome) Ok() bool { return o.Code == errcode.None }
 
-// Exception is the Java class that the application catches; empty when the call succeeded.
+// Exception is the Java class that the application catches; empty when the call succeeded. Of a
+// plain KafkaException that only wraps an earlier error, it is the cause.
 func (o TxnOutcome) Exception() string {
 	switch {
 	case o.Ok():

@@ -33,7 +33,8 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []*Turn) {
 	for i := range h.Events {
 		e := &h.Events[i]
 		name, alike := nameOf(e, fails, w), class{e.Kind, e.Why}
-		if after[alike]--; kinds[name].role == housekeeping {
+		after[alike]--
+		if kinds[name].role == housekeeping || failsNoSend(e, h.Events) {
 			continue
 		}
 		t := r.ofEvent(h, i, name, w)
@@ -58,6 +59,16 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []*Turn) {
 	mergeSimultaneous(turns)
 	deferEffects(turns)
 	return slices.Concat(turns, r.silent(h, w), r.queuedProposals(h))
+}
+
+// failsNoSend reports whether an event discards a batch whose calls of send have all thrown, so
+// that nobody hears of it.
+func failsNoSend(e *event.Event, events []event.Event) bool {
+	isDropped := e.Why == why.TxnDropped || e.Why == why.TxnDroppedInError
+	return e.Kind == event.ClientFailed && isDropped &&
+		!slices.ContainsFunc(events, func(o event.Event) bool {
+			return o.Kind == event.SendDone && o.Node == e.Node && o.From == e.From
+		})
 }
 
 // nameOf is the name of an event's turn, or "" if another turn says the same. batchFails is
@@ -270,6 +281,17 @@ func (r *reader) linkTruncation(t *Turn, w *world.World) {
 	}
 }
 
+// resetsToOpenTransaction reports whether auto.offset.reset=latest has taken a member to a last
+// stable offset that is below the high watermark.
+func resetsToOpenTransaction(e *event.Event, w *world.World) bool {
+	m := w.MemberByID(e.Node)
+	leader := replicaOf(w, e.Peer, api.TP{Topic: e.Topic, Partition: e.Part})
+	if m == nil || leader == nil || e.Why != why.NoCommittedOffset {
+		return false
+	}
+	return m.Config.ReadCommitted && m.Config.Reset == "latest" && e.To < leader.Log.HW
+}
+
 // notePosition gives a commit the records that it covers.
 func (r *reader) notePosition(t *Turn, w *world.World) {
 	e, own := &t.Event, route{node: t.Event.Node, TP: t.Partition()}
@@ -282,6 +304,8 @@ func (r *reader) notePosition(t *Turn, w *world.World) {
 	case PositionReset:
 		if t.traits |= early; e.Why == why.ApplicationSeeked {
 			t.role = housekeeping // the command says so
+		} else if resetsToOpenTransaction(e, w) {
+			t.role, t.Case = mishap, BehindOpen
 		} else if e.From < 0 && e.To == 0 {
 			t.role = mechanics
 		} else {
