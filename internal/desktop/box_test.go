@@ -129,7 +129,8 @@ func TestAQuestionGetsThreeAnswersFromTheBookAndTheCauses(t *testing.T) {
 		require.Equal(t, answerScreen, u.screen, question)
 		answers := func() (titles []string) {
 			for _, hit := range u.look().Hits {
-				if strings.Contains(hit.Line, "/cause/") || strings.Contains(hit.Line, "/section/") {
+				if strings.Contains(hit.Line, "/cause/") ||
+					strings.Contains(hit.Line, "/section/") {
 					titles = append(titles, hit.Say)
 				}
 			}

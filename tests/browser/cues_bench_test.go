@@ -22,7 +22,8 @@ const timeScrolling = `{
 		start ??= now;
 		const moves = figures.some((f) => f.shadowRoot.querySelector(".play[data-state=playing]"));
 		if (moves && last) frames.push(now - last);
-		if (!moves && !hasCues) figures.find((f) => f.view.inView)?.shadowRoot.querySelector(".play").click();
+		const inView = figures.find((f) => f.view.inView);
+		if (!moves && !hasCues) inView?.shadowRoot.querySelector(".play").click();
 		last = now;
 		const top = (now - start) / 1000 * pixelsPerSecond;
 		scrollTo({ top, behavior: "instant" });

@@ -22,7 +22,8 @@ import (
 const cueProbes = `(() => {
 	const moments = new Map();
 	const values = (moment) => [...new URLSearchParams(moment?.link)]
-		.filter(([key]) => key.startsWith("set.")).map(([key, value]) => key.slice(4) + "=" + value);
+		.filter(([key]) => key.startsWith("set."))
+		.map(([key, value]) => key.slice(4) + "=" + value);
 	addEventListener("highwater", ({ target, detail }) => {
 		if (detail.type === "moment") moments.set(target, [...moments.get(target) ?? [], detail]);
 	});
@@ -42,23 +43,27 @@ const cueProbes = `(() => {
 		const own = (figure.getAttribute("set") ?? "").split(" ").filter(Boolean);
 		const shown = values(heard.at(-1));
 		// A link leaves out a value that is the lesson's own.
-		const hasValue = name ? shown.includes(name + "=" + value) ||
-			own.some((pair) => pair.startsWith(name + "=")) && !shown.some((pair) => pair.startsWith(name + "="))
+		const names = (pairs) => pairs.some((pair) => pair.startsWith(name + "="));
+		const hasValue = name ? shown.includes(name + "=" + value) || names(own) && !names(shown)
 			: shown.every((pair) => own.includes(pair));
-		return paragraph.hasAttribute("data-cued") && heard.at(-1)?.stop === mark.dataset.cue && hasValue &&
-			!figure.shadowRoot.querySelector(".play[data-state=playing]") && getComputedStyle(figure).opacity === "1";
+		const rests = !figure.shadowRoot.querySelector(".play[data-state=playing]");
+		return paragraph.hasAttribute("data-cued") && heard.at(-1)?.stop === mark.dataset.cue &&
+			hasValue && rests && getComputedStyle(figure).opacity === "1";
 	};
 	window.faults = () => {
-		const { paragraph, passage, figure, top } = reading, text = paragraph.getBoundingClientRect();
+		const { paragraph, passage, figure, top } = reading;
+		const text = paragraph.getBoundingClientRect();
 		const picture = figure.shadowRoot.querySelector(".live").getBoundingClientRect();
 		const bottom = Math.min(picture.bottom, figure.getBoundingClientRect().bottom);
-		const still = [...figure.querySelectorAll("source")].find((s) => matchMedia(s.media).matches) ??
-			figure.querySelector("img");
-		const told = picture.height * (still.dataset.controlsFrom / still.getAttribute("height") || 1);
+		const still = [...figure.querySelectorAll("source")]
+			.find((source) => matchMedia(source.media).matches) ?? figure.querySelector("img");
+		const told = picture.height *
+			(still.dataset.controlsFrom / still.getAttribute("height") || 1);
 		const lines = (innerHeight - bottom) / parseFloat(getComputedStyle(paragraph).lineHeight);
 		const at = (x, y) => document.elementFromPoint(x, y);
 		return Object.entries({
-			"the picture is covered": [picture.top + 2, bottom - 2].some((y) => at(picture.left + 2, y) !== figure),
+			"the picture is covered":
+				[picture.top + 2, bottom - 2].some((y) => at(picture.left + 2, y) !== figure),
 			"the picture is cut": bottom - picture.top < told - 2,
 			"the text is covered": !paragraph.contains(at(text.left + 4, text.top + 8)),
 			"under ten lines are left": text.right > picture.left && lines < 10,
@@ -129,7 +134,9 @@ func openPassage(t *testing.T, s setup, scene string) *tab {
 
 const (
 	backAtFigure = `f.closest(".passage").scrollIntoView({ behavior: "instant" });
-		if (f.getBoundingClientRect().bottom > innerHeight) f.scrollIntoView({ block: "end", behavior: "instant" })`
+		if (f.getBoundingClientRect().bottom > innerHeight) {
+			f.scrollIntoView({ block: "end", behavior: "instant" });
+		}`
 	hasNoCue = `!f.closest(".passage").querySelector("[data-cued]")`
 )
 
@@ -155,7 +162,8 @@ func TestScrollingBackGivesTheFigureBackToItsReader(t *testing.T) {
 func TestNoCueComesWhileAQuestionIsRead(t *testing.T) {
 	for _, s := range []setup{laptop(), phone(), {w: 1920, h: 1300}} {
 		p := openPassage(t, s, "on-call")
-		for _, place := range []string{`f.closest(".passage").scrollIntoView({ behavior: "instant" })`,
+		for _, place := range []string{
+			`f.closest(".passage").scrollIntoView({ behavior: "instant" })`,
 			`f.previousElementSibling.scrollIntoView({ block: "center", behavior: "instant" })`} {
 			p.do(place)
 			p.afterFrames(10)

@@ -92,7 +92,8 @@ func (f *film) add(picture image.Image, delay int) {
 // filmReading scrolls through the first four cues of the scene in which a deleted key comes back.
 func filmReading(t *testing.T, lang string) []byte {
 	const cueCount, scrollFrames = 4, 4
-	p := newTab(t, setup{w: 1120, h: 560, pixels: true, before: figureProbes + savingData + cueProbes})
+	p := newTab(t, setup{w: 1120, h: 560, pixels: true,
+		before: figureProbes + savingData + cueProbes})
 	p.visit(siteURL + lang + "/articles/compaction-bug/")
 	p.await("all figures", `!document.querySelector(".awaited:not(details *)")`)
 	p.do(`document.querySelector("[scene=key-returns]").id = "f";

@@ -80,8 +80,8 @@ var smallParts = map[string][]selection{
 	"tutorial": {{dir: browserTests, files: "tutorial|readme|film|markdown"}},
 	"player": {
 		{dir: "web"},
-		{dir: browserTests, files: "article|box|chapter|cues|embed|figure|front|hand|hosting|machine|" +
-			"markdown|offline|released_files|scene|series|tutorial"},
+		{dir: browserTests, files: "article|box|chapter|cues|embed|figure|front|hand|hosting|" +
+			"machine|markdown|offline|released_files|scene|series|tutorial"},
 		{dir: browserTests, tests: "FiguresMoveNothing"},
 	},
 	"box": {

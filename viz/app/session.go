@@ -168,8 +168,8 @@ func (s *Session) Tick(elapsed time.Duration) {
 // Idle reports that no call of Tick will change the picture until a line arrives.
 func (s *Session) Idle() bool { return s.idle() }
 
-// Timeline returns the one whose steps Status.Step counts. That is History's, except in a "What if",
-// which has a timeline of its own.
+// Timeline returns the one whose steps Status.Step counts. That is History's, except in a
+// "What if", which has a timeline of its own.
 func (s *Session) Timeline() *trace.Timeline {
 	if s.steps != nil && s.steps.Parent != nil {
 		return s.steps.Head.Run.Timeline

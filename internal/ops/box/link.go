@@ -99,7 +99,8 @@ func (b *Box) openComplaint(fragment string) error {
 	c.messages = slices.DeleteFunc(list(messagesKey),
 		func(kind string) bool { return linkedLog(kind) == nil })
 	c.named = symptom.NamedIn(strings.Join(list(namedKey), " "))
-	c.fits = slices.DeleteFunc(list(fitsKey), func(key string) bool { return !symptom.IsCause(key) })
+	c.fits = slices.DeleteFunc(list(fitsKey),
+		func(key string) bool { return !symptom.IsCause(key) })
 	for _, key := range list(askKey) {
 		if key = mergedSymptoms.Replace(key); !slices.Contains(c.suggested, key) {
 			c.suggested = append(c.suggested, key)

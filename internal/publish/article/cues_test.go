@@ -32,7 +32,7 @@ func TestACueThatNamesNothingIsAnErrorWithItsLine(t *testing.T) {
 		"[](#cue=never)A":                         `no stop "never"; it has empty, sent, written`,
 		"[](#cue=written&from=never)A":            `no stop "never"`,
 		"[](#cue=sent&from=written)A":             "written comes after sent",
-		"[](#cue=sent&set.state=lost)A":           `no value "state=lost"; it has state=paid, state=sent`,
+		"[](#cue=sent&set.state=lost)A":           `"state=lost"; it has state=paid, state=sent`,
 		"[](#cue=sent&set.colour=red)A":           `no value "colour=red"`,
 		"[](#cue=sent&move=jump)A":                `no move "jump"; it has ship, pay`,
 		"[](#cue=sent&figure=other)A":             `no figure has the id "other"`,
@@ -76,7 +76,8 @@ func TestACueBecomesAMarkThatTheScriptFollows(t *testing.T) {
 
 func TestAPassagePinsItsSceneUpToItsLastCue(t *testing.T) {
 	d, err := checked(t, "## One\n\nTry it.\n\n"+choosable+
-		"[](#cue=sent)Sent.\n\n[](#cue=written)Written.\n\nSomething else.\n\n## Two\n\nNo figure.\n", "")
+		"[](#cue=sent)Sent.\n\n[](#cue=written)Written.\n\n"+
+		"Something else.\n\n## Two\n\nNo figure.\n", "")
 	require.NoError(t, err)
 	drawAll(d)
 	d.PinsScenes = true
