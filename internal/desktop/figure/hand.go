@@ -17,7 +17,8 @@ func (p *Player) act() {
 		return
 	}
 	p.played, p.touched = true, true
-	p.hold, p.goesThrough = "", false
+	p.hold, p.goesThrough, p.resumes = "", false, false
+	p.reading.loan, p.reading.due = nil, nil
 }
 
 // Toggle plays or pauses. From a decision or the end, it goes through, and makes the usual choices.
@@ -54,9 +55,7 @@ func (p *Player) Hurry() {
 }
 
 // hasOtherValue reports whether the reader has moved the control from the author's value.
-func (p *Player) hasOtherValue() bool {
-	return p.Report.Control != nil && p.Report.Control.Choice != p.usualChoice
-}
+func (p *Player) hasOtherValue() bool { return p.choice() != p.usualChoice }
 
 // playWith sets the control, and gives commands at a stop.
 func (p *Player) playWith(choice, stop string, play ...string) {
@@ -248,6 +247,14 @@ func (p *Player) offersOtherWay() bool {
 	return p.touched && p.hasEnded() && p.Report.Control != nil && p.Report.Control.ByMoves
 }
 
+// isShownOff reports whether it plays past its decisions for a reader who has made none.
+func (p *Player) isShownOff() bool { return !p.touched && (p.IsCued() || p.PlaysThrough) }
+
+// UrgesTakeBack reports whether that button is what the figure now asks its reader to press.
+func (p *Player) UrgesTakeBack() bool {
+	return p.offersOtherWay() || p.isShownOff() && p.PlaysThrough && p.hasEnded()
+}
+
 // takenBackTo is the index of the last decision. "Or else?" skips those without a choice.
 func (p *Player) takenBackTo() int {
 	for i, stop := range slices.Backward(p.Report.Stops) {
@@ -255,15 +262,19 @@ func (p *Player) takenBackTo() int {
 			return i
 		}
 	}
+	if p.isShownOff() {
+		return max(p.firstDecision(), 0)
+	}
 	return max(p.lastDecision(), 0)
 }
 
 // TakeBack returns to a decision, or starts a machine again.
 func (p *Player) TakeBack() {
+	decision := p.takenBackTo()
 	p.act()
 	switch {
 	case !p.IsMachine:
-		p.seek(float32(p.takenBackTo()))
+		p.seek(float32(decision))
 	case p.look.Reduced:
 		p.run("begin", "pause")
 	default:

@@ -4,12 +4,7 @@ package figure
 type Place struct{ stop, choice string }
 
 // PlaceOf returns that of a stop with the present value.
-func (p *Player) PlaceOf(stop string) Place {
-	if control := p.Report.Control; control != nil {
-		return Place{stop: stop, choice: control.Choice}
-	}
-	return Place{stop: stop}
-}
+func (p *Player) PlaceOf(stop string) Place { return Place{stop: stop, choice: p.choice()} }
 
 // IsInUse reports whether the figure plays, waits for a decision or has been moved by the reader,
 // unless it is at the place to which the text last led it.

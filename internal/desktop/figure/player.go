@@ -63,6 +63,8 @@ type Player struct {
 	played, touched bool
 	// goesThrough is set while the play button, and not the reader, makes the decisions.
 	goesThrough bool
+	// resumes is set if a cue has interrupted its play, which goes on when it is next in view.
+	resumes bool
 	// inBook keeps its result back until the reader acts, even with reduced motion.
 	inBook bool
 	// opened is set once it is at its first picture.
@@ -72,8 +74,9 @@ type Player struct {
 	// isReturning is set if the step under way plays backwards.
 	isReturning bool
 	// own is the last report of the figure itself, and not of steps that were opened in it.
-	own   bare.Report
-	found found
+	own     bare.Report
+	found   found
+	reading reading
 }
 
 // New returns a figure at its start or, with reduced motion, at its still. One of the book is then
@@ -99,9 +102,7 @@ func (p *Player) Restart() error {
 		return err
 	}
 	p.run(append(p.lookCommands(), "pause")...)
-	if control := p.Report.Control; control != nil {
-		p.usualChoice = control.Choice
-	}
+	p.usualChoice = p.choice()
 	switch {
 	case p.IsMachine || p.Task != nil:
 	case !p.look.Reduced || p.IsStepped:
@@ -160,7 +161,7 @@ func (p *Player) update() {
 	if p.HasOpenedSteps() {
 		return
 	}
-	if p.own = p.Report; p.Quiz != nil {
+	if p.own = p.Report; p.Quiz != nil && !p.IsCued() {
 		p.followQuestion()
 	}
 	p.noteFound()
@@ -173,22 +174,41 @@ func (p *Player) isWatched() bool { return p.played || p.look.Reduced && p.opene
 // untilMove plays up to the next decision, which may be the present stop.
 const untilMove = "play until=move"
 
-// Arrive plays up to the first decision, when the figure is first in view. Later it plays on from a
-// question that has left the screen.
+// Arrive plays up to the first decision, or through, when the figure is first in view. Later it
+// plays on after a cue, and from a question that has left the screen.
 func (p *Player) Arrive() {
-	if p.played && p.waitsForAnswer() && !p.Quiz.InView && !p.waits() {
+	switch {
+	case p.ShowsSteps():
+	case p.reading.due != nil || p.IsCued():
+		p.takeCue()
+	case p.resumes:
+		p.resumes = false
+		p.run(p.playCommand())
+	case !p.played:
+		p.playFirst(p.PlaysThrough)
+	case p.waitsForAnswer() && !p.Quiz.InView && !p.waits():
 		p.run(untilMove)
 	}
-	if p.played || p.look.Reduced || p.Task != nil || p.ShowsSteps() {
+}
+
+func (p *Player) playFirst(through bool) {
+	if p.look.Reduced || p.Task != nil || p.ShowsSteps() {
 		return
 	}
-	p.played = true
+	p.played, p.goesThrough = true, through
 	switch stops := p.Report.Stops; {
 	case p.Report.Endless:
 		p.run(untilMove)
 	case p.CanPlay(): // from its end, it starts again with a rest at its first stop
-		p.run("seek stop="+stops[len(stops)-1].ID, untilMove)
+		p.run("seek stop="+stops[len(stops)-1].ID, p.playCommand())
 	}
+}
+
+func (p *Player) playCommand() string {
+	if p.goesThrough {
+		return "play"
+	}
+	return untilMove
 }
 
 // Tick lets time pass, and reports whether that has changed the figure.

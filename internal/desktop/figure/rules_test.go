@@ -101,6 +101,19 @@ func reportOf(traits, state words) bare.Report {
 	return r
 }
 
+// cueOf reads "b>d n=3".
+func cueOf(text string) *article.Cue {
+	stops, value, hasValue := strings.Cut(text, " ")
+	cue := &article.Cue{Stop: stops}
+	if from, stop, isRange := strings.Cut(stops, ">"); isRange {
+		cue.From, cue.Stop = from, stop
+	}
+	if hasValue {
+		cue.Choice = "set " + value
+	}
+	return cue
+}
+
 func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 	number, _ := strconv.ParseFloat(argument, 32) // not every argument is one
 	move := bare.Move{Line: "move m"}
@@ -130,8 +143,14 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 				p.GoToFirstMove()
 			}
 		},
+		"read":            func() { p.Read(cueOf(argument), true) },
+		"reread":          func() { p.Read(cueOf(argument), false) },
+		"read-invitation": func() { p.Read(nil, false) },
+		"press-term":      func() { p.AskCue(cueOf(argument)) },
+
+		"urged":    func() { s.noteIf(p.UrgesTakeBack(), "urged") },
 		"line":     func() { s.noteIf(true, p.lineWith(s.lineOf)) },
-		"cue":      func() { s.noteIf(p.PointsToQuestion(), "question-below") },
+		"pointer":  func() { s.noteIf(p.PointsToQuestion(), "question-below") },
 		"steps":    p.ToggleSteps,
 		"escape":   func() { p.Escape() },
 		"question": func() { s.noteIf(p.ShowsQuestion(), "shown") },
@@ -153,7 +172,8 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 
 func playRule(t *testing.T, traits words, rows string) {
 	live := &article.Live{Scene: traits["scene"], IsMachine: traits.has("machine"),
-		Hold: traits["asks"], Typed: "n", IsStepped: traits.has("steps")}
+		Hold: traits["asks"], Typed: "n", IsStepped: traits.has("steps"),
+		PlaysThrough: traits.has("through")}
 	if traits.has("asks") {
 		live.Question = &article.Question{}
 	}

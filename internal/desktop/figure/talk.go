@@ -17,7 +17,7 @@ func (p *Player) Begin() error {
 		p.seek(0)
 		p.found = found{}
 		p.update()
-		p.Arrive()
+		p.playFirst(false) // the speaker makes the moves
 	}
 	return err
 }
