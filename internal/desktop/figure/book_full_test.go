@@ -29,18 +29,23 @@ const (
 	outcomeWithin       = 10 * time.Second
 )
 
+func optionsFor(t *testing.T, doc *article.Document) article.Options {
+	options := article.Options{Texts: assets.Texts, Lang: "ru", TrustsTerms: true}
+	for _, id := range doc.Lessons() {
+		text, err := os.ReadFile("../../../assets/lessons/" + id + ".lesson")
+		require.NoError(t, err)
+		options.Lessons = append(options.Lessons,
+			app.Source{Name: id + ".lesson", Text: string(text)})
+	}
+	return options
+}
+
 // forEachScene opens the figures of all chapters in Russian, whose lines take longer to read.
 func forEachScene(t *testing.T, check func(*testing.T, *Player)) {
 	for _, chapter := range course.Builtin().Chapters() {
 		doc, err := article.Read("../../../web/articles/" + chapter.ID + ".ru.md")
 		require.NoError(t, err)
-		options := article.Options{Texts: assets.Texts, Lang: "ru", TrustsTerms: true}
-		for _, id := range doc.Lessons() {
-			text, err := os.ReadFile("../../../assets/lessons/" + id + ".lesson")
-			require.NoError(t, err)
-			options.Lessons = append(options.Lessons,
-				app.Source{Name: id + ".lesson", Text: string(text)})
-		}
+		options := optionsFor(t, doc)
 		for i, f := range doc.Figures {
 			if f.Scene() == "" || f.IsStepped() {
 				continue

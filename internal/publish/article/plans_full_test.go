@@ -77,14 +77,15 @@ func TestEveryBuiltInPlanHasStepsAndKnowsItsSentences(t *testing.T) {
 	}
 }
 
-// Steps rest before their first message, so they show nothing until the reader presses.
-func TestNoBuiltInPlanOpensWithSteps(t *testing.T) {
+// Steps rest before their first message, so they show nothing until the reader presses. In a fold,
+// the reader has asked for them.
+func TestTheStepsOfABuiltInPlanAreFolded(t *testing.T) {
 	for _, name := range plans.Names {
 		plan, err := ReadPlan(name)
 		require.NoError(t, err)
-		isOpen := func(f *Figure) bool { return f.value("fold") == "" }
-		first := slices.IndexFunc(plan.Figures, isOpen)
-		assert.Empty(t, plan.Figures[first].value("steps"), name)
+		for _, f := range plan.Figures {
+			assert.True(t, !f.IsStepped() || f.value("fold") != "", f.Source)
+		}
 	}
 }
 
