@@ -75,8 +75,8 @@ func TestAQuestionTheContentsAndATermLeadIntoTheBook(t *testing.T) {
 func TestTheStartScreenOpensWithTheHookAndLeadsOn(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	assert.Contains(t, u.text(), "The deleted key is back")
-	u.press("ArrowLeft", "ArrowLeft")
-	assert.Contains(t, u.text(), "while broker 3 is off")
+	u.press("ArrowLeft", "ArrowLeft", "ArrowLeft")
+	assert.Contains(t, u.text(), "Broker 3 goes off")
 	u.click("@page/figure/0/next-stop")
 	assert.Contains(t, u.text(), "A day later")
 	rail := u.find("@page/figure/0/timeline")

@@ -95,14 +95,14 @@ func TestTheImageOfStepsIsTheirDiagram(t *testing.T) {
 	assert.Contains(t, string(d.Markdown("")), "/en/idempotence/#at=once&steps=start")
 }
 
-func TestTheHookTellsItsStoryInFourSentencesAndAboutTenSeconds(t *testing.T) {
+func TestTheHookTellsItsStoryInFiveSentencesAndAboutTwelveSeconds(t *testing.T) {
 	const tick = 50 * time.Millisecond
 	o := allLessons(t)
 	for _, o.Lang = range []string{"en", "ru"} {
 		live, err := parsedPost(t, HookBlock()).Open(0, o)
 		require.NoError(t, err)
 		s := live.Session
-		require.Len(t, s.FigureReport().Stops, 4)
+		require.Len(t, s.FigureReport().Stops, 5)
 		for _, stop := range s.FigureReport().Stops {
 			assert.Equal(t, 1, strings.Count(live.Line(stop.ID), "."))
 			assert.Empty(t, stop.Action)
@@ -112,7 +112,7 @@ func TestTheHookTellsItsStoryInFourSentencesAndAboutTenSeconds(t *testing.T) {
 		for ; !s.Idle(); played += tick {
 			s.Tick(tick)
 		}
-		assert.InDelta(t, 10, played.Seconds(), 1.5)
+		assert.InDelta(t, 12, played.Seconds(), 1.5)
 		assert.Contains(t, s.Status().Outcome, "100")
 	}
 }
