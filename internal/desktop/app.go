@@ -219,7 +219,7 @@ func (a *App) Idle() bool {
 	case a.screen == lessonScreen:
 		return a.session.Idle() && !a.session.Study(0)
 	}
-	return !a.shownPage().isPlaying()
+	return !a.shownPage().isPlaying(!a.isTalking())
 }
 
 // isCovered is false for a menu, which leaves the picture in view.

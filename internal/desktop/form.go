@@ -147,7 +147,7 @@ func (a *App) formKey(chord string) bool {
 		if s.answer != nil {
 			area = &f.answer
 		}
-		scrollByKey(area, chord)
+		scrollByKey(area, chord, 0)
 	}
 	return true
 }

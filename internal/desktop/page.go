@@ -44,6 +44,11 @@ type page struct {
 	chapter     *course.Route
 	path, stamp string
 
+	passages []passage
+	cues     []cuedParagraph
+	// leastEnd is where the frame that is being drawn must end, for its last cue to be reached.
+	leastEnd float32
+
 	figures []pageFigure
 	// checked is set once all figures are open and the mistakes, if any, are in problems.
 	checked  bool
@@ -71,9 +76,11 @@ type laidText struct {
 }
 
 func newPage(doc *article.Document, lang string) *page {
-	return &page{doc: doc, blocks: doc.Blocks(), outline: doc.Outline(), lang: lang,
+	p := &page{doc: doc, blocks: doc.Blocks(), outline: doc.Outline(), lang: lang,
 		figures: make([]pageFigure, len(doc.Figures)), quizzes: map[*article.Question]*quiz{},
 		unfolded: map[string]bool{}, layouts: map[any]laidText{}}
+	p.cues = findCues(p.blocks)
+	return p
 }
 
 func eachBlock(blocks []article.Block, visit func(*article.Block)) {
@@ -121,6 +128,7 @@ func (a *App) chapterPage(r *course.Route) *page {
 	}
 	p := newPage(doc, lang)
 	p.chapter = r
+	p.passages = p.findPassages()
 	return p
 }
 
@@ -207,6 +215,7 @@ func (a *App) articlePage(path string) (*page, error) {
 	}
 	p := newPage(doc, string(a.lang()))
 	p.path, p.stamp = path, own+stampOf(doc.LessonFiles()...)
+	p.passages = p.findPassages()
 	return p, nil
 }
 

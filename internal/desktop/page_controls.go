@@ -135,7 +135,7 @@ func (v figureView) drawShare(row draw.Box) {
 
 // drawTakeBack keeps its room and the focus while it has no use.
 func (v figureView) drawTakeBack(b draw.Box, label string, usable bool) {
-	const iconRoom, iconSize, quiet = 26, 14, 0.35
+	const iconRoom, iconSize, quiet, urgedInset = 26, 14, 0.35, 4
 	stop := pageStop{id: v.id("back"), label: label, box: b}
 	opacity := float32(quiet)
 	if usable {
@@ -143,6 +143,9 @@ func (v figureView) drawTakeBack(b draw.Box, label string, usable bool) {
 		v.offerButton(stop)
 	} else {
 		v.offer(stop)
+	}
+	if v.visible(b) && usable && v.UrgesTakeBack() {
+		v.kit.Rect(b.Pad(0, urgedInset), draw.Edge(v.kit.T.Ink, 1.5).Round(b.H/2-urgedInset))
 	}
 	if v.visible(b) {
 		icon, rest := b.CutLeft(iconRoom, 0)

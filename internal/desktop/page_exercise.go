@@ -95,7 +95,7 @@ func (v figureView) prediction() {
 // reveal scrolls the picture into view.
 func (v figureView) reveal() {
 	if !v.isTalking() {
-		v.page.scroller.Reveal(v.page.figures[v.index].box)
+		v.page.revealFigure(&v.page.figures[v.index])
 	}
 }
 

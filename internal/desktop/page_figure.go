@@ -9,6 +9,7 @@ import (
 
 	"highwater/internal/desktop/figure"
 	"highwater/internal/desktop/prose"
+	"highwater/internal/publish/article"
 	"highwater/internal/ui/bare"
 	"highwater/internal/ui/vector"
 	"highwater/viz/draw"
@@ -64,50 +65,78 @@ func (v figureView) id(name string) string {
 const questionHead = 110
 
 // figure draws the picture, its line and its controls, and then its caption and its exercise.
-func (c pageColumn) figure(index int) {
+func (c pageColumn) figure(index int) { c.figureAsking(index, c) }
+
+// figureAsking is figure with the exercise in a given column, which may be the figure's own.
+func (c pageColumn) figureAsking(index int, asking pageColumn) {
 	f, top := &c.page.figures[index], c.y
-	defer func() { f.height = c.y - top }()
-	if f.player == nil {
+	defer func() {
+		if f.height = c.y - top; f.pin.place == pinnedBeside {
+			f.height -= f.pin.shift
+		}
+	}()
+	if f.pin.shift = 0; f.player == nil {
 		c.awaited(index)
 		return
 	}
 	defer c.guardFigure(f)
 	v := figureView{pageColumn: c, Player: f.player, index: index}
-	if c.visible(draw.B(c.x, c.y, c.width, cmp.Or(f.height, awaitedHeight))) {
+	exercise := figureView{pageColumn: asking, Player: f.player, index: index}
+	if f.pin.place == pinnedBeside {
+		f.pin.isAsked = asking.y+questionHead <= c.view.Bottom()
+	}
+	if c.visible(draw.B(c.x, c.y, c.width, cmp.Or(f.height, awaitedHeight)+f.pin.travel)) {
 		f.player.SetLook(c.figureLook(v.layoutWidth()))
 	}
 	if v.AsksFirst {
-		v.exercise()
-		c.y += controlsGap
+		exercise.exercise()
+		asking.y += controlsGap
 	}
 	under := v.lineHeight() + controlsHeight
-	v.picture = v.placePicture(under)
-	v.drawPicture()
-	f.box = v.picture.Join(draw.B(v.picture.X, c.y, v.picture.W, under))
+	v.picture = v.placePicture(f, under)
+	v.pinPicture(f, under)
+	f.box = f.pin.picture
+	f.box.H = max(f.box.H, c.y+under-f.box.Y)
 	f.share = f.box.Meet(c.view).H / min(f.box.H, c.view.H)
+	if f.pin.place == pinnedBeside { // so that the pointer can lift its veil
+		v.register(f.box, v.id("place"), "", control{})
+	}
+	v.inPicture(f, func() {
+		v.drawPicture()
+		v.ringStandIn(index)
+	})
+	v.drawPinnedEdge(f)
 	v.followSteps(f)
 
-	if line := c.row(v.lineHeight()); c.visible(line) {
-		v.drawLine(line.Pad(0, lineMargin), c.kit.T.Words(lineSize))
+	c.behindPicture(f, func(behind pageColumn) {
+		v.cover, exercise.cover = behind.cover, behind.cover
+		v.drawUnderPicture()
+		if v.Quiz != nil {
+			v.Quiz.InView = v.AsksFirst || asking.y+questionHead <= c.view.Bottom()
+		}
+		if !v.AsksFirst {
+			exercise.exercise()
+		}
+	})
+}
+
+func (v figureView) drawUnderPicture() {
+	t := v.kit.T
+	if line := v.row(v.lineHeight()); v.visible(line) {
+		v.drawLine(line.Pad(0, lineMargin), t.Words(lineSize))
 	}
-	v.drawControls(draw.B(v.picture.X, c.row(controlsHeight).Y, v.picture.W, controlsHeight))
+	v.drawControls(draw.B(v.picture.X, v.row(controlsHeight).Y, v.picture.W, controlsHeight))
 	v.drawTaught()
 	if v.Refusal != "" && v.Task == nil {
-		c.rich(v.Refusal, c.kit.T.Words(lineSize).In(c.kit.T.Gone.Edge))
+		v.rich(v.Refusal, t.Words(lineSize).In(t.Gone.Edge))
 	}
 	if v.Caption != "" {
-		c.verbatim(v.Caption, c.kit.T.Words(lineSize).In(c.kit.T.Mute))
-	}
-	if v.Quiz != nil {
-		v.Quiz.InView = v.AsksFirst || c.y+questionHead <= c.view.Bottom()
-	}
-	if !v.AsksFirst {
-		v.exercise()
+		v.verbatim(v.Caption, t.Words(lineSize).In(t.Mute))
 	}
 }
 
 // placePicture takes the next row, and leaves some height for what stands under it.
-func (v figureView) placePicture(under float32) draw.Box {
+func (v figureView) placePicture(f *pageFigure, under float32) draw.Box {
 	if v.gameRoom() > 0 {
 		return v.placeGame(under)
 	}
@@ -118,8 +147,10 @@ func (v figureView) placePicture(under float32) draw.Box {
 		scale = min(scale, lowScale)
 	}
 	least := float32(lowScale)
-	if v.ShowsSteps() {
+	if v.ShowsSteps() || f.pin.place == pinnedBeside {
 		least = leastSteppedScale
+	} else if f.pin.place == pinnedAbove {
+		scale = min(scale, v.heightOver(linesLeast)/f.toldHeight())
 	}
 	scale = min(scale, max((v.view.H-under-v.px)/v.Frame.H, least))
 	row := v.row(float32(int(v.Frame.H * scale)))
@@ -165,7 +196,9 @@ func (v figureView) drawLine(b draw.Box, w draw.Words) {
 		return
 	}
 	text := v.Line()
-	if v.PointsToQuestion() && text != "" && !v.isTalking() {
+	pin := v.page.figures[v.index].pin
+	isBelow := !v.isTalking() && (pin.place != pinnedBeside || !pin.isAsked)
+	if v.PointsToQuestion() && text != "" && isBelow {
 		text = v.say("embed.question-below") + " " + text
 	}
 	for _, line := range wrap(text, w, b.W) {
@@ -219,7 +252,7 @@ func (f *pageFigure) draws(object string) bool {
 	})
 }
 
-// drawTies notes where the objects of terms are, and rings the one that is lit.
+// drawTies notes where the objects of terms are, and rings those that are lit or being read of.
 func (v figureView) drawTies() {
 	const apart, radius, tenthsInPoint = 3, 10, 10
 	spoken, hand := v.page.figures[v.index].spoken, &v.page.hand
@@ -235,8 +268,11 @@ func (v figureView) drawTies() {
 			if !slices.Contains(spoken, name) || slices.Contains(hand.ties, t) {
 				continue
 			}
+			isNamed := func(l *article.Link) bool { return l.Object.Name == name }
 			if hand.ties = append(hand.ties, t); hand.lit() == t.tie {
 				v.kit.Rect(b.Inset(-apart), prose.Lit.Round(radius))
+			} else if slices.ContainsFunc(v.page.linksBeingRead(v.index), isNamed) {
+				v.kit.Rect(b.Inset(-apart), prose.Cued.Round(radius))
 			}
 		}
 	}

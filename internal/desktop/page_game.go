@@ -41,6 +41,9 @@ func (v figureView) placeGame(under float32) draw.Box {
 	}
 	scale := min(v.gameRoom()/v.Frame.W, mostGameScale, max((v.view.H-under)/v.Frame.H, least))
 	b := v.row(float32(int(v.Frame.H * scale)))
+	if v.spread.fits() {
+		b.X, b.W = v.spread.left, v.spread.width()
+	}
 	b = b.Pad(float32(int(b.W-v.Frame.W*scale)/2), 0)
 	b.X = max(b.X, v.view.X+scrollBarWidth)
 	return b

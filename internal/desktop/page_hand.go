@@ -43,7 +43,8 @@ type pageStop struct {
 	// movesOf is the id of the figure whose move it makes, if it does, and waits is set in a scene.
 	movesOf string
 	waits   bool
-	aside   bool // it does not scroll with the text
+	aside   bool    // it does not scroll with the text
+	cover   float32 // of the picture behind which it passes
 }
 
 // tie is an object of a figure, which terms point at.
@@ -77,8 +78,10 @@ func (h *pageHand) pointAt(at draw.Pt) bool {
 func (p *page) begin() {
 	p.hand.stops, p.hand.ties, p.hand.tip = p.hand.stops[:0], p.hand.ties[:0], ""
 	p.selection.paragraphs = p.selection.paragraphs[:0]
+	p.leastEnd = 0
 	for i := range p.figures {
-		p.figures[i].share = 0
+		f := &p.figures[i]
+		f.share, f.reached, f.isPassed = 0, nil, false
 	}
 }
 
@@ -86,6 +89,7 @@ func (p *page) begin() {
 // and is one stop.
 func (c pageColumn) offerToKeyboard(stop pageStop) {
 	hand := &c.page.hand
+	stop.cover = c.cover
 	if n := len(hand.stops); n == 0 || hand.stops[n-1].id != stop.id {
 		hand.stops = append(hand.stops, stop)
 	}
@@ -216,7 +220,7 @@ func (a *App) pageKey(chord string) bool {
 	case a.isTalking():
 		return a.talkKey(chord)
 	default:
-		return scrollByKey(&p.scroller, chord)
+		return scrollByKey(&p.scroller, chord, p.coverInView())
 	}
 	return true
 }
@@ -231,21 +235,20 @@ func (a *App) tabInPage(p *page, step int) {
 	case stop.id == "":
 	case stop.aside:
 		p.contents.Reveal(stop.box)
-	case strings.HasPrefix(stop.id, figurePrefix): // with as much of its picture as fits
-		p.scroller.Reveal(p.figureOf(stop.id).box)
-		p.scroller.Reveal(stop.box)
+	case strings.HasPrefix(stop.id, figurePrefix):
+		p.revealControl(stop)
 	default:
-		p.scroller.Reveal(stop.box)
+		p.reveal(stop.box, stop.cover)
 	}
 }
 
 // RepeatsPaging reports whether a held PgUp or PgDn goes on. In a talk, it turns one slide.
 func (a *App) RepeatsPaging() bool { return a.screen == pageScreen && !a.isTalking() }
 
-// scrollByKey scrolls as a key asks, and reports whether it does.
-func scrollByKey(area *scroll.Area, chord string) bool {
+// scrollByKey scrolls as a key asks, and reports whether it does. A cover hides the view's top.
+func scrollByKey(area *scroll.Area, chord string, cover float32) bool {
 	const screenShare = 0.9
-	screen := area.Box.H * screenShare
+	screen := (area.Box.H - cover) * screenShare
 	distance := map[string]float32{"PageDown": screen, "Space": screen, "PageUp": -screen,
 		"Shift+Space": -screen, "Home": -scrollEnd, "End": scrollEnd}[chord] + scrollKeys[chord]
 	area.By(distance)

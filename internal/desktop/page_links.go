@@ -77,11 +77,13 @@ func (a *App) pointIntoFigure(p *page, l *article.Link) {
 			continue
 		}
 		p.operate(index)
-		f.follow(l)
+		if !p.askCueAround(l, f) {
+			f.follow(l)
+		}
 		if aside := p.doc.Figures[index].Aside; p.hides(aside) {
 			p.goToAnchor(aside)
 		} else if f.share < playsFrom {
-			p.scroller.Reveal(f.box)
+			p.revealFigure(f)
 		}
 		return
 	}

@@ -30,6 +30,11 @@ type pageFigure struct {
 	startsAfresh bool
 	// hasOpenedSteps is as of the last frame.
 	hasOpenedSteps bool
+	pin            pin
+	// reached is the last of its cues that the reader had come to in the last frame, or nil. With
+	// isPassed, they had gone on from that to text without a cue.
+	reached  *article.Cue
+	isPassed bool
 	// earlier is its player in the other language, until the new one has taken over. It may be nil.
 	earlier *figure.Player
 }
@@ -137,6 +142,11 @@ func (a *App) tickFigures(elapsed time.Duration) {
 func (a *App) tickFigure(p *page, f *pageFigure, elapsed time.Duration) {
 	defer a.guardFigure(f)
 	playing := f.player.Report.Playing
+	if f.awaitsCue() && !a.isTalking() {
+		p.followReading(f)
+		a.dirty = true
+	}
+	a.dirty = a.dirty || f.player.HasCueDue()
 	if f.share >= playsFrom {
 		f.player.Arrive()
 	}
@@ -146,10 +156,11 @@ func (a *App) tickFigure(p *page, f *pageFigure, elapsed time.Duration) {
 	a.keepMoment(p, f)
 }
 
-// isPlaying reports whether a figure in view moves.
-func (p *page) isPlaying() bool {
+// isPlaying reports whether a figure in view moves, or with cues is about to.
+func (p *page) isPlaying(withCues bool) bool {
 	return p != nil && slices.ContainsFunc(p.figures, func(f pageFigure) bool {
-		return f.player != nil && f.share > 0 && f.player.Report.Playing
+		return f.player != nil && f.share > 0 && f.player.Report.Playing ||
+			withCues && f.awaitsCue()
 	})
 }
 

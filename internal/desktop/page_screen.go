@@ -22,8 +22,13 @@ const (
 	largeProseWidth, largeHeight = 560, 680
 )
 
-// hasContents reports whether there is room for them beside the text.
-func (a *App) hasContents() bool { return a.layout.window.W >= contentsFrom }
+// hasContents reports whether there is room for them beside the text, and beside its scenes too.
+func (a *App) hasContents() bool {
+	p, area := a.book.page, a.layout.content
+	_, rest := area.CutLeft(contentsWidth, 0)
+	return a.layout.window.W >= contentsFrom &&
+		(!p.spreadIn(area).fits() || p.spreadIn(rest).textWidth >= ampleText)
+}
 
 func (a *App) drawPage(area draw.Box) {
 	p := a.book.page
@@ -41,8 +46,11 @@ func (a *App) drawPage(area draw.Box) {
 		left = max(left, area.X+pageMargin)
 		a.drawContents(p, side)
 	}
-	px := float32(smallProseSize)
-	if width >= largeProseWidth && area.H >= largeHeight {
+	px, isAmple, spread := float32(smallProseSize), width >= largeProseWidth, p.spreadIn(area)
+	if spread.fits() {
+		left, isAmple = spread.left, spread.textWidth >= ampleText
+	}
+	if isAmple && area.H >= largeHeight {
 		px = proseSize
 	}
 	offset := p.scroller.Offset
@@ -50,12 +58,13 @@ func (a *App) drawPage(area draw.Box) {
 	a.register(area, "page/text", "", control{drag: p.selection.drag})
 	a.scroll("page", &p.scroller, area, func(c *column) {
 		c.x, c.width = left, width
-		text := pageColumn{column: c, page: p, px: px}
+		text := pageColumn{column: c, page: p, px: px, spread: spread}
 		text.opening()
 		for _, top := range text.blocks(p.blocks) {
 			tops = append(tops, float32(int(top-area.Y+offset+0.5)))
 		}
 		text.ending()
+		c.y = max(c.y, p.leastEnd)
 	})
 	listed := p.section()
 	p.place.follow(tops, &p.scroller, offset)

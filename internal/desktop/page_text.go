@@ -3,6 +3,7 @@ package desktop
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"highwater/internal/desktop/prose"
@@ -22,6 +23,14 @@ type pageColumn struct {
 	inAside bool
 	// stress, if set, is the colour of emphasis.
 	stress draw.RGBA
+
+	spread spread
+	// scene is that of the passage that is being drawn, or nil.
+	scene *pageFigure
+	// cover is the height of a pinned picture, in the text that passes behind it.
+	cover float32
+	// cueGap is added under a paragraph with a cue.
+	cueGap float32
 }
 
 // The sizes of a page, in ems of its prose.
@@ -39,7 +48,7 @@ const (
 	cardMargin     = 0.9
 )
 
-const cardRadius = 14
+const cardRadius, cuedTermRadius = 14, 7
 
 // blocks draws a list of them, and returns where each begins. A folded heading takes those up to
 // the next heading.
@@ -54,7 +63,13 @@ func (c pageColumn) blocks(list []article.Block) (tops []float32) {
 		default:
 			c.y += c.px * blockGap
 		}
-		if tops = append(tops, c.y); b.Folded {
+		if before != nil && before.Cue != nil {
+			c.y += c.cueGap
+		}
+		if s, isPassage := c.passageFrom(b); isPassage {
+			tops = append(tops, c.passage(s, before == nil)...)
+			b = &list[len(tops)-1]
+		} else if tops = append(tops, c.y); b.Folded {
 			tops = append(tops, c.foldedSection(b, untilHeading(list[len(tops):]))...)
 		} else {
 			c.block(b, before == nil)
@@ -65,10 +80,12 @@ func (c pageColumn) blocks(list []article.Block) (tops []float32) {
 }
 
 func (c pageColumn) block(b *article.Block, first bool) {
-	t := c.kit.T
+	t, top := c.kit.T, c.y
+	c.noteReading(b)
 	switch b.Kind {
 	case article.Paragraph:
 		c.text(b.Spans, c.px, proseLeading, t.Ink)
+		c.markCue(b, top)
 	case article.RowOfLinks:
 		c.rowOfLinks(b.Spans)
 	case article.Heading:
@@ -92,7 +109,6 @@ func (c pageColumn) block(b *article.Block, first bool) {
 		c.kit.Rect(c.row(1), draw.Fill(t.Line))
 	case article.FigureBlock:
 		c.figure(b.Figure)
-		c.ringStandIn(b.Figure)
 	case article.QuestionBlock:
 		c.question(b.Question)
 	case article.Ending:
@@ -220,6 +236,9 @@ func (c pageColumn) link(piece *prose.Piece, b draw.Box) (lit bool) {
 	if l.Term != "" {
 		stop.tie = tie{figure: l.Figure, object: l.Object.Name}
 		hand.ties = append(hand.ties, tiePlace{stop.tie, b.Meet(c.view)})
+		if c.visible(b) && slices.Contains(c.page.linksBeingRead(l.Figure), l) {
+			c.kit.Rect(b.Inset(-prose.Cued.Stroke/2), prose.Cued.Round(cuedTermRadius))
+		}
 		return c.offer(stop) || hand.lit() == stop.tie
 	}
 	hovered := c.offer(stop)

@@ -70,7 +70,7 @@ func (a *App) currentSlide() *slide {
 	if t.slides == nil {
 		t.slides = slices.DeleteFunc(p.slides(), func(s slide) bool { return p.hides(s.aside) })
 		t.at, t.fresh = 0, true
-		for t.at+1 < len(t.slides) && t.slides[t.at].place < p.place.block {
+		for t.at+1 < len(t.slides) && t.slides[t.at].place < p.blockInView() {
 			t.at++
 		}
 		if aside := p.asideAt(p.place.block); aside != "" && t.at > 0 &&

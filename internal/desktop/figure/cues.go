@@ -38,6 +38,9 @@ func (p *Player) Cue() *article.Cue { return p.reading.cue }
 // IsCued reports whether a paragraph has the figure, and not its reader.
 func (p *Player) IsCued() bool { return p.reading.loan != nil }
 
+// HasCueDue reports whether Arrive would follow a cue that has waited for the steps to close.
+func (p *Player) HasCueDue() bool { return p.reading.due != nil && !p.ShowsSteps() }
+
 // Read follows the cue of the paragraph that is being read, which is nil above the first one.
 // Without plays it jumps there, for a reader who has gone back and has seen it come about.
 func (p *Player) Read(cue *article.Cue, plays bool) {
@@ -59,10 +62,10 @@ func (p *Player) ask(r request) {
 }
 
 func (p *Player) takeCue() {
-	r := p.reading.due
-	if r == nil || p.ShowsSteps() {
+	if !p.HasCueDue() {
 		return
 	}
+	r := p.reading.due
 	if p.reading.due = nil; r.cue == nil {
 		p.giveBack()
 		return

@@ -66,8 +66,11 @@ func (p *Piece) underline(k ui.Kit, ink draw.Box, y float32, lit bool) {
 	k.Line(style, draw.P(ink.X, y), draw.P(ink.Right(), y))
 }
 
-// Lit marks a term and its object while either is pointed at. Nothing else in a picture has it.
+// Lit marks a term and its object while either is pointed at.
 var Lit = draw.Fill(draw.Hex(0xf0a020).Fade(0.12)).Edged(draw.Hex(0xe8930c), 3).MayCross()
+
+// Cued marks the terms of the paragraph that is being read, and their objects.
+var Cued = draw.Edge(Lit.Edge, 1.5).MayCross()
 
 func tintOf(t *theme.Theme, term *article.Link) draw.RGBA {
 	const neutralShare = 0.2
