@@ -78,7 +78,7 @@ func TestTheStartScreenOpensWithTheHookAndLeadsOn(t *testing.T) {
 	u.press("ArrowLeft", "ArrowLeft", "ArrowLeft")
 	assert.Contains(t, u.text(), "Broker 3 goes off")
 	u.click("@page/figure/0/next-stop")
-	assert.Contains(t, u.text(), "A day later")
+	assert.Contains(t, u.text(), "a day later")
 	rail := u.find("@page/figure/0/timeline")
 	u.drag(rail.Mid(), draw.P(rail.Right(), rail.Mid().Y))
 	assert.Contains(t, u.text(), "The deleted key is back")
