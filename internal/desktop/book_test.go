@@ -55,6 +55,7 @@ func TestEveryChapterIsWholeAndLegibleAtEverySize(t *testing.T) {
 			}
 		}
 		u.size = draw.P(800, 30000)
+		u.press("Home")
 		shown := strings.ReplaceAll(letters(u.text()), "→", "")
 		for _, b := range p.blocks {
 			assert.Contains(t, shown, letters(article.PlainText(b.AllSpans())))
@@ -135,6 +136,36 @@ func TestEveryAsideHasASlideThatFits(t *testing.T) {
 				assert.Empty(t, u.slideFaults(), aside.ID)
 				assert.False(t, u.book.talk.scroller.Overflows(), aside.ID)
 				u.press("Escape")
+			}
+		}
+	})
+}
+
+func TestAReaderWhoOnlyScrollsSeesEveryCueOfTheChapters(t *testing.T) {
+	eachChapter(t, func(t *testing.T, u *user) {
+		p := u.book.page
+		u.unfoldAll()
+		for _, u.size = range []draw.Pt{laptop, phone} {
+			u.press("Home")
+			seen := map[*article.Cue]bool{}
+			for offset := float32(-1); offset < p.scroller.Offset; u.scrollBy(underPicture) {
+				offset = p.scroller.Offset
+				for i := range p.figures {
+					f := &p.figures[i]
+					if f.reached == nil || seen[f.reached] {
+						continue
+					}
+					seen[f.reached] = true
+					place := fmt.Sprint(u.size, " ", f.player.Scene, " ", *f.reached)
+					assert.True(t, p.scroller.Box.Holds(f.pin.picture, 1), place)
+					assert.Equal(t, f.reached.Stop, f.player.Report.Stop, place)
+					assert.Empty(t, f.player.Refusal, place)
+				}
+			}
+			for _, c := range p.cues {
+				f := &p.figures[c.cue.Figure]
+				isOff := u.size == phone && f.pin.place == crowdedOut
+				assert.True(t, seen[c.cue] || isOff, "%v %s %v", u.size, f.player.Scene, *c.cue)
 			}
 		}
 	})

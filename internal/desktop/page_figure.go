@@ -147,9 +147,12 @@ func (v figureView) placePicture(f *pageFigure, under float32) draw.Box {
 		scale = min(scale, lowScale)
 	}
 	least := float32(lowScale)
-	if v.ShowsSteps() || f.pin.place == pinnedBeside {
+	switch {
+	case v.ShowsSteps():
 		least = leastSteppedScale
-	} else if f.pin.place == pinnedAbove {
+	case f.pin.place == pinnedBeside:
+		least = leastScale
+	case f.pin.place == pinnedAbove:
 		scale = min(scale, v.heightOver(linesLeast)/f.toldHeight())
 	}
 	scale = min(scale, max((v.view.H-under-v.px)/v.Frame.H, least))

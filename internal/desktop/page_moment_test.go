@@ -91,7 +91,7 @@ func TestASceneAndALevelOutliveAChangeOfLanguage(t *testing.T) {
 
 func TestAMoveBringsItsMachineIntoViewAndTheContentsFollow(t *testing.T) {
 	u := openChapter(t, "en/articles/compaction-bug/")
-	u.size = draw.P(1229, 691) // on a screen of 1366 by 768
+	u.size = draw.P(1440, 691) // low, and wide enough for the contents
 	p := u.book.page
 	p.goToAnchor(article.HookMachine)
 	u.look()

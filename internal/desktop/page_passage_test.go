@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	laptop, phone = draw.P(1366, 650), draw.P(390, 844)
+	laptop, phone = draw.P(1366, 650), draw.P(390, 750)
 	filler        = strings.Repeat("These words only take room. ", 8)
 )
 

@@ -1,6 +1,11 @@
 package desktop
 
-import "highwater/viz/draw"
+import (
+	"cmp"
+
+	"highwater/internal/ui/scroll"
+	"highwater/viz/draw"
+)
 
 // pin is how the scene of a passage stays in view. It is zero for any other figure.
 type pin struct {
@@ -37,9 +42,11 @@ func (c pageColumn) heightOver(lines float32) float32 {
 }
 
 func (f *pageFigure) toldHeight() float32 {
+	const edge = 4 // of the lowest card, and a ring around that
 	frame := f.player.Frame
 	if size := draw.P(frame.W, frame.H); size != f.pin.toldSize {
-		f.pin.told, f.pin.toldSize = frame.H, size
+		f.pin.toldSize = size
+		f.pin.told = min(cmp.Or(f.player.Report.ControlsFrom, frame.H)+edge, frame.H)
 	}
 	return f.pin.told
 }
@@ -56,7 +63,7 @@ func (c pageColumn) placeInColumn(s passage) pinPlace {
 	case player.ShowsSteps() && c.scene.pin.place == pinnedAbove: // as when they close
 		return pinnedAbove
 	}
-	least := min(c.width/player.Frame.W, leastSteppedScale)
+	least := min(c.width/player.Frame.W, leastScale)
 	if c.scene.toldHeight()*least > c.heightOver(linesLeast) {
 		return crowdedOut
 	}
@@ -106,7 +113,7 @@ func (c *column) clip(top, bottom float32, content func()) {
 	whole := c.view
 	defer func() { c.view = whole }()
 	c.view = whole.Meet(draw.B(whole.X, top, whole.W, bottom-top))
-	c.kit.Clipped(c.view, content)
+	scroll.Clip(c.kit, c.view, content)
 }
 
 // setTravel takes what is known only once the text after a scene has been drawn.

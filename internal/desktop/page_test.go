@@ -46,7 +46,9 @@ func (u *user) player(index int) *figure.Player { return u.book.page.figures[ind
 func TestAChaptersTextDoesNotWaitForItsFigures(t *testing.T) {
 	a, err := New(&fakeSystem{}, Options{Args: []string{"https://x.org/ru/articles/producer/"}})
 	require.NoError(t, err)
-	isTitle := func(op draw.Op) bool { return op.Text == a.book.page.title() }
+	isTitle := func(op draw.Op) bool { // or its first line
+		return op.Px > proseSize && strings.HasPrefix(a.book.page.title(), op.Text)
+	}
 	assert.True(t, slices.ContainsFunc(a.Frame(1440, 900).Ops, isTitle))
 	assert.Equal(t, "ru", a.session.Status().Lang)
 	assert.False(t, slices.ContainsFunc(a.book.page.figures,

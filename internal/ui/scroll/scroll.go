@@ -30,9 +30,15 @@ type Area struct {
 // Draw clips content to a box. The content starts at top, and returns where it ends.
 func (a *Area) Draw(k ui.Kit, b draw.Box, content func(top float32) (bottom float32)) {
 	a.Box, a.drawn, a.Controls = b, a.Offset, nil
-	first, top := len(k.Ops), b.Y-a.Offset
-	k.Clipped(b, func() { a.Height = content(top) - top })
+	top := b.Y - a.Offset
+	Clip(k, b, func() { a.Height = content(top) - top })
 	a.By(0)
+}
+
+// Clip draws content that passes behind the upper and lower edges of a box.
+func Clip(k ui.Kit, b draw.Box, content func()) {
+	first := len(k.Ops)
+	k.Clipped(b, content)
 	shown := k.Ops[:first]
 	for _, op := range k.Ops[first:] {
 		if box := op.Box(); box.Y < b.Bottom() && box.Bottom() > b.Y {
