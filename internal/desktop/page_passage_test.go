@@ -24,7 +24,8 @@ func cuedSection(heading string) string {
 		"```highwater\nlesson: deleted-comes-back\nscene: key-returns\nfrom: first-pass\n" +
 		"set: outage=6h\nshow: moves\nlines: titles\n```\n\n" +
 		"[](#cue=forgotten&set.outage=2d)Early. " + filler + "\n\n" +
-		"[](#cue=back&set.outage=2d)Middle, of [that broker](#object=b3&at=hole). " + filler + "\n\n" +
+		"[](#cue=back&set.outage=2d)Middle, of [that broker](#object=b3&at=hole). " +
+		filler + "\n\n" +
 		"[](#cue=back)Late. " + filler + "\n\n" +
 		"Elsewhere. " + filler + "\n\n## Next\n\n" + strings.Repeat(filler+"\n\n", 12)
 }
@@ -120,7 +121,8 @@ func TestNoCueComesWhileTheInvitationOrAQuestionIsRead(t *testing.T) {
 		assert.False(t, u.player(0).IsCued(), size)
 		u.read("Early")
 		require.True(t, u.player(0).IsCued(), "the last paragraph of a page is reached at %v", size)
-		assert.Less(t, u.paragraph(answers[len(answers)-1].Text).Y, p.scroller.Box.Y+size.Y/10, size)
+		lastAnswer := u.paragraph(answers[len(answers)-1].Text)
+		assert.Less(t, lastAnswer.Y, p.scroller.Box.Y+size.Y/10, size)
 		assert.NotContains(t, u.player(0).Quiz.Shown, true)
 	}
 }
