@@ -237,7 +237,8 @@ export class Rules {
 
   /** Whether the button that takes back is what the figure now asks its reader to press. */
   get urgesTakeBack() {
-    return this.#offersOtherWay || this.#isShownOff && this.#traits.playsThrough && this.hasEnded;
+    const hasPlayedThrough = this.#traits.playsThrough && (this.played || this.#traits.reduced) && this.hasEnded;
+    return this.#offersOtherWay || this.#isShownOff && hasPlayedThrough;
   }
 
   /** "Or else?" skips the decisions without a choice. An older recording does not tell them apart. */

@@ -252,7 +252,7 @@ func (p *Player) isShownOff() bool { return !p.touched && (p.IsCued() || p.Plays
 
 // UrgesTakeBack reports whether that button is what the figure now asks its reader to press.
 func (p *Player) UrgesTakeBack() bool {
-	return p.offersOtherWay() || p.isShownOff() && p.PlaysThrough && p.hasEnded()
+	return p.offersOtherWay() || p.isShownOff() && p.PlaysThrough && p.isWatched() && p.hasEnded()
 }
 
 // takenBackTo is the index of the last decision. "Or else?" skips those without a choice.
