@@ -211,3 +211,14 @@ func (w *Worker) NextGroupSync(now api.Time) api.Time {
 	next.wanted(now, w.Config.SyncGroupsEvery)
 	return next.at
 }
+
+// Translate is the offset of the target that the syncs give for one of the source, or -1.
+func (w *Worker) Translate(source Partition, offset int64) int64 {
+	if downstream, _, ok := w.groups.syncs.translate(source, offset); ok {
+		return downstream
+	}
+	return -1
+}
+
+// HasFound reports whether a group is among those whose offsets are translated.
+func (w *Worker) HasFound(group string) bool { return slices.Contains(w.groups.groups, group) }

@@ -21,6 +21,13 @@ func (s *step) noteReplicas(e *event.Event, tp api.TP) {
 	switch {
 	case e.Kind == event.HighWatermarkMoved:
 		s.noteCommit(e, e.To)
+	case e.Kind == event.Appended, e.Kind == event.Fetched:
+		// Without followers, the high watermark passes a marker without an event.
+		r := s.w.Broker(e.Node).Replica(e.Topic, e.Part)
+		isAlone := r != nil && r.Role == broker.Leader && len(r.Books) == 0
+		if isAlone && !s.w.Topics()[e.Topic].Internal() {
+			audit.NoteMarkers(s.w.EditAudit(), cluster, tp, r.Log, e.From, e.To+1)
+		}
 	case e.Kind == event.LeaderChanged &&
 		(e.Why == why.ElectedUnclean || e.Why == why.ElectedLastKnown):
 		s.w.EditAudit().ElectedUncleanly(s.w.Now, tp, e.Node, int32(e.A),
@@ -139,10 +146,10 @@ func (s *step) noteReaders(e *event.Event, tp api.TP) {
 	}
 }
 
-// isProcessing reports whether only its batch keeps a member from answering its coordinator.
+// isProcessing reports whether only its application keeps a member from answering its coordinator.
 func (s *step) isProcessing(id api.NodeID) bool {
 	m := s.w.MemberByID(id)
-	return m != nil && m.Running && m.Busy() && s.w.ReachesCoordinator(m)
+	return m != nil && m.Running && (m.Busy() || m.Hung) && s.w.ReachesCoordinator(m)
 }
 
 // noteUnowned tells the audit of the partitions that no other member reads once this one stops.

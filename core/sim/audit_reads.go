@@ -28,13 +28,14 @@ func (s *step) countReads(f audit.Fetch, l *log.Log, readCommitted bool,
 	}
 	a.Reached(s.w.Now, auditedPosition(f.Cluster, f.Group, f.TP, f.From, l, readCommitted))
 	before, stoppedAt := a.Reread, int64(math.MaxInt64)
+	sync := s.syncLookup(f.Group, audit.Place{Cluster: f.Cluster, TP: f.TP})
 	f.To = world.Poll(l, readCommitted, f.From, func(r *record.Record) bool {
 		if r.Offset >= limit.end || records == limit.records {
 			stoppedAt = r.Offset
 			return false
 		}
 		epoch, _ := l.Epochs.EpochAt(r.Offset)
-		a.Delivered(s.w.Now, &f.Consumer, f.TP, r, epoch)
+		audit.DeliveredWith(a, sync, s.w.Now, &f.Consumer, f.TP, r, epoch)
 		if f.PerRecord > 0 {
 			f.Records = append(f.Records, audit.Describe(r, epoch))
 		}
@@ -52,7 +53,8 @@ func auditedPosition(cluster int, group string, tp api.TP, offset int64, l *log.
 	readCommitted bool) *audit.Position {
 	config := consumer.Config{ReadCommitted: readCommitted}
 	return &audit.Position{Cluster: cluster, Group: group, TP: tp, Offset: offset, Log: l,
-		End: config.End(l), Read: func(from int64, take func(*record.Record) bool) {
+		End: config.End(l), ReadCommitted: readCommitted,
+		Read: func(from int64, take func(*record.Record) bool) {
 			world.Poll(l, readCommitted, from, take)
 		}}
 }
@@ -66,6 +68,7 @@ func (s *step) countSkipped(e *event.Event, l *log.Log, readCommitted bool) {
 	s.noteRecreation(at.Cluster, e.Group, e.Topic)
 	switch e.Why {
 	case why.NoCommittedOffset:
+		at.Sync = s.syncLookup(e.Group, audit.Place{Cluster: at.Cluster, TP: tp})
 		a.Started(s.w.Now, at)
 	case why.ApplicationSeeked:
 		a.Seeked(s.w.Now, at, s.w.Name(e.Node))

@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/internal/audit"
 	"highwater/core/log"
+	"highwater/core/mirror"
 	"highwater/core/record"
 	"highwater/core/txn"
 )
@@ -84,6 +85,12 @@ func (w *World) blocked(cluster int, tp api.TP) (d Damage, ok bool) {
 		return len(d.Records) < audit.MaxRecords
 	})
 	d.Cause = w.transactionCause(cluster, open)
+	isCopy := r.Mirror != nil && r.Mirror.State != mirror.Stopped
+	for source := range w.Clusters { // a copied transaction has its coordinator there
+		if isCopy && d.Cause.Reason == audit.NoMarker {
+			d.Cause = w.transactionCause(source, open)
+		}
+	}
 	return d, len(d.Records) > 0
 }
 
@@ -97,7 +104,8 @@ func (w *World) transactionCause(cluster int, open *log.Producer) audit.Cause {
 			for _, t := range shard.Txns {
 				if t.ProducerID == open.ID && (t.State == txn.Ongoing ||
 					t.State == txn.PrepareAbort || t.State == txn.PrepareCommit) {
-					return audit.Cause{Reason: audit.OpenTransaction, Client: w.producerWith(t.ID),
+					return audit.Cause{Reason: audit.OpenTransaction,
+						Client: w.producerWith(t.ID, open),
 						Config: "transaction.timeout.ms", Value: itoa(int64(t.TimeoutMS))}
 				}
 			}
@@ -106,12 +114,21 @@ func (w *World) transactionCause(cluster int, open *log.Producer) audit.Cause {
 	return audit.Cause{Reason: audit.NoMarker}
 }
 
-// producerWith returns the name of the first producer with a transactional ID, or else that ID.
-func (w *World) producerWith(transactionalID string) string {
+// producerWith names the producer that has an open transaction: the one with its epoch, or else the
+// only one with its transactional ID. Otherwise it returns that ID.
+func (w *World) producerWith(transactionalID string, open *log.Producer) string {
+	var names []string
 	for _, p := range w.Producers {
-		if p.Client.Config.TransactionalID == transactionalID {
+		if p.Client.Config.TransactionalID != transactionalID {
+			continue
+		}
+		if p.Client.ProducerID == (api.PIDEpoch{PID: open.ID, Epoch: open.Epoch}) {
 			return p.Client.Name
 		}
+		names = append(names, p.Client.Name)
+	}
+	if len(names) == 1 {
+		return names[0]
 	}
 	return transactionalID
 }

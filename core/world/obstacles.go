@@ -22,8 +22,7 @@ func (w *World) SampleStalls(from, to api.Time) {
 			b := &p.Client.Batches[i]
 			if b.Final == producer.Pending && !slices.Contains(seen, b.TP) && p.Pending() > 0 {
 				seen = append(seen, b.TP)
-				w.EditAudit().Waiting(audit.Flow{Client: p.Client.Name, TP: b.TP}, b.CreatedAt, to,
-					span, cmp.Or(w.writeObstacle(p, b.TP), w.staleLeader(p, b.TP)))
+				w.sampleBatch(p, b, Period{From: from, To: to})
 			}
 		}
 	}
@@ -39,8 +38,40 @@ func (w *World) SampleStalls(from, to api.Time) {
 			if obstacle.Reason != "" {
 				w.EditAudit().Waiting(flow, secondEnd, to, span, obstacle)
 			}
+			if obstacle.Reason != "" && !w.hasChosenToWait(g, o.TP) {
+				audit.Held(w.EditAudit(), flow, Period{From: from, To: to}, obstacle)
+			}
 		}
 	}
+}
+
+// sampleBatch notes what has held a producer's oldest batch for a partition.
+func (w *World) sampleBatch(p *Producer, b *producer.Batch, sampled Period) {
+	flow := audit.Flow{Client: p.Client.Name, TP: b.TP}
+	linger := api.Span(p.Client.Config.LingerMS) * api.Millisecond
+	isUnsent := b.Attempts == 0 && b.Request == 0
+	// A shorter one is within the precision of the samples.
+	if linger >= api.Second && isUnsent && sampled.To <= b.CreatedAt.Add(linger) {
+		audit.Lingered(w.EditAudit(), flow, sampled.To)
+		return
+	}
+	obstacle := cmp.Or(w.writeObstacle(p, b.TP), w.staleLeader(p, b.TP))
+	span := api.Span(sampled.To - sampled.From)
+	w.EditAudit().Waiting(flow, b.CreatedAt, sampled.To, span, obstacle)
+	sampled.From = max(sampled.From, b.CreatedAt)
+	audit.Held(w.EditAudit(), flow, sampled, obstacle)
+}
+
+// hasChosenToWait reports whether a group's application has paused a partition, or has closed all
+// the members that would read it.
+func (w *World) hasChosenToWait(g *consumer.Group, tp api.TP) bool {
+	if m, position := w.reader(g, tp); m != nil {
+		return position.Paused
+	}
+	return !slices.ContainsFunc(w.Members, func(m Member) bool {
+		isOwn := m.Cluster == g.Cluster && m.Group == g.Name && m.Topic == tp.Topic
+		return isOwn && (m.Running || !audit.WasClosed(&w.observed.audit, m.ID))
+	})
 }
 
 // subscribes reports whether a group has a member, running or not, for a partition that exists,
@@ -230,10 +261,8 @@ func (w *World) readObstacle(g *consumer.Group, o consumer.Offset) (int64, Obsta
 		return offset, Obstacle{Reason: "cut"}
 	case consumer.OpenTransaction:
 		return offset, Obstacle{Reason: audit.OpenTransaction}
-	case consumer.PartitionPaused, consumer.NoCoordinator:
-		return offset, Obstacle{Reason: audit.Reason(wait), Client: m.Name}
 	}
-	return offset, Obstacle{Reason: "no-position", Client: m.Name}
+	return offset, Obstacle{Reason: audit.Reason(wait), Client: m.Name}
 }
 
 // isOverdue reports whether a member has left its group, and is still busy with its batch.
@@ -242,6 +271,15 @@ func isOverdue(m *Member) bool { return m.Busy() && m.Epoch == 0 }
 func overdue(m *Member) Obstacle {
 	return Obstacle{Reason: "overdue", Config: "max.poll.interval.ms",
 		Value: m.Config.MaxPollInterval.MS()}
+}
+
+// CommitObstacle is what holds a partition's high watermark back, or zero if nothing does.
+func (w *World) CommitObstacle(cluster int, tp api.TP) Obstacle {
+	leader, r := w.ActiveLeader(cluster, tp)
+	if r == nil {
+		return w.leaderObstacle(cluster, tp)
+	}
+	return w.watermarkObstacle(leader, r)
 }
 
 // watermarkObstacle is why records that a leader has acknowledged cannot be read yet.
@@ -273,7 +311,8 @@ func (w *World) ownerObstacle(g *consumer.Group, tp api.TP) Obstacle {
 	var running *Member
 	areAllBusy := true
 	for i := range w.Members {
-		if m := &w.Members[i]; m.Cluster == g.Cluster && m.Group == g.Name && m.Polling() {
+		m := &w.Members[i]
+		if m.Cluster == g.Cluster && m.Group == g.Name && m.Topic == tp.Topic && m.Polling() {
 			running, areAllBusy = m, areAllBusy && m.Busy()
 		}
 	}
@@ -294,8 +333,15 @@ func (w *World) ownerObstacle(g *consumer.Group, tp api.TP) Obstacle {
 				Value: timeout.MS()}
 		}
 	}
-	if areAllBusy {
+	switch wait := w.MemberWait(running); {
+	case areAllBusy:
 		return Obstacle{Reason: "busy", Client: running.Name}
+	case wait == consumer.NotAllowed, wait == consumer.InstanceInUse,
+		wait == consumer.OtherProtocol:
+		return Obstacle{Reason: audit.Reason(wait), Client: running.Name}
+	case running.MetadataAt != 0 && !running.Rejoining:
+		return Obstacle{Reason: "old-metadata", Client: running.Name,
+			Config: "metadata.max.age.ms", Value: running.Config.MetadataMaxAge().MS()}
 	}
 	return Obstacle{Reason: audit.Reason("rebalance-" + running.Config.Protocol())}
 }

@@ -124,10 +124,6 @@ func (w *World) Outcome() Outcome {
 	w.addUnconfirmed(&o)
 	w.addRisks(&o)
 	w.addMirroring(&o)
-	if s, p := &o.Writes, w.Producer(o.Writes.Client); p != nil && s.Length > 0 &&
-		s.Obstacle.Reason == "" && audit.RetriesOf(a, p.ID).Count > 0 {
-		s.Obstacle.Reason = "slow-requests"
-	}
 	growing := o.Unreadable.Records+o.Behind.Records+o.Unmirrored.Records > 0 ||
 		o.Stranded > 0 && len(w.Traffic) > 0
 	o.Final = !growing && !w.continues(o.Writes) && !w.continues(o.Reads) && w.isQuiet()

@@ -50,7 +50,8 @@ type Audit struct {
 	visits        []Visit
 	usedGroups    []string
 	movedGroups   []string
-	failedWrites  []*Write // of batches that were reported as failed
+	closed        []api.NodeID // members whose last process has ended cleanly
+	failedWrites  []*Write     // of batches that were reported as failed
 
 	visit Visit // the one in progress
 }

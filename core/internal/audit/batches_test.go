@@ -135,17 +135,6 @@ func TestARecordIsPromisedWhereItWasWrittenAndWhereItIsWatched(t *testing.T) {
 	}
 }
 
-func TestADeletedOffsetOfACopyHeldARecordIfOneWasWrittenThere(t *testing.T) {
-	var a Audit
-	a.copyRecords(siteA, Side{siteB, logWith(t, "3")}, 0, false, 0)
-	a.Restarted(101, 0)
-	a.Appended(0, 101, Write{Cluster: 1, Range: Range{From: 2, To: 3}, Batch: 1}, logWith(t, "3"))
-	for offset, want := range []bool{true, false, true} {
-		assert.Equal(t, want, a.heldRecord(siteB, int64(offset)), offset)
-	}
-	assert.True(t, a.heldRecord(siteA, 1), "every offset of a source")
-}
-
 func TestAGapCountsFromWhenTheGroupLeftTheOtherEnd(t *testing.T) {
 	for _, c := range []struct {
 		rule  string

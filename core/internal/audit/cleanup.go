@@ -53,6 +53,9 @@ func (a *Audit) PassStarted(now api.Time, broker api.NodeID, tp api.TP) {
 
 // Cleaned notes a record that the latest pass has removed. They come in the order of the log.
 func (a *Audit) Cleaned(broker api.NodeID, tp api.TP, offset int64, isExpiredTombstone bool) {
+	if !isExpiredTombstone { // a group that comes too late for one has missed a delete
+		a.history(broker.Cluster(), tp).noteCompacted(offset)
+	}
 	p := a.passOf(broker, tp)
 	if p == nil {
 		return

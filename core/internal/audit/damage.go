@@ -81,6 +81,11 @@ type Cause struct {
 	Broker, Leader api.NodeID
 	// Disk says how Leader had lost them: "wiped" or "power".
 	Disk string
+	// Sync says why the group's offset had not been carried over from the cluster whose controller
+	// is Broker. It is empty if that is not known. IsCutOff says that MirrorMaker 2 could not reach
+	// that cluster.
+	Sync     string
+	IsCutOff bool
 	// Config is the name of the deciding config, and Value its value.
 	Config, Value string
 }

@@ -38,7 +38,8 @@ func (a *Audit) Fetched(f Fetch, l *log.Log) {
 	last := a.reader(&f.Consumer, f.TP)
 	last.Consumer = f.Consumer
 	// A member that was removed from its group may read on beside the new owner.
-	if last.cause.Reason != SessionExpired && last.cause.Reason != LateRejoin {
+	mayOverlap := last.cause.Reason == SessionExpired || last.cause.Reason == LateRejoin
+	if !mayOverlap && !a.hasReceived(f.key(), l, f.To) {
 		last.cause = Cause{}
 	}
 	f.ranges = a.epochRanges(f.Cluster, f.TP, l, f.From, f.To)
@@ -60,6 +61,7 @@ func (a *Audit) processed(f *Fetch, to int64) {
 
 // Ended notes that a member's process has ended, with whatever it had not processed.
 func (a *Audit) Ended(now api.Time, member api.NodeID, crashed bool) {
+	a.noteEnd(member, crashed)
 	for i := range a.fetches {
 		f := &a.fetches[i]
 		if f.ID != member || f.endedFor != "" {

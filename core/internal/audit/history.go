@@ -26,6 +26,7 @@ type history struct {
 	tombstoneRetention string
 	longestTombstone   api.Span
 	highestMTRO        int64
+	markers, compacted *unseen
 }
 
 // Commit is records that a leader's high watermark passed.

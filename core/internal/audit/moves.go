@@ -3,7 +3,7 @@ package audit
 import (
 	"slices"
 
-	"highwater/core/log"
+	"highwater/core/api"
 	"highwater/core/record"
 )
 
@@ -28,17 +28,32 @@ func (a *Audit) elsewhere(at groupPartition) (list []groupPartition) {
 	return list
 }
 
-// receivedElsewhere reports whether a group has received a record in another cluster.
-func (a *Audit) receivedElsewhere(at groupPartition, x Origin) bool {
+// receivedElsewhere finds a record that a group has received in another cluster.
+func (a *Audit) receivedElsewhere(at groupPartition,
+	x Origin) (there Place, offset int64, ok bool) {
 	for _, other := range a.elsewhere(at) {
 		for _, twin := range a.twins(at.place(), other.place(), x) {
 			epoch := a.epochID(other.cluster, other.tp, twin.Epoch)
 			if a.reads(at.group, other.tp, epoch).has(twin.Offset) {
-				return true
+				return other.place(), twin.Offset, true
 			}
 		}
 	}
-	return false
+	return there, 0, false
+}
+
+// SyncLookup says why a group's offset has not been carried from another cluster past a record,
+// which has one offset there and one here. Both are noRecord if it is asked of any offset.
+type SyncLookup = func(from Place, there, here int64) Cause
+
+const noRecord = -1
+
+func syncCause(lookup SyncLookup, from Place, there, here int64) (c Cause) {
+	if lookup != nil {
+		c = lookup(from, there, here)
+	}
+	c.Broker = api.Controller(from.Cluster)
+	return c
 }
 
 // settledElsewhere reports whether a group that has moved has dealt with a record in the other
@@ -85,20 +100,6 @@ func (a *Audit) noteHidden(p *progress, at *Position, to int64) {
 			p.hidden.add(b.BaseOffset, b.LastOffset()+1)
 		}
 	}
-}
-
-// heldRecord tells a deleted offset that had a record from one of MirrorMaker's own markers.
-func (a *Audit) heldRecord(at Place, offset int64) bool {
-	isCopy := false
-	for i := range a.routes {
-		if r := &a.routes[i]; r.target == at {
-			isCopy = true
-			if len(a.twins(at, r.source, Origin{Offset: offset, Epoch: log.UndefinedEpoch})) > 0 {
-				return true
-			}
-		}
-	}
-	return !isCopy || len(a.writesIn(at.TP, offset, offset+1)) > 0
 }
 
 // isOtherEnd reports whether a group reads the same records in two partitions.

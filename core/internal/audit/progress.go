@@ -27,6 +27,8 @@ type progress struct {
 	abandonedFor Cause
 	// hidden holds the aborted copies that the group's isolation level has kept from it.
 	hidden offsetSet
+	// readCommitted is the isolation level of its latest position.
+	readCommitted bool
 }
 
 type epochOffsets struct {

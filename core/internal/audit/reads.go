@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"highwater/core/api"
+	"highwater/core/log"
 	"highwater/core/record"
 )
 
@@ -82,23 +83,48 @@ func CommitLost(a *Audit, cluster int, group string, tp api.TP) {
 	}
 }
 
-// Delivered notes that a consumer got a record.
+// hasReceived reports whether a group has received the record that a log has at an offset.
+func (a *Audit) hasReceived(at groupPartition, l *log.Log, offset int64) bool {
+	epoch, _ := l.Epochs.EpochAt(offset)
+	return a.reads(at.group, at.tp, a.epochID(at.cluster, at.tp, epoch)).has(offset)
+}
+
+// Delivered is DeliveredWith for a caller that knows nothing of how offsets are synced.
 func (a *Audit) Delivered(now api.Time, c *Consumer, tp api.TP, got *record.Record, epoch int32) {
+	DeliveredWith(a, nil, now, c, tp, got, epoch)
+}
+
+// DeliveredWith notes that a consumer got a record.
+func DeliveredWith(a *Audit, sync SyncLookup, now api.Time, c *Consumer, tp api.TP,
+	got *record.Record, epoch int32) {
 	isNew := a.reads(c.Group, tp, a.epochID(c.Cluster, tp, epoch)).add(got.Offset, got.Offset+1) > 0
-	if isNew && !a.receivedElsewhere(groupPartition{cluster: c.Cluster, group: c.Group, tp: tp},
-		Origin{Offset: got.Offset, Epoch: epoch}) {
-		return
+	var cause Cause
+	if isNew {
+		there, offset, isRepeated := a.receivedElsewhere(
+			groupPartition{cluster: c.Cluster, group: c.Group, tp: tp},
+			Origin{Offset: got.Offset, Epoch: epoch})
+		if !isRepeated {
+			return
+		}
+		cause = syncCause(sync, there, offset, got.Offset)
 	}
 	a.Reread++
 	last := a.reader(c, tp)
-	cause := last.cause
 	switch {
 	case isNew:
-		cause = Cause{Reason: translated}
-	case last.Cluster != c.Cluster:
-		cause = Cause{Reason: otherCluster}
-	case cause.Reason == "":
+		cause.Reason = translated
+	case last.Cluster != c.Cluster, last.cause.Reason == otherCluster:
+		from := last.Cluster
+		if from == c.Cluster { // the fetch before has begun to repeat them
+			from = last.cause.Broker.Cluster()
+		}
+		cause = syncCause(sync, Place{Cluster: from, TP: tp}, got.Offset, got.Offset)
+		cause.Reason = otherCluster
+		last.cause = cause
+	case last.cause.Reason == "":
 		cause.Reason = uncommitted
+	default:
+		cause = last.cause
 	}
 	cause.Group = c.Group
 	a.report(Damage{Kind: Reread, Cluster: c.Cluster, TP: tp, Cause: cause, At: now, Count: 1,

@@ -11,6 +11,7 @@ import (
 // whatever an earlier leader had from there on.
 func (a *Audit) Served(cluster int, tp api.TP, l *log.Log, from, to int64) {
 	h, epochs := a.history(cluster, tp), l.Epochs.Entries
+	h.noteMarkers(l, from, to)
 	for i, e := range epochs {
 		r := Range{TP: tp, From: max(from, e.StartOffset), To: to, Epoch: e.Epoch}
 		if i+1 < len(epochs) {

@@ -19,6 +19,10 @@ type Position struct {
 	End int64
 	// Read hands the records that the consumer would get to a function, until that returns false.
 	Read func(from int64, take func(*record.Record) bool)
+	// ReadCommitted is the consumer's isolation level.
+	ReadCommitted bool
+	// Sync says why MirrorMaker 2 has not moved the group past a record. It may be nil.
+	Sync SyncLookup
 }
 
 func (at *Position) key() groupPartition { return groupPartition{at.Cluster, at.Group, at.TP} }
@@ -60,6 +64,7 @@ func (a *Audit) Started(now api.Time, at *Position) {
 			a.Rewound(at.Group, at.TP, cause)
 		}
 	case p == nil && len(a.elsewhere(at.key())) > 0:
+		cause = syncCause(at.Sync, a.elsewhere(at.key())[0].place(), noRecord, noRecord)
 		cause.Reason = notSynced
 	case p == nil:
 		cause.Reason = a.appeared(at.key())
@@ -121,6 +126,7 @@ func (a *Audit) Reached(now api.Time, at *Position) {
 func (a *Audit) countSkips(now api.Time, p *progress, at *Position,
 	causeOf func(offset int64) Cause) (deleted, passed int64) {
 	l := at.Log
+	p.readCommitted = at.ReadCommitted
 	to := min(at.Offset, max(at.End, l.LogStart))
 	epochBefore := func(offset int64) epochID {
 		epoch, _ := l.Epochs.EpochAt(offset - 1)
@@ -181,9 +187,10 @@ func (a *Audit) openIn(p *progress, r epochRange) []interval {
 	return covered.gaps(r.from, r.to)
 }
 
-// openBelow returns the deleted offsets below one that a group has not dealt with in any cluster.
+// openBelow returns the deleted records below an offset that a group has not dealt with anywhere.
 func (a *Audit) openBelow(p *progress, to int64) []interval {
 	gaps := a.openIn(p, epochRange{interval{p.origin, to}, anyEpoch})
+	gaps = a.withRecords(p.cluster, p.tp, gaps, p.readCommitted)
 	if len(a.elsewhere(p.groupPartition)) == 0 {
 		return gaps
 	}
@@ -191,7 +198,7 @@ func (a *Audit) openBelow(p *progress, to int64) []interval {
 	for _, gap := range gaps {
 		for offset := gap.from; offset < gap.to; offset++ {
 			x := Origin{Offset: offset, Epoch: log.UndefinedEpoch}
-			if a.heldRecord(p.place(), offset) && !a.settledElsewhere(p, x) {
+			if !a.settledElsewhere(p, x) {
 				open.add(offset, offset+1)
 			}
 		}
@@ -199,7 +206,7 @@ func (a *Audit) openBelow(p *progress, to int64) []interval {
 	return open
 }
 
-// skipDeleted counts offsets, because the log no longer says which of them held records.
+// skipDeleted counts the records below an offset that went before a group got to them.
 func (a *Audit) skipDeleted(now api.Time, p *progress, to int64, cause Cause) {
 	cause.Group = p.group
 	for _, gap := range a.openBelow(p, to) {
@@ -209,7 +216,7 @@ func (a *Audit) skipDeleted(now api.Time, p *progress, to int64, cause Cause) {
 			func(n int64) []Record { return a.lastWritten(p.cluster, p.tp, gap.from, n) })
 	}
 	for _, gap := range a.openIn(p, epochRange{interval{p.origin, to}, anyEpoch}) {
-		p.offsets.add(gap.from, gap.to) // the group has read them in the other cluster
+		p.offsets.add(gap.from, gap.to) // they held nothing that the group still needs
 	}
 }
 

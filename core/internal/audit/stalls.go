@@ -70,6 +70,10 @@ type flowState struct {
 	slowAt  api.Time
 	// rejection is the error of the latest send of the running process, if it failed.
 	rejection errcode.Code
+	// held is the present wait, and waits are earlier ones. Clones share the list.
+	held       Wait
+	waits      []Wait
+	lingeredTo api.Time
 }
 
 type heldBy struct {
@@ -100,6 +104,9 @@ func (a *Audit) SendDone(now api.Time, f Flow, code errcode.Code, expired bool) 
 	if f.Topic >= 0 {
 		s := a.flow(f)
 		s.wait(now, now)
+		if now <= s.held.To.Add(api.Second) {
+			s.held.To = now
+		}
 		s.rejection = code
 		s.pausedAt, s.resumedAt = 0, 0
 	}
@@ -113,7 +120,13 @@ func (a *Audit) Answered(now api.Time, f Flow, sentAt api.Time) {
 		return
 	}
 	s := a.flow(f)
-	if s.slowAt = now; wait > s.slowest.Length {
+	sentAt = max(sentAt, s.lingeredTo)
+	wait = api.Span(now - sentAt)
+	if wait < StallLeast {
+		return
+	}
+	s.slowAt = now
+	if wait > s.slowest.Length {
 		s.slowest = Stall{From: sentAt, Length: wait, Times: 1}
 		if s.latestAt >= sentAt {
 			s.slowest.Obstacle = s.latest
@@ -173,7 +186,7 @@ func (s *flowState) wait(since, until api.Time) {
 	}
 	switch {
 	case s.since == 0:
-		s.since = max(since, s.progressAt)
+		s.since = max(since, s.progressAt, s.lingeredTo)
 	case since > s.until.Add(api.Second) && s.pausedAt == 0:
 		s.pausedAt, s.resumedAt = s.until, since
 	}
@@ -191,6 +204,7 @@ func (s *flowState) progress(now api.Time) {
 		s.since, s.until, s.obstacles = resumed.since, resumed.until, resumed.obstacles
 	}
 	s.end()
+	s.endWait(now)
 	s.progressAt = now
 }
 

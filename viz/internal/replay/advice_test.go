@@ -145,7 +145,10 @@ func TestEveryReasonHasCuresAndEveryCureItsTexts(t *testing.T) {
 		}
 	}
 	assert.ElementsMatch(t, strings.Fields("cut clusters-cut source-offline target-offline "+
-		"maker-down mirror-paused paused no-coordinator no-position slow-requests"), withoutCure,
+		"maker-down mirror-paused paused no-coordinator no-remote-storage unstable-offset "+
+		"slow-remote-storage stale-leader-epoch offset-not-available instance-in-use "+
+		"other-protocol old-metadata"),
+		withoutCure,
 		"these need a repair, and no change")
 	for _, row := range causes {
 		for _, c := range row.cures {

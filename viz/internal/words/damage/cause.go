@@ -96,5 +96,12 @@ func (w writer) causeText(d *world.Damage, variant, consumer string) string {
 		"letter", cluster.Letter(d.Cluster), "source", cluster.Letter(c.Broker.Cluster()),
 		"setting", c.Config + "=" + c.Value, "duration", duration, "consumer", consumer,
 		"had", w.say("damage.disk." + cmp.Or(c.Disk, "none"))}
-	return w.say(key, args...)
+	text := w.say(key, args...)
+	if c.Sync != "" {
+		text += " " + w.say("damage.sync."+c.Sync, args...)
+	}
+	if c.IsCutOff {
+		text += " " + w.say("damage.sync.cut-off", args...)
+	}
+	return text
 }

@@ -17,7 +17,7 @@ import (
 	"highwater/viz/internal/words/damage"
 )
 
-var firstCount = regexp.MustCompile(`(?:^|ha(?:s|ve) |skipped |read )([\d,]+) `)
+var firstCount = regexp.MustCompile(`(?:^|ha(?:s|ve) |skipped |read |made )([\d,]+) `)
 
 // claimed is the number of records that a card or a headline begins with.
 func claimed(t *testing.T, text string) int64 {

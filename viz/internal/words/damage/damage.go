@@ -157,10 +157,35 @@ func (w writer) summary(entries []world.Damage) string {
 	if len(w.partitions(entries)) > 1 && w.texts.Has(key+"-several") {
 		key += "-several"
 	}
+	if entries[0].Kind == "reread" && repeatsARecord(entries) {
+		key += "-often"
+	}
 	if scale := w.world.Link.Scale; scale > 1 { // the count is scaled, and the offsets are not
 		return w.sentence(key, entries) + " " + w.say("acted.bandwidth-scale", "n", scale)
 	}
 	return w.sentence(key, entries)
+}
+
+// repeatsARecord reports whether some entries are known to count one record more than once.
+func repeatsARecord(entries []world.Damage) bool {
+	type place struct {
+		topic, partition, epoch int32
+		offset                  int64
+	}
+	isListed := map[place]bool{}
+	for _, d := range entries {
+		if d.Count > d.To-d.From {
+			return true
+		}
+		for _, r := range d.Records {
+			at := place{topic: d.Topic, partition: d.Partition, epoch: r.Epoch, offset: r.Offset}
+			if isListed[at] {
+				return true
+			}
+			isListed[at] = true
+		}
+	}
+	return false
 }
 
 // partitions returns the names of the entries' partitions, in order.

@@ -97,10 +97,11 @@ var incidents = []struct {
 		[]string{"A.orders-0 in cluster B has", "its producer is not idempotent"}},
 	{"offsets not synced", copied + "close c1;" + two +
 		"wait 5s; consumer c2 A.orders group=billing on=2; wait 9s",
-		[]string{"skipped 2 records of A.orders-0", "had not synced its offsets"}},
+		[]string{"skipped 2 records of A.orders-0", "sync.group.offsets.enabled=false"}},
 	{"other offsets", copied + "close c1; consumer c2 A.orders group=billing on=2 " +
 		"auto.offset.reset=earliest; wait 9s",
-		[]string{"read 1 record of A.orders-0 in cluster B again", "rounded it down"}},
+		[]string{"read 1 record of A.orders-0 in cluster B again",
+			"sync.group.offsets.enabled=false"}},
 	{"other cluster", orders + reading +
 		" auto.commit.interval.ms=60000; add-mirror; wait 2s;" + first +
 		"wait 20s; outage begin; mirror a-to-b stop; wait 20s; restart c1 on=2; " +

@@ -25,8 +25,14 @@ func (w writer) records(entries []world.Damage) string {
 	var runs []run
 	var names []string
 	complete := true
+	var repeats int64
 	for _, d := range entries {
 		for _, r := range d.Records {
+			if d.Kind == "reread" && slices.Contains(runs, run{r.Offset, r.Offset + 1}) &&
+				slices.Contains(names, w.name(r)) {
+				repeats++
+				continue
+			}
 			if len(names) < maxNamed && (r.Key != "" || r.Value != "") {
 				names = append(names, w.name(r))
 			}
@@ -38,7 +44,7 @@ func (w writer) records(entries []world.Damage) string {
 			runs, complete = append(runs, run{d.To - 1, d.To}), false
 		}
 	}
-	named, more := strings.Join(names, ", "), count(entries) > int64(len(names))
+	named, more := strings.Join(names, ", "), count(entries)-repeats > int64(len(names))
 	hasOffsets := entries[0].From >= 0 && len(w.partitions(entries)) == 1
 	switch {
 	case named == "" && hasOffsets:

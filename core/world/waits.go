@@ -1,0 +1,31 @@
+package world
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/internal/audit"
+)
+
+// Wait is at least 4 seconds in which one obstacle kept a producer from any acknowledgement, or a
+// group from reading on. What an application has asked for is no Wait: linger.ms, pause and close.
+type Wait struct {
+	// Client is the producer or, if Reads is set, the group.
+	Client string
+	Reads  bool
+	api.TP
+	// Period is right to about a second.
+	Period
+	Obstacle Obstacle
+}
+
+// Waits lists the longest ones of each client in each partition, by their beginnings.
+func (w *World) Waits() (list []Wait) {
+	for _, own := range audit.WaitsOf(&w.observed.audit) {
+		list = append(list, Wait{Client: own.Client, Reads: own.Reads, TP: own.TP,
+			Period: own.Period, Obstacle: own.Obstacle})
+	}
+	slices.SortStableFunc(list, func(a, b Wait) int { return cmp.Compare(a.From, b.From) })
+	return list
+}
