@@ -15,6 +15,8 @@ type Default struct {
 	// Verb is the command that takes it.
 	Verb              string
 	Name, Kafka, Ours string
+	// IsRefused says that a later command is no longer possible with Kafka's value.
+	IsRefused bool
 	// matters lists the events without which it has no effect.
 	matters []event.Kind
 }
@@ -43,7 +45,7 @@ func (t *Table) DecidingDefaults(tl *trace.Timeline, goOn func(api.Time) bool) (
 			continue
 		}
 		p := trace.NewPlayer(tl, 0)
-		if !p.While(goOn, func() { d.replay(p, tl) }) {
+		if !p.While(goOn, func() { d.IsRefused = !d.replay(p, tl) }) {
 			return nil
 		}
 		if len(p.World().Members) < len(t.World.Members) { // its other settings rule that value out
@@ -69,12 +71,16 @@ func DefaultPasses(tl *trace.Timeline) (passes int) {
 	return passes
 }
 
-func (d Default) replay(p *trace.Player, tl *trace.Timeline) {
+// replay reports whether all commands were accepted. It leaves out those that are not.
+func (d Default) replay(p *trace.Player, tl *trace.Timeline) (isWhole bool) {
+	isWhole = true
 	for _, entry := range tl.Journal().Lines {
 		entry.Text = d.In(entry.Text)
-		// A command that is no longer possible, such as an election, shows in the table or not.
-		_ = p.Again(entry, trace.StepsMax)
+		if p.Again(entry, trace.StepsMax) != nil {
+			isWhole = false
+		}
 	}
+	return isWhole
 }
 
 func (d Default) canMatter(tl *trace.Timeline) bool {

@@ -4,7 +4,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"highwater/core/api"
 	"highwater/core/errcode"
@@ -21,19 +20,14 @@ type Ledger struct {
 	walk       *Walker
 	table      *Table
 	logOf      map[replicaID]*replica
-	rejections map[rejection]event.Event  // the latest
+	rejections map[requestPart]event.Event
 	retried    map[sentBatch]errcode.Code // the latest
-}
-
-type sentBatch struct {
-	client api.NodeID
-	number int64
-}
-
-type rejection struct {
-	client api.NodeID
-	topic  int32
-	code   errcode.Code
+	latest     map[sender]*Row
+	oustings   map[api.NodeID]Ousting
+	staged     map[transactor][]stagedOffset
+	// abortedBy has the reason for each producer ID's latest abort, and abortOf each marker's.
+	abortedBy map[transactor]why.Why
+	abortOf   map[*Row]why.Why
 }
 
 // reader is what a consumer has got from one partition.
@@ -42,13 +36,19 @@ type reader struct {
 	client api.NodeID
 	got    map[*Row]int
 	// isDirty says that one of its reads was with read_uncommitted.
-	isDirty bool
+	isDirty  bool
+	passages []passage
+	// startedAtEnd is the start of its last process that began at the end of the log, or 0.
+	startedAtEnd api.Time
 }
 
 // NewLedger begins with the records that a world has.
 func NewLedger(walk *Walker, start *world.World) *Ledger {
 	l := &Ledger{walk: walk, table: &Table{byID: map[ID]*Row{}}, logOf: map[replicaID]*replica{},
-		rejections: map[rejection]event.Event{}, retried: map[sentBatch]errcode.Code{}}
+		rejections: map[requestPart]event.Event{}, retried: map[sentBatch]errcode.Code{},
+		latest: map[sender]*Row{}, oustings: map[api.NodeID]Ousting{},
+		staged: map[transactor][]stagedOffset{}, abortedBy: map[transactor]why.Why{},
+		abortOf: map[*Row]why.Why{}}
 	for b := range start.AllBrokers() {
 		for _, r := range b.Replicas {
 			l.written(start, replicaID{broker: b.ID, TP: r.TP()}, 0, math.MaxInt64, 0)
@@ -64,7 +64,8 @@ func NewLedger(walk *Walker, start *world.World) *Ledger {
 func (l *Ledger) row(r Record, cluster int) *Row {
 	t := l.table
 	if t.byID[r.ID] == nil {
-		t.byID[r.ID] = &Row{Record: r, Cluster: cluster, Answer: Answer{Told: Unknown}}
+		t.byID[r.ID] = &Row{Record: r, Cluster: cluster, Answer: Answer{Told: Unknown},
+			number: len(t.Rows)}
 		t.Rows = append(t.Rows, t.byID[r.ID])
 	}
 	return t.byID[r.ID]
@@ -79,44 +80,67 @@ func (l *Ledger) Note(h *trace.Happening, w *world.World) {
 		switch d := &h.Decisions[i]; {
 		case IsInternal(w, d.Event.Topic):
 		case d.Verdict == decision.Sends:
-			row := l.row(l.walk.Sent(w, d), w.ClusterOf(d.Event.Node))
-			row.Step, row.At, row.Answer.Told = h.Step, h.At, Waiting
+			l.noteSend(h, w, d)
+		case d.Verdict == decision.Resumes:
+			l.noteResume(w, &d.Event)
 		case d.Log != nil &&
 			(d.Event.Kind == event.ConsumerRead || d.Event.Kind == event.MemberFetched):
 			l.noteRead(w, d)
 		}
 	}
+	for i := range h.Sent {
+		l.noteRequest(w, &h.Sent[i])
+	}
 	for i := range h.Events {
 		e := &h.Events[i]
-		if IsError(e) {
-			l.noteError(h, e)
-		} else if e.Kind == event.Refused {
-			l.rejections[rejection{client: e.Peer, topic: e.Topic, code: e.Code}] = *e
-		} else if e.Kind == event.ClientRetry {
-			l.retried[sentBatch{client: e.Node, number: e.From}] = e.Code
-		} else if e.Kind == event.ClientMade { // a restarted producer numbers its batches anew
-			maps.DeleteFunc(l.retried,
-				func(b sentBatch, _ errcode.Code) bool { return b.client == e.Node })
+		if IsError(e) || e.Kind == event.NothingCommitted {
+			l.noteError(h, w, e)
 		}
-		switch {
-		case e.Kind == event.ConfigWarning && !slices.Contains(l.table.Warnings, *e):
-			l.table.Warnings = append(l.table.Warnings, *e)
-		case e.Kind == event.TxnState && e.Why == why.TxnTimedOut:
-			l.table.TimedOut++
-		case e.Node.IsClient() && (e.Kind == event.ClientAppended || e.Kind == event.SendDone):
-			l.noteCall(w, e)
-		case e.Node.IsBroker() && e.Topic >= 0 && !IsInternal(w, e.Topic):
-			l.noteLog(w, h.Step, e)
-		}
+		l.table.noteShortcut(w, e)
+		l.noteEvent(w, h.Step, e)
+	}
+}
+
+func (l *Ledger) noteEvent(w *world.World, step int, e *event.Event) {
+	switch {
+	case e.Kind == event.Refused && e.Msg != 0:
+		l.rejections[requestPart{message: e.Msg, TP: partitionOf(e)}] = *e
+	case e.Kind == event.ClientRetry:
+		l.retried[sentBatch{client: e.Node, number: e.From}] = e.Code
+	case e.Kind == event.ClientMade: // a restarted producer numbers its batches anew
+		maps.DeleteFunc(l.retried,
+			func(b sentBatch, _ errcode.Code) bool { return b.client == e.Node })
+		delete(l.oustings, e.Node)
+	case e.Kind == event.ConfigWarning && !slices.Contains(l.table.Warnings, *e):
+		l.table.Warnings = append(l.table.Warnings, *e)
+	case e.Kind == event.TxnState:
+		l.noteTxnState(w, e)
+	case e.Kind == event.TxnCallDone && e.Code == errcode.None:
+		l.noteTxnCall(w, e)
+	case e.Kind == event.PositionReset && e.Node.IsClient() && !IsInternal(w, e.Topic):
+		l.noteReset(w, e)
+	case e.Node.IsClient() && (e.Kind == event.ClientAppended || e.Kind == event.SendDone):
+		l.noteCall(w, e)
+	case e.Node.IsBroker() && e.Topic >= 0 && !IsInternal(w, e.Topic):
+		l.noteLog(w, step, e)
 	}
 }
 
 // noteCall gives a row its partition or its answer.
 func (l *Ledger) noteCall(w *world.World, e *event.Event) {
-	switch row := l.table.byID[l.walk.InProducer(w, e.Node, e.A)]; {
-	case row == nil:
+	row := l.table.byID[l.walk.InProducer(w, e.Node, e.A)]
+	if row == nil {
+		return
+	}
+	if e.Kind == event.SendDone {
+		row.Journey.RetriedAfter = l.retried[sentBatch{client: e.Node, number: e.From}]
+	}
+	switch {
 	case e.Kind == event.ClientAppended:
 		row.Partition.Index = e.Part
+		if topics := w.Clusters[row.Cluster].Image().Topics; int(e.Topic) < len(topics) {
+			row.Partitions = len(topics[e.Topic].Parts)
+		}
 	case e.Code != errcode.None:
 		row.Answer = Answer{Told: Failed, Code: e.Code, Why: e.Why}
 	case w.Producer(w.Name(e.Node)).Client.Config.Acks == 0:
@@ -152,49 +176,14 @@ func (l *Ledger) noteRead(w *world.World, d *trace.Decision) {
 	}
 	l.walk.Log(by.Place, d.Log, e.From, e.To-1, func(r Record) {
 		if _, isGiven := slices.BinarySearch(d.Offsets, r.Offset); isGiven {
-			by.got[l.row(r, by.Cluster)]++
+			row := l.row(r, by.Cluster)
+			by.got[row]++
+			sinceStart := api.Span(row.At - by.startedAtEnd)
+			if by.startedAtEnd != 0 && 0 <= sinceStart && sinceStart < realJoin {
+				l.table.take(InstantJoin)
+			}
 		}
 	})
-}
-
-// IsError reports whether an event is an error that an application or an operator's command gets.
-func IsError(e *event.Event) bool {
-	switch e.Kind {
-	case event.SendDone, event.TxnCallDone, event.OffsetCommitted:
-		return e.Node.IsClient() && e.Code != errcode.None
-	case event.Refused: // a client asks again by itself after these two
-		return (e.Group != "" || e.Peer == 0 || !e.Node.IsBroker()) && !e.Node.IsMaker() &&
-			e.Msg == 0 && e.Code != errcode.OffsetNotAvailable &&
-			e.Code != errcode.UnstableOffsetCommit &&
-			(e.Why != why.GroupHasMembers || !e.Node.IsBroker())
-	}
-	return e.Kind == event.PollFailed || e.Kind == event.ConfigRefused
-}
-
-func (l *Ledger) noteError(h *trace.Happening, e *event.Event) {
-	var lastAttempt errcode.Code
-	if e.Kind == event.SendDone && e.Why == why.FailDeadline {
-		lastAttempt = l.retried[sentBatch{client: e.Node, number: e.From}]
-	}
-	for i := range l.table.Errors {
-		if old := &l.table.Errors[i].Event; old.Kind == e.Kind && old.Node == e.Node &&
-			old.Code == e.Code && old.Why == e.Why && old.Topic == e.Topic &&
-			l.table.Errors[i].LastAttempt == lastAttempt &&
-			(old.A == e.A || e.Kind == event.SendDone) {
-			l.table.Errors[i].Count++
-			return
-		}
-	}
-	next := Error{Event: *e, Count: 1, LastAttempt: lastAttempt}
-	if e.Kind == event.SendDone && (e.Why == why.FailDefinite || e.Why == why.FailRetries) {
-		next.Cause = l.rejections[rejection{client: e.Node, topic: e.Topic, code: e.Code}]
-	} else if !e.Node.IsClient() {
-		if h.Cause.Kind != event.CauseLine { // a broker's own work, of which nobody is told
-			return
-		}
-		next.Command, _, _ = strings.Cut(h.Cause.Line, " ")
-	}
-	l.table.Errors = append(l.table.Errors, next)
 }
 
 // Close completes the table from the last world. The Ledger must not be used again.
@@ -215,6 +204,9 @@ func (l *Ledger) Close(end *world.World) *Table {
 			}
 		}
 	}
+	l.findStaleValues(end)
+	l.closeAbortedInputs(end)
+	t.closeShortcuts(end)
 	for _, row := range t.Rows {
 		sender, c := row.ID.Producer, &end.Clusters[row.Cluster]
 		if row.Answer.Told == Waiting && (end.Producer(end.Name(sender)).Client.Closed ||

@@ -82,11 +82,15 @@ func (l *Ledger) written(w *world.World, id replicaID, from, last int64, step in
 		if isHandBuilt {
 			row.Step, row.At = step, w.Now
 		} else if row.Offset < 0 {
+			if got.Timestamp != row.Timestamp {
+				row.SkewMS = 0
+			}
 			row.Offset, row.Timestamp, row.ProducerID = got.Offset, got.Timestamp, got.ProducerID
 		}
 		i, isKnown := r.search(got.Offset)
 		if !isKnown || r.byOffset[i].row != row {
-			next := &write{row: row, Cell: Cell{State: Removed, Offset: got.Offset}}
+			next := &write{row: row, Cell: Cell{State: Removed, Offset: got.Offset,
+				SkewMS: row.SkewMS, firstAt: l.firstWrite(id, row, got.Offset, w.Now)}}
 			if got.Offset < id.in(w).Log.LogStart {
 				next.Removal = r.startMove
 			}
@@ -98,18 +102,46 @@ func (l *Ledger) written(w *world.World, id replicaID, from, last int64, step in
 	return list
 }
 
+// firstWrite is when any replica of a partition got a record at an offset, if that was before now.
+func (l *Ledger) firstWrite(id replicaID, row *Row, offset int64, now api.Time) api.Time {
+	for _, r := range l.table.logs {
+		if r.place() != id.place() {
+			continue
+		}
+		for _, w := range r.of[row] {
+			if w.Offset == offset {
+				return w.firstAt
+			}
+		}
+	}
+	return now
+}
+
 // wasTruncated matches a write that a later one of the same record makes good.
 func wasTruncated(w *write) bool { return w.Removal != nil && w.Removal.Kind == event.Truncated }
 
 // noteLog takes an event of a replica.
 func (l *Ledger) noteLog(w *world.World, step int, e *event.Event) {
 	id := replicaID{broker: e.Node, TP: partitionOf(e)}
-	if e.Kind == event.Appended || e.Kind == event.Fetched {
-		l.written(w, id, e.From, e.To, step)
-	}
 	r := l.replica(id)
+	if e.Kind == event.Appended || e.Kind == event.Fetched {
+		for _, own := range l.written(w, id, e.From, e.To, step) {
+			if own.row.Marker == "ABORT" {
+				l.noteAbort(r, own, e)
+			}
+		}
+	}
 	var affected []*write
 	switch e.Kind {
+	case event.Appended, event.Duplicate:
+		l.noteWrite(r, e)
+		return
+	case event.RemoteFailed:
+		isSame := func(old event.Event) bool { return partitionOf(&old) == id.TP }
+		if e.Why == why.StoreFails && !slices.ContainsFunc(l.table.FailedUploads, isSame) {
+			l.table.FailedUploads = append(l.table.FailedUploads, *e)
+		}
+		return
 	case event.RecordRemoved:
 		affected = r.between(e.From, e.From+1)
 	case event.SegmentRemoved, event.RemoteRemoved:

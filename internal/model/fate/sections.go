@@ -37,7 +37,8 @@ type Reader struct {
 	// ReadsCommitted says that all its reads were with read_committed.
 	ReadsCommitted bool
 
-	got map[*Row]int
+	got      map[*Row]int
+	passages []passage
 }
 
 // Times says how often a poll has returned a record.
@@ -203,7 +204,7 @@ func (t *Table) addColumns(s *Section, rows []*Row) {
 		for _, r := range t.readers {
 			if r.Place == at {
 				s.Readers = append(s.Readers, Reader{Place: at, Client: r.client, got: r.got,
-					ReadsCommitted: !r.isDirty})
+					ReadsCommitted: !r.isDirty, passages: r.passages})
 			}
 		}
 		slices.SortStableFunc(s.Readers, func(a, b Reader) int {
@@ -228,13 +229,19 @@ func (s *Section) addLines(rows []*Row) {
 }
 
 func (s *Section) shareFate(a, b *Row) bool {
-	return a.Answer == b.Answer && a.Tombstone == b.Tombstone && a.Cluster == b.Cluster &&
-		a.LacksKey == b.LacksKey && (a.Step == 0) == (b.Step == 0) &&
-		slices.Equal(a.Harms, b.Harms) &&
-		!slices.ContainsFunc(s.Readers, func(r Reader) bool { return r.got[a] != r.got[b] }) &&
+	isSameKind := a.Tombstone == b.Tombstone && a.LacksKey == b.LacksKey &&
+		(a.Step == 0) == (b.Step == 0)
+	isSentAlike := a.Cluster == b.Cluster && a.Answer == b.Answer &&
+		a.Journey.retries() == b.Journey.retries() && a.SkewMS == b.SkewMS
+	isReadOtherwise := func(r Reader) bool {
+		return r.got[a] != r.got[b] || s.Passed(&r, a) != s.Passed(&r, b)
+	}
+	return isSameKind && isSentAlike && slices.Equal(a.Harms, b.Harms) &&
+		!slices.ContainsFunc(s.Readers, isReadOtherwise) &&
 		!slices.ContainsFunc(s.Logs, func(l Log) bool {
 			return !slices.EqualFunc(l.Cells(a), l.Cells(b), func(x, y Cell) bool {
-				return x.isLike(&y) && x.IsOnDisk == y.IsOnDisk && x.Until() == y.Until()
+				return x.isLike(&y) && x.IsOnDisk == y.IsOnDisk && x.Until() == y.Until() &&
+					x.AbortedBy == y.AbortedBy
 			})
 		})
 }

@@ -16,10 +16,20 @@ type Table struct {
 	Rows []*Row
 	// Errors are those that an application or an operator's command got, in the order of the first.
 	Errors []Error
+	// EmptyCommits have returned normally, and have stored nothing.
+	EmptyCommits []Error
 	// TimedOut counts the transactions that a coordinator has aborted after their timeout.
 	TimedOut int
 	// Warnings are about the settings that the simulator has taken otherwise than Kafka would.
 	Warnings []event.Event
+	// StableStarts are the resets at which "latest" was the last stable offset, below the high
+	// watermark.
+	StableStarts []event.Event
+	// FailedUploads has each partition's first segment that remote storage did not take.
+	FailedUploads []event.Event
+	StaleValues   []StaleValue
+	AbortedInputs []AbortedInput
+	Shortcuts     []Shortcut
 
 	byID    map[ID]*Row
 	logs    []*replica
@@ -37,8 +47,17 @@ type Row struct {
 	Step   int
 	At     api.Time
 	Answer Answer
-	// Harms are the kinds of damage that the audit has counted for it.
-	Harms []string
+	// Harms are the kinds of damage that the audit has counted for it, and perhaps StaleHarm.
+	Harms   []string
+	Journey Journey
+	// SkewMS is how far its timestamp lay after its call, or 0 if that was less than a second, or
+	// the broker has replaced it.
+	SkewMS int64
+	// Partitions is how many its topic had when it was given one of them.
+	Partitions int
+
+	number  int   // in Table.Rows
+	request int64 // the message that has last carried it
 }
 
 // Answer is what an application was told. Only Failed has a Code and a Why.
@@ -89,18 +108,6 @@ func ErrorName(c errcode.Code, reason why.Why) string {
 	return c.String()
 }
 
-// Error stands for Count equal ones, of which Event is the first.
-type Error struct {
-	Event event.Event
-	Count int
-	// Cause is the leader's rejection that a failed send reports, or zero.
-	Cause event.Event
-	// LastAttempt is the error of the last attempt of a send that has timed out, if it got one.
-	LastAttempt errcode.Code
-	// Command is the verb of an operator's command that was rejected, or empty.
-	Command string
-}
-
 // State is what a log has done with a record.
 type State string
 
@@ -131,6 +138,13 @@ type Cell struct {
 	// Missed is the tombstone that has removed it from another log, if this one has never had that,
 	// and has no newer record of its key.
 	Missed *Row
+	// AbortedBy says what has led to the ABORT marker that this log has for it: "call", "timeout",
+	// "init" or "mirror-stop". It is empty if there is none, or that is not known.
+	AbortedBy string
+	// SkewMS is that of its row.
+	SkewMS int64
+
+	firstAt api.Time // when the first replica of its cluster got it at this offset
 }
 
 // IsThere reports whether the log has the record.

@@ -1,0 +1,122 @@
+package fate
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/trace"
+	"highwater/core/why"
+	"highwater/core/world"
+)
+
+// Error stands for Count equal ones with one cause, of which Event is the first.
+type Error struct {
+	Event event.Event
+	Count int
+	// Cause is the leader's rejection that the first failed send reports, or zero. Varies says that
+	// a later one had other numbers.
+	Cause  event.Event
+	Varies bool
+	// LastAttempt is the error of the last attempt of a send that has timed out, if it got one.
+	LastAttempt errcode.Code
+	// Ousting is set if the error is that of a producer whose epoch somebody else has ended.
+	Ousting Ousting
+	// Rows are those of the failed sends.
+	Rows []*Row
+	// Command is the verb of an operator's command that was rejected, or empty.
+	Command string
+}
+
+// sentBatch is a batch as its producer numbers it.
+type sentBatch struct {
+	client api.NodeID
+	number int64
+}
+
+// requestPart is a partition's batch in one message.
+type requestPart struct {
+	message int64
+	api.TP
+}
+
+// IsError reports whether an event is an error that an application or an operator's command gets.
+func IsError(e *event.Event) bool {
+	switch e.Kind {
+	case event.SendDone, event.TxnCallDone, event.OffsetCommitted:
+		return e.Node.IsClient() && e.Code != errcode.None
+	case event.Refused: // a client asks again by itself after these two
+		return (e.Group != "" || e.Peer == 0 || !e.Node.IsBroker()) && !e.Node.IsMaker() &&
+			e.Msg == 0 && e.Code != errcode.OffsetNotAvailable &&
+			e.Code != errcode.UnstableOffsetCommit &&
+			(e.Why != why.GroupHasMembers || !e.Node.IsBroker())
+	}
+	return e.Kind == event.PollFailed || e.Kind == event.ConfigRefused
+}
+
+func (l *Ledger) noteError(h *trace.Happening, w *world.World, e *event.Event) {
+	next := Error{Event: *e, Count: 1}
+	switch {
+	case e.Kind == event.SendDone:
+		l.explainSend(w, &next)
+	case e.Node.IsClient():
+	case h.Cause.Kind != event.CauseLine: // a broker's own work, of which nobody is told
+		return
+	default:
+		next.Command, _, _ = strings.Cut(h.Cause.Line, " ")
+	}
+	if slices.Contains(staleEpochCodes, e.Code) && e.Why != why.TxnWrongState {
+		next.Ousting = l.oustings[e.Node]
+	}
+	list := &l.table.Errors
+	if e.Kind == event.NothingCommitted {
+		list = &l.table.EmptyCommits
+	}
+	i := slices.IndexFunc(*list, next.isLike)
+	if i < 0 {
+		*list = append(*list, next)
+		return
+	}
+	old := &(*list)[i]
+	old.Count, old.Rows = old.Count+1, append(old.Rows, next.Rows...)
+	old.Varies = old.Varies || old.Cause.A != next.Cause.A || old.Cause.B != next.Cause.B
+}
+
+// explainSend gives a failed send its row, and what its own last request has met with.
+func (l *Ledger) explainSend(w *world.World, failed *Error) {
+	e := &failed.Event
+	if e.Why == why.FailDeadline {
+		failed.LastAttempt = l.retried[sentBatch{client: e.Node, number: e.From}]
+	}
+	row := l.table.byID[l.walk.InProducer(w, e.Node, e.A)]
+	if row == nil {
+		return
+	}
+	failed.Rows = []*Row{row}
+	rejection := l.rejections[requestPart{message: row.request, TP: row.TP()}]
+	if rejection.Code == e.Code && (e.Why == why.FailDefinite || e.Why == why.FailRetries) {
+		failed.Cause = rejection
+	}
+}
+
+func (e Error) isLike(other Error) bool {
+	a, b := &e.Event, &other.Event
+	isSameCall := a.Kind == b.Kind && a.Node == b.Node && a.Topic == b.Topic &&
+		(a.A == b.A || a.Kind == event.SendDone || a.Kind == event.NothingCommitted)
+	isSameCause := a.Why == b.Why && e.Cause.Why == other.Cause.Why && e.Ousting == other.Ousting
+	return isSameCall && isSameCause && a.Code == b.Code && e.LastAttempt == other.LastAttempt
+}
+
+// Held lists those of some records that a log has.
+func (t *Table) Held(rows []*Row) (held []*Row) {
+	for _, row := range rows {
+		if slices.ContainsFunc(t.logs, func(r *replica) bool {
+			return slices.ContainsFunc(r.of[row], func(w *write) bool { return w.IsThere() })
+		}) {
+			held = append(held, row)
+		}
+	}
+	return held
+}

@@ -1,0 +1,89 @@
+package fate
+
+import (
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/network"
+	"highwater/core/trace"
+	"highwater/core/world"
+)
+
+// Journey is how a record has gone from its producer to a leader. MirrorMaker's copies are no part
+// of it.
+type Journey struct {
+	// Requests have carried it, and Appends counts those that a leader has written.
+	Requests, Appends int
+	// RetriedAfter is the error after which it was last sent again, if its call has had a result.
+	RetriedAfter errcode.Code
+	// WasRecognised says that a leader has answered a retry with the offset of an earlier write.
+	WasRecognised bool
+	// Repeats says that its producer's previous call for its key had the same value.
+	Repeats bool
+}
+
+// retries is the part that a run of records must share. It is zero without a retry.
+func (j Journey) retries() Journey {
+	if j.Requests < 2 {
+		return Journey{}
+	}
+	j.Repeats = false
+	return j
+}
+
+// skewLeast is the difference from which a timestamp is not simply the time of the call.
+const skewLeast = api.Second
+
+// sender is a key as one producer sends it.
+type sender struct {
+	producer api.NodeID
+	topicKey
+}
+
+func (l *Ledger) noteSend(h *trace.Happening, w *world.World, d *trace.Decision) {
+	row := l.row(l.walk.Sent(w, d), w.ClusterOf(d.Event.Node))
+	row.Step, row.At, row.Answer.Told = h.Step, h.At, Waiting
+	// In milliseconds, because a timestamp may lie beyond the range of a Time.
+	skew := row.Timestamp - h.At.MS()
+	if row.Timestamp >= 0 && max(skew, -skew) >= skewLeast.MS() {
+		row.SkewMS = skew
+	}
+	if row.LacksKey || row.Tombstone {
+		delete(l.latest, sender{producer: row.ID.Producer, topicKey: keyOf(row)})
+		return
+	}
+	by := sender{producer: row.ID.Producer, topicKey: keyOf(row)}
+	row.Journey.Repeats = l.latest[by] != nil && l.latest[by].Value == row.Value
+	l.latest[by] = row
+}
+
+// noteRequest takes a message that a node has sent.
+func (l *Ledger) noteRequest(w *world.World, m *network.Message) {
+	if m.Answer || !m.From.IsClient() || m.Request == nil {
+		return
+	}
+	if commit, ok := m.Request.Body.(*api.TxnOffsetCommitRequest); ok {
+		l.noteStaged(w, m.From, commit)
+	}
+	for i := range m.Request.Parts {
+		for _, id := range l.walk.InRequest(w, m, &m.Request.Parts[i]) {
+			if row := l.table.byID[id]; row != nil && id.Producer == m.From {
+				row.Journey.Requests++
+				row.request = m.ID
+			}
+		}
+	}
+}
+
+// noteWrite takes a leader's append of a producer's batch, or its answer that it has the batch.
+func (l *Ledger) noteWrite(r *replica, e *event.Event) {
+	for _, w := range r.between(e.From, e.To+1) {
+		switch {
+		case w.row.ID.Producer != e.Peer:
+		case e.Kind == event.Duplicate:
+			w.row.Journey.WasRecognised = true
+		default:
+			w.row.Journey.Appends++
+		}
+	}
+}

@@ -1,0 +1,98 @@
+package fate
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/metadata"
+	"highwater/core/why"
+	"highwater/core/world"
+)
+
+// Shortcut is a simplification that docs/differences.md lists, and that a history has run into.
+type Shortcut string
+
+// The shortcuts that can decide a record's fate.
+const (
+	InstantJoin     Shortcut = "instant-join"
+	ClosedInBatch   Shortcut = "closed-in-batch"
+	ConsumeOverCut  Shortcut = "consume-over-cut"
+	FencedInstance  Shortcut = "fenced-instance"
+	UnwrittenCommit Shortcut = "unwritten-commit"
+	UnawaitedCommit Shortcut = "unawaited-commit"
+	OneCoordinator  Shortcut = "one-coordinator"
+	WholeInterval   Shortcut = "whole-interval"
+	Rebootstrap     Shortcut = "rebootstrap"
+	MirrorPrototype Shortcut = "mirror-prototype"
+	Coordinated     Shortcut = "coordinated"
+)
+
+// realJoin is how much later than a simulated consumer a real one was measured to get its
+// partitions.
+const realJoin = 3 * api.Second
+
+func (t *Table) take(s Shortcut) {
+	if !slices.Contains(t.Shortcuts, s) {
+		t.Shortcuts = append(t.Shortcuts, s)
+	}
+}
+
+func (t *Table) noteShortcut(w *world.World, e *event.Event) {
+	switch {
+	case e.Kind == event.ConsumerRead && w.Net.IsCut(e.Node, e.Peer):
+		t.take(ConsumeOverCut)
+	case e.Kind == event.PollFailed && e.Why == why.InstanceFenced:
+		t.take(FencedInstance)
+	case e.Kind == event.GroupBlocked && e.Why == why.OffsetsUnderMinISR:
+		t.take(UnwrittenCommit)
+	case e.Kind == event.MirrorState:
+		t.take(MirrorPrototype)
+	case e.Kind == event.LimitsRaised, e.Kind == event.LimitHeld:
+		t.take(Coordinated)
+	}
+}
+
+// closeShortcuts adds those that show in the harms and the waits.
+func (t *Table) closeShortcuts(end *world.World) {
+	for _, d := range end.Damage() {
+		switch {
+		case d.Cause.Reason == "closed":
+			t.take(ClosedInBatch)
+		case d.Cause.Reason == "commit-lost" && len(end.Clusters[d.Cluster].Brokers) > 1:
+			t.take(UnawaitedCommit)
+		}
+	}
+	const brokersOfSlowRebootstrap = 3
+	for _, wait := range end.Waits() {
+		c := &end.Clusters[clusterOfClient(end, wait)]
+		switch reason := wait.Obstacle.Reason; {
+		case reason == "unclean-due":
+			t.take(WholeInterval)
+		case reason == "no-coordinator" && hasOneCoordinator(c):
+			t.take(OneCoordinator)
+		case reason == "no-broker" && !wait.Reads && len(c.Brokers) >= brokersOfSlowRebootstrap:
+			if end.Now > wait.To.Add(api.Second) {
+				t.take(Rebootstrap)
+			}
+		}
+	}
+}
+
+func clusterOfClient(w *world.World, wait world.Wait) int {
+	if p := w.Producer(wait.Client); p != nil && !wait.Reads {
+		return p.Cluster
+	}
+	for _, m := range w.Members {
+		if m.Name == wait.Obstacle.Client {
+			return m.Cluster
+		}
+	}
+	return 0
+}
+
+// hasOneCoordinator reports whether one of several brokers coordinates all groups.
+func hasOneCoordinator(c *world.Cluster) bool {
+	i := c.Image().TopicIndex(metadata.ConsumerOffsets)
+	return len(c.Brokers) > 1 && i >= 0 && len(c.Image().Topics[i].Parts) == 1
+}
