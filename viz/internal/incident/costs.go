@@ -1,31 +1,158 @@
 package incident
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
-	"highwater/viz/internal/words/events"
+	"highwater/core/api"
+	"highwater/core/world"
+	"highwater/viz/cluster"
 )
 
-// Costs lists what a world's outcome counts besides its damage and its errors, such as a stall or
-// stranded records. Each has a sentence, and its cause if one is known.
+// Costs lists the records that a world's outcome counts besides its damage and its errors, such as
+// those that only one cluster has. Each entry has a sentence, and its cause if one is known.
 func Costs(w Words) iter.Seq2[string, string] {
 	return func(yield func(cost, cause string) bool) {
 		o := w.World.Outcome()
-		o.Lost, o.Resurrected, o.Skipped, o.Duplicated, o.Reordered, o.Reread = 0, 0, 0, 0, 0, 0
-		o.Failed, o.Aborted, o.Unassigned = 0, 0, 0
-		if o.Unreadable.Obstacle.Reason == "open-transaction" { // that is damage too
-			o.Unreadable.Records = 0
-		}
-		ongoing, past := harms(&o)
-		causes := slices.Concat(w.causes(&o), w.mirroring(&o))
-		for _, m := range slices.Concat(ongoing, past) {
-			var cause string
-			if i := slices.IndexFunc(causes,
-				func(p paragraph) bool { return slices.Contains(p.measures, m.ID) }); i >= 0 {
-				cause, causes[i].text = causes[i].text, ""
+		var list []cost
+		count := func(key string, n int64) {
+			if n > 0 {
+				list = append(list, cost{text: w.sentence(key, "n", w.real(n))})
 			}
-			if !yield(events.Capital(w.Measure(m, &o))+".", cause) {
+		}
+		count("cost.deleted", o.Deleted)
+		count("cost.unread", o.Unread)
+		for i := range o.Mirroring {
+			list = append(list, w.uncopied(&o.Mirroring[i])...)
+		}
+		if behind := o.Behind.Partitions; behind != nil { // its count includes markers
+			list = append(list, cost{cause: w.slowMembers(behind),
+				text: w.say("outcome.where-behind", "parts", w.partitions(behind))})
+		}
+		for _, c := range list {
+			if !yield(c.text, c.cause) {
+				return
+			}
+		}
+	}
+}
+
+type cost struct{ text, cause string }
+
+// Because is the sentence that names an obstacle. It is empty if there is none.
+func (w Words) Because(o world.Obstacle) string {
+	if o.Reason == "" {
+		return ""
+	}
+	return w.obstacle(o)
+}
+
+// slowMembers says how long the running members of some partitions' topics take over a record.
+func (w Words) slowMembers(partitions []api.TP) (text string) {
+	for _, m := range w.World.Members {
+		isOwn := slices.ContainsFunc(partitions,
+			func(tp api.TP) bool { return tp.Topic == m.Topic })
+		if isOwn && m.Running && m.Processing > 0 {
+			return w.say("cost.processing", "client", m.Name, "time", m.Processing.MS())
+		}
+	}
+	return ""
+}
+
+// lateCopy is the age from which a record that a copy lacks is told without an obstacle.
+const lateCopy = 10 * api.Second
+
+// uncopied has one cost for each obstacle between two clusters.
+func (w Words) uncopied(m *world.Mirroring) (list []cost) {
+	var backlogs []world.Backlog
+	for _, p := range m.Partitions {
+		n := max(p.Lag, p.StrandedInSource)
+		if n == 0 || p.Obstacle.Reason == "" && p.Age < lateCopy {
+			continue
+		}
+		i := slices.IndexFunc(backlogs,
+			func(b world.Backlog) bool { return b.Obstacle == p.Obstacle })
+		if i < 0 {
+			i, backlogs = len(backlogs), append(backlogs, world.Backlog{Obstacle: p.Obstacle})
+		}
+		backlogs[i].Records += n
+		backlogs[i].Partitions = append(backlogs[i].Partitions, p.Source.TP)
+	}
+	say := func(key string, args ...any) string {
+		return w.say(key, append(args, "source", cluster.Letter(m.Source),
+			"target", cluster.Letter(m.Target))...)
+	}
+	for _, b := range backlogs {
+		c := cost{text: say("cost.uncopied", "n", w.real(b.Records),
+			"parts", w.partitions(b.Partitions))}
+		if b.Obstacle.Reason != "" {
+			c.cause = w.say("cost.holds", "cause", w.obstacleName(b.Obstacle))
+		}
+		list = append(list, c)
+	}
+	if m.StrandedInTarget > 0 {
+		list = append(list, cost{text: say("cost.left", "n", w.real(m.StrandedInTarget)),
+			cause: say("outcome.no-way-back")})
+	}
+	for _, group := range m.Uncounted {
+		list = append(list, cost{text: say("outcome.uncounted", "group", group)})
+	}
+	return list
+}
+
+// delay is the waits of one client behind one obstacle. Its Wait is the longest of them.
+type delay struct {
+	world.Wait
+	// partitions are those that have waited together with the longest.
+	partitions []api.TP
+	hasOthers  bool
+}
+
+func length(w world.Wait) api.Span { return api.Span(w.To - w.From) }
+
+func (w Words) delays() (list []delay) {
+	waits := w.World.Waits()
+	slices.SortStableFunc(waits, func(a, b world.Wait) int {
+		return cmp.Compare(length(b), length(a))
+	})
+	for _, wait := range waits {
+		i := slices.IndexFunc(list, func(d delay) bool {
+			return d.Client == wait.Client && d.Reads == wait.Reads && d.Obstacle == wait.Obstacle
+		})
+		switch {
+		case i < 0:
+			list = append(list, delay{Wait: wait, partitions: []api.TP{wait.TP}})
+		case wait.From <= list[i].From.Add(api.Second) && list[i].To <= wait.To.Add(api.Second):
+			list[i].partitions = append(list[i].partitions, wait.TP)
+		default:
+			list[i].hasOthers = true
+		}
+	}
+	return list
+}
+
+// Delays lists the longest times for which an obstacle has held a client up, in the order of their
+// beginnings. Each has a sentence and its cause.
+func Delays(w Words) iter.Seq2[string, string] {
+	const listedMax = 4
+	return func(yield func(wait, cause string) bool) {
+		list := w.delays()
+		list = list[:min(len(list), listedMax)]
+		slices.SortStableFunc(list, func(a, b delay) int { return cmp.Compare(a.From, b.From) })
+		for _, d := range list {
+			key := "cost.write-wait"
+			if d.Reads {
+				key = "cost.read-wait"
+			}
+			slices.SortFunc(d.partitions, api.TP.Compare)
+			text := w.say(key, "client", d.Client, "parts", w.partitions(d.partitions),
+				"time", w.seconds(int64((length(d.Wait)+api.Second/2)/api.Second)),
+				"clock", w.clock(d.From))
+			if d.hasOthers {
+				text += " " + w.say("cost.other-waits")
+			}
+			if !yield(text, w.obstacle(d.Obstacle)) {
 				return
 			}
 		}

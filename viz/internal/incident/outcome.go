@@ -246,9 +246,13 @@ func (w Words) stalled(key string, s *world.Stall) string {
 }
 
 func (w Words) obstacle(o world.Obstacle) string {
-	return w.say("outcome.because", "cause", w.say("obstacle."+string(o.Reason),
+	return w.say("outcome.because", "cause", w.obstacleName(o))
+}
+
+func (w Words) obstacleName(o world.Obstacle) string {
+	return w.say("obstacle."+string(o.Reason),
 		"broker", int64(o.Broker.Local()), "client", o.Client, "n", o.Value,
-		"setting", o.Config+"="+strconv.FormatInt(o.Value, 10)))
+		"setting", o.Config+"="+strconv.FormatInt(o.Value, 10))
 }
 
 // real converts simulated records to those that they stand for.

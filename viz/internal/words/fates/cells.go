@@ -2,10 +2,12 @@ package fates
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/internal/model/fate"
@@ -22,11 +24,53 @@ func (w Words) answer(line fate.Line, namesSenders bool) (c fateview.Cell) {
 	default:
 		c.Text = w.say("fate.told-" + string(a.Told))
 	}
+	if line[0].Answer.Code == errcode.InvalidTimestamp {
+		c.Note = joined(c.Note, w.skew(line[0].SkewMS))
+	}
+	c.Note = joined(c.Note, w.retries(line[0].Journey))
 	if namesSenders {
 		c.Note = joined(strings.Join(w.senders(line), ", "), c.Note)
 	}
 	return c
 }
+
+// retries is empty for a record that one request has carried.
+func (w Words) retries(j fate.Journey) string {
+	if j.Requests < 2 {
+		return ""
+	}
+	text := w.say("fate.sent-times", "n", j.Requests)
+	if j.Requests == 2 {
+		text = w.say("fate.sent-twice")
+	}
+	if j.Appends == 1 {
+		text = w.say("fate.written-once", "sent", text)
+	}
+	if j.RetriedAfter != errcode.None {
+		text = joined(text, w.say("fate.retried", "error", j.RetriedAfter.String()))
+	}
+	return text
+}
+
+// skew is empty for a timestamp that is the time of its call.
+func (w Words) skew(ms int64) string {
+	const longestMS = math.MaxInt64 / int64(api.Millisecond)
+	length := max(ms, -ms)
+	if length < longestMS {
+		length = coarse(api.Span(length) * api.Millisecond)
+	}
+	switch {
+	case ms < 0:
+		return w.say("fate.skew-old", "time", length)
+	case ms > 0:
+		return w.say("fate.skew-ahead", "time", length)
+	}
+	return ""
+}
+
+// timedReasons are the reasons of a cell that compare a timestamp with the clock.
+var timedReasons = []string{why.RetentionMs.Key(), why.TotalRetentionMs.Key(),
+	why.LocalRetentionMs.Key(), "awaits-check", "partly-expired", "behind-younger", "from-future"}
 
 // inLog names the writes that a log has, or else the last removal.
 func (w Words) inLog(l *fate.Log, line fate.Line) (c fateview.Cell) {
@@ -78,6 +122,9 @@ func (w Words) Cell(c *fate.Cell) (said fateview.Cell) {
 	default:
 		said.Note, said.Tone = w.say("fate."+string(c.State)), fateview.Warn
 	}
+	if c.State == fate.Aborted && c.AbortedBy != "" {
+		said.Note = w.say("fate.aborted-by-" + c.AbortedBy)
+	}
 	if c.IsRemote {
 		said.Note = joined(said.Note, w.say("fate.remote"))
 	}
@@ -106,7 +153,11 @@ func (w Words) reason(prefix string, c *fate.Cell) string {
 	if !w.Texts.Has(prefix + c.Reason()) {
 		return c.Reason()
 	}
-	return w.say(prefix+c.Reason(), "successor", successor)
+	text := w.say(prefix+c.Reason(), "successor", successor)
+	if slices.Contains(timedReasons, c.Reason()) {
+		text = joined(text, w.skew(c.SkewMS))
+	}
+	return text
 }
 
 func (w Words) removal(c *fate.Cell) fateview.Cell {
@@ -137,7 +188,11 @@ func (w Words) reading(s *fate.Section, r *fate.Reader, row *fate.Row) fateview.
 	case times == 0 && row.Step == 0:
 		return fateview.Cell{Text: "?", Tone: fateview.Gone}
 	case times == 0:
-		return fateview.Cell{Text: "–", Tone: fateview.Gone}
+		c = fateview.Cell{Text: "–", Tone: fateview.Gone}
+		if pass := s.Passed(r, row); pass != "" {
+			c.Note = w.say("fate.passed-" + string(pass))
+		}
+		return c
 	case times > 1:
 		c.Text, c.Tone = w.say("fate.read-times", "n", times), fateview.Warn
 	}

@@ -2,14 +2,13 @@ package fates
 
 import (
 	"slices"
-	"strings"
 
-	"highwater/core/errcode"
+	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/mirrormaker"
-	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/model/fate"
+	"highwater/viz/cluster"
 	"highwater/viz/internal/fateview"
 	"highwater/viz/internal/incident"
 	"highwater/viz/internal/words/damage"
@@ -17,20 +16,22 @@ import (
 	"highwater/viz/story"
 )
 
-// Findings has some groups of damage, the conflicts between logs, what else the outcome counts, and
-// the errors. A cause is given only if the core has found one.
+// Findings says what has happened to records, the gravest first: some groups of damage, the
+// conflicts between logs, the errors, and what only explains a cell. The waits come last. A cause
+// is given only if the run has recorded one.
 func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes []fateview.Note) {
 	for _, group := range harms {
 		summary, cause := damage.Worst(w.Texts, w.Lang, w.World, group)
 		notes = append(notes, fateview.Note{Text: summary, Detail: cause, Tone: fateview.Bad})
 	}
+	notes = append(notes, w.staleValues()...)
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
 			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,
 				Detail: w.dirtyCopier(c)})
 		}
 	}
-	notes = append(notes, w.staleTables()...)
+	notes = slices.Concat(notes, w.staleTables(), w.abortedInputs(), w.abandoned(sections))
 	if stray := w.StrayTombstones(sections); stray != nil {
 		notes = append(notes, w.strayTombstones(stray))
 	} else if moved := w.MovedKeys(); moved != nil {
@@ -40,18 +41,140 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 		notes = append(notes,
 			fateview.Note{Text: w.say("fate.timed-out", "n", w.TimedOut), Tone: fateview.Warn})
 	}
-	for cost, cause := range incident.Costs(
-		incident.Words{Texts: w.Texts, Lang: w.Lang, World: w.World}) {
+	for cost, cause := range incident.Costs(w.incident()) {
 		notes = append(notes, fateview.Note{Text: cost, Detail: cause, Tone: fateview.Warn})
 	}
-	for _, e := range w.Errors {
-		next := w.failure(e)
-		if slices.ContainsFunc(notes, func(n fateview.Note) bool {
-			return n.Detail == next.Detail
-		}) {
-			next.Detail = ""
+	notes = slices.Concat(notes, w.uncommitted(sections), w.failures(), w.failedUploads(),
+		w.recognisedRetries(sections), w.stableStarts())
+	for wait, cause := range incident.Delays(w.incident()) {
+		notes = append(notes, fateview.Note{Text: wait, Detail: cause})
+	}
+	return notes
+}
+
+func (w Words) incident() incident.Words {
+	return incident.Words{Texts: w.Texts, Lang: w.Lang, World: w.World}
+}
+
+// named names the first of some records, and counts the others.
+func (w Words) named(rows []*fate.Row) string {
+	if len(rows) == 1 {
+		return Name(&rows[0].Record)
+	}
+	return w.say("turn.records-more", "list", Name(&rows[0].Record), "n", len(rows)-1)
+}
+
+// place names a partition, with its cluster if there are several.
+func (w Words) place(at fate.Place) string {
+	name := code(w.World.PartName(at.Topic, at.Partition))
+	if len(w.World.Clusters) == 1 {
+		return name
+	}
+	return w.say("damage.in-cluster", "name", name, "letter", cluster.Letter(at.Cluster))
+}
+
+// staleValues has one note for each partition in which a key ends with its older value.
+func (w Words) staleValues() (notes []fateview.Note) {
+	for rest := slices.Clone(w.StaleValues); len(rest) > 0; {
+		first, count := rest[0], len(rest)
+		rest = slices.DeleteFunc(rest,
+			func(s fate.StaleValue) bool { return s.Place == first.Place })
+		note := fateview.Note{Tone: fateview.Bad,
+			Text: w.say("fate.stale", "key", code(Label(first.Older.Key)),
+				"part", w.place(first.Place), "record", Name(&first.Older.Record),
+				"offset", first.Offset, "later", Name(&first.Newer.Record))}
+		if others := count - len(rest) - 1; others > 0 {
+			note.Text += " " + w.say("fate.moved-more", "n", others)
 		}
-		notes = append(notes, next)
+		notes = append(notes, note)
+	}
+	return notes
+}
+
+func (w Words) abortedInputs() (notes []fateview.Note) {
+	for _, input := range w.AbortedInputs {
+		notes = append(notes, fateview.Note{Tone: fateview.Bad,
+			Text: w.say("fate.aborted-input", "group", input.Group, "records", w.named(input.Rows),
+				"part", w.place(input.Place), "n", min(len(input.Rows), 2)),
+			Detail: w.say("fate.aborted-input-rule")})
+	}
+	return notes
+}
+
+// abandoned names the records that have ended with their producer's process.
+func (w Words) abandoned(sections []fate.Section) []fateview.Note {
+	var rows []*fate.Row
+	for _, s := range sections {
+		for _, row := range slices.Concat(s.Lines...) {
+			if row.Answer.Told == fate.Abandoned && row.Offset < 0 {
+				rows = append(rows, row)
+			}
+		}
+	}
+	if rows == nil {
+		return nil
+	}
+	return []fateview.Note{{Tone: fateview.Warn,
+		Text: w.say("fate.abandoned", "records", w.named(rows), "n", min(len(rows), 2))}}
+}
+
+// uncommitted names the acknowledged records that an obstacle keeps above a high watermark.
+func (w Words) uncommitted(sections []fate.Section) (notes []fateview.Note) {
+	isUncommitted := func(c fate.Cell) bool { return c.State == fate.Uncommitted }
+	for _, s := range sections {
+		for _, l := range s.Logs {
+			obstacle := w.World.CommitObstacle(l.Cluster, l.TP)
+			if l.Leader == 0 || obstacle.Reason == "" {
+				continue
+			}
+			rows := slices.DeleteFunc(slices.Concat(s.Lines...), func(row *fate.Row) bool {
+				isSent := row.Answer.Told == fate.OK || row.Answer.Told == fate.Unacknowledged
+				return !isSent || !slices.ContainsFunc(l.Cells(row), isUncommitted)
+			})
+			if len(rows) > 0 {
+				notes = append(notes, fateview.Note{Tone: fateview.Warn,
+					Text: w.say("fate.unreadable", "records", w.named(rows),
+						"part", w.place(l.Place), "n", min(len(rows), 2)),
+					Detail: w.incident().Because(obstacle)})
+			}
+		}
+	}
+	return notes
+}
+
+func (w Words) failedUploads() (notes []fateview.Note) {
+	for _, e := range w.FailedUploads {
+		at := fate.Place{Cluster: e.Node.Cluster(), TP: api.TP{Topic: e.Topic, Partition: e.Part}}
+		notes = append(notes, fateview.Note{Tone: fateview.Warn,
+			Text:   w.say("fate.failed-upload", "part", w.place(at), "offset", e.From),
+			Detail: w.say("fate.failed-upload-rule")})
+	}
+	return notes
+}
+
+// recognisedRetries names the records that idempotence has kept from being written again.
+func (w Words) recognisedRetries(sections []fate.Section) []fateview.Note {
+	var rows []*fate.Row
+	for _, s := range sections {
+		for _, row := range slices.Concat(s.Lines...) {
+			if row.Journey.WasRecognised && row.Journey.Appends == 1 {
+				rows = append(rows, row)
+			}
+		}
+	}
+	if rows == nil {
+		return nil
+	}
+	return []fateview.Note{{Detail: w.say("fate.recognised-rule"),
+		Text: w.say("fate.recognised", "records", w.named(rows), "n", min(len(rows), 2))}}
+}
+
+func (w Words) stableStarts() (notes []fateview.Note) {
+	for _, e := range w.StableStarts {
+		at := fate.Place{Cluster: e.Peer.Cluster(), TP: api.TP{Topic: e.Topic, Partition: e.Part}}
+		notes = append(notes, fateview.Note{Detail: w.say("fate.stable-start-rule"),
+			Text: w.say("fate.stable-start", "client", w.World.Name(e.Node), "part", w.place(at),
+				"offset", e.To)})
 	}
 	return notes
 }
@@ -74,6 +197,10 @@ func (w Words) movedKeys(moved []fate.MovedKey) fateview.Note {
 		Text: w.say("fate.moved", "record", Name(&first.Record), "later", Name(&later.Record),
 			"part", w.World.PartName(first.Partition.Topic, first.Partition.Index),
 			"other", w.World.PartName(later.Partition.Topic, later.Partition.Index))}
+	if first.Partitions != later.Partitions && first.Partitions > 0 {
+		note.Detail = w.say("fate.moved-count", "n", first.Partitions, "later", later.Partitions) +
+			" " + note.Detail
+	}
 	if len(moved) > 1 {
 		note.Text += " " + w.say("fate.moved-more", "n", len(moved)-1)
 	}
@@ -99,10 +226,7 @@ func (w Words) staleTables() (notes []fateview.Note) {
 }
 
 func (w Words) conflict(c fate.Conflict) string {
-	records := Name(&c.Rows[0].Record)
-	if len(c.Rows) > 1 {
-		records = w.say("turn.records-more", "list", records, "n", len(c.Rows)-1)
-	}
+	records := w.named(c.Rows)
 	if c.Aborting == nil {
 		return events.Capital(w.say("fate.conflict-missed", "records", records,
 			"log", w.LogName(c.Giving), "n", w.Number(c.Giving)))
@@ -123,39 +247,14 @@ func (w Words) dirtyCopier(c fate.Conflict) string {
 	return ""
 }
 
-func (w Words) failure(failed fate.Error) fateview.Note {
-	e, n := failed.Event, fateview.Note{Tone: fateview.Warn}
-	args := story.LocalArgs(w.Texts, w.Lang, w.World, e)
-	if key := "fate.error-" + e.Kind.String(); w.Texts.Has(key) &&
-		(e.Kind != event.Refused || e.Node.IsClient()) {
-		n.Text = events.Capital(w.say(key,
-			append([]any{"error", fate.ErrorName(e.Code, e.Why), "n", failed.Count}, args...)...))
-	} else {
-		n.Text = story.Sentence(w.Texts, w.Lang, w.World, e)
-	}
-	if failed.Count > 1 && e.Kind != event.SendDone {
-		n.Text += " " + w.say("fate.error-times", "n", failed.Count)
-	}
-	if failed.Command != "" {
-		n.Text = code(strings.ReplaceAll(failed.Command, "`", "'")) + ": " + n.Text
-	}
-	if cause := failed.Cause; cause.Why != why.None {
-		n.Detail = w.why(cause)
-	} else if e.Why != why.None {
-		n.Detail = w.why(e)
-	}
-	if failed.LastAttempt != errcode.None {
-		n.Text += " " + w.say("fate.error-last-attempt", "error", failed.LastAttempt.String())
-	}
-	if failed.Cause.Why == why.TxnNotVerified && e.Code == errcode.InvalidProducerEpoch {
-		n.Detail = w.say("fate.error-fenced")
-	}
-	return n
-}
-
+// why words an event's reason. A reason whose general text lists several cases, or says what may
+// follow, has another one here.
 func (w Words) why(e event.Event) string {
-	text, _ := story.Sourced(w.say("why."+e.Why.Key(),
-		story.LocalArgs(w.Texts, w.Lang, w.World, e)...))
+	key := "fate.why-" + e.Why.Key()
+	if !w.Texts.Has(key) {
+		key = "why." + e.Why.Key()
+	}
+	text, _ := story.Sourced(w.say(key, story.LocalArgs(w.Texts, w.Lang, w.World, e)...))
 	return text
 }
 
@@ -169,6 +268,15 @@ func (w Words) Differences(deciding []fate.Default) (notes []fateview.Note) {
 	for _, e := range w.Warnings {
 		notes = append(notes, fateview.Note{Tone: fateview.Warn,
 			Text: code(e.Group) + ": " + w.why(e)})
+	}
+	return notes
+}
+
+// ShortcutNotes name the simplifications that the history has run into.
+func (w Words) ShortcutNotes() (notes []fateview.Note) {
+	for _, s := range w.Shortcuts {
+		notes = append(notes, fateview.Note{Text: w.say("fate.shortcut"),
+			Detail: w.say("fate.shortcut-" + string(s))})
 	}
 	return notes
 }

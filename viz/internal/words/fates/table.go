@@ -126,9 +126,24 @@ func (w Words) head(s *fate.Section, senders []string) []fateview.Cell {
 		} else if slices.ContainsFunc(s.Readers, readsCommitted) {
 			note = joined(note, code("read_uncommitted"))
 		}
-		head = append(head, fateview.Cell{Text: code(w.World.Name(r.Client)), Note: note})
+		head = append(head, fateview.Cell{Text: code(w.World.Name(r.Client)),
+			Note: joined(note, w.idleness(r.Client))})
 	}
 	return head
+}
+
+// idleness says why a member does not poll at the end. It is empty for any other consumer.
+func (w Words) idleness(client api.NodeID) string {
+	switch m := w.World.MemberByID(client); {
+	case m == nil:
+	case !m.Running:
+		return w.say("fate.not-running")
+	case m.Hung:
+		return w.say("fate.hung")
+	case m.Paused:
+		return w.say("fate.paused")
+	}
+	return ""
 }
 
 // LogName names the brokers of a column, or their cluster.
@@ -205,9 +220,12 @@ func (w Words) records(line fate.Line) fateview.Cell {
 	if row.LacksKey {
 		c.Note = joined(c.Note, w.say("fate.no-key"))
 	}
+	if len(line) == 1 && row.Journey.Repeats {
+		c.Note = joined(c.Note, w.say("fate.repeats"))
+	}
 	for _, harm := range row.Harms {
 		if harm != "reread" { // a consumer's cell says that
-			c.Note, c.Tone = joined(c.Note, w.say("steps.harm-"+harm)), fateview.Bad
+			c.Note, c.Tone = joined(c.Note, w.say("fate.harm-"+harm)), fateview.Bad
 		}
 	}
 	return c

@@ -109,7 +109,8 @@ func (f *Fates) Notes(lang i18n.Lang) (findings, differences []fateview.Note) {
 			differences[i].Link.Line = fmt.Sprint("steps default=", i+1)
 		}
 	}
-	return w.Findings(damage.Groups(f.World.Damage()), f.Sections), differences
+	return w.Findings(damage.Groups(f.World.Damage()), f.Sections),
+		append(differences, w.ShortcutNotes()...)
 }
 
 // View is the table in words. It must not be changed.
@@ -117,16 +118,18 @@ func (f *Fates) View(lang i18n.Lang) *fateview.Table {
 	if f.views[lang] == nil {
 		findings, differences := f.Notes(lang)
 		f.views[lang] = f.words(lang).View(f.Sections)
-		f.views[lang].Notes = slices.Concat(differences, findings)
+		// What makes the whole table another than Kafka's comes first, and a mere shortcut last.
+		first := max(len(differences)-len(f.Shortcuts), 0)
+		f.views[lang].Notes = slices.Concat(differences[:first], findings, differences[first:])
 	}
 	return f.views[lang]
 }
 
 // WithDefault is the history's text with one of the Defaults, counted from 1, in the lines that
-// take it. It is empty if there is no such default, or no such line.
+// take it. It is empty if there is no such default or line, or if that text would be refused.
 func (f *Fates) WithDefault(n int) string {
 	l := f.run.Lesson
-	if l.History == nil || n < 1 || n > len(f.Defaults) {
+	if l.History == nil || n < 1 || n > len(f.Defaults) || f.Defaults[n-1].IsRefused {
 		return ""
 	}
 	lines := strings.Split(l.History.Text, "\n")
