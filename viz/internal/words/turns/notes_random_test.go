@@ -1,0 +1,493 @@
+package turns_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/api"
+	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/trace"
+	"highwater/core/why"
+	"highwater/core/world"
+	"highwater/internal/base/markup"
+	"highwater/internal/model/fate"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/fateview"
+	"highwater/viz/internal/words/turns"
+)
+
+// The property reads the notes as a reader does: from their English words. It holds each claim
+// against the cells and the raw events, and knows nothing of the audit or of the notes' own facts.
+
+// A setting is the commands that a kind of history begins with, and those that it draws from.
+type setting struct{ name, start, moves string }
+
+const commonMoves = "drop-response p|restart p|crash c|close c|restart c|restart c|" +
+	"txn x commit;txn x begin|txn x abort;txn x begin|txn x offsets of=c|txn y init|" +
+	"restart x;txn x init;txn x begin"
+
+var settings = []setting{
+	{name: "groups",
+		start: "cluster brokers=3 log.retention.check.interval.ms=20000;topic t replicas=3 " +
+			"segment.ms=5000 min.insync.replicas=2 retention.ms=60000",
+		moves: "kill B|stop B|stop B|start b1;start b2;start b3|start b1;start b2;start b3|" +
+			"suspend B|resume b1;resume b2;resume b3|elect t unclean|cut p B|heal p B"},
+	{name: "transactions", start: "cluster;topic t max.message.bytes=500",
+		moves: "send x t key=big size=900 count=1|txn x offsets of=c;txn x abort;txn x begin|" +
+			"txn x offsets of=c;txn x commit;txn x begin|wait 70s"},
+	{name: "tiers",
+		start: "cluster remote.log.storage.system.enable=true " +
+			"log.retention.check.interval.ms=10000;" +
+			"topic t remote.storage.enable=true local.retention.ms=10000 segment.ms=5000",
+		moves: "store fails|store fails|store works|store works latency=2s|wait 2min|wait 2min|" +
+			"poll c rewind|close c;wait 3min"},
+	{name: "MirrorMaker",
+		start: "cluster;cluster;topic t;mirrormaker m from=1 on=2 topics=(t) SYNC",
+		moves: "crash m|restart m|restart m|network cut 1 2|network heal 1 2|wait 11min|" +
+			"close c;consumer d A.t on=2 group.id=g RESET|" +
+			"close c;consumer d A.t on=2 group.id=g RESET"},
+	{name: "mirror",
+		start: "cluster mirror.version=1;cluster mirror.version=1;topic t;" +
+			"mirror m start from=1 on=2 topics=(t)",
+		moves: "network cut 1 2|network heal 1 2|mirror m stop topics=(t)|wait 70s|" +
+			"close c;consumer d t on=2 group.id=g RESET|" +
+			"close c;consumer d t on=2 group.id=g RESET"},
+}
+
+// draw keeps the commands that are accepted. Every value is a serial number.
+func (s setting) draw(seed uint64) string {
+	const rounds = 10
+	random, p := rand.New(rand.NewPCG(seed, 1)), trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
+	one := func(list string) string {
+		choices := strings.Split(list, "|")
+		return choices[random.IntN(len(choices))]
+	}
+	var accepted []string
+	do := func(commands string) {
+		commands = strings.NewReplacer(" B", " "+one("b1|b2|b3"),
+			"SYNC", "sync.group.offsets.enabled="+one("true|true|false"),
+			"RESET", "auto.offset.reset="+one("earliest|earliest|latest")).Replace(commands)
+		for command := range strings.SplitSeq(commands, ";") {
+			if p.Do(command, trace.StepsMax) == nil {
+				accepted = append(accepted, command)
+			}
+		}
+	}
+	do(s.start + ";producer p " + one("acks=all|acks=1|enable.idempotence=false") +
+		" request.timeout.ms=5000 delivery.timeout.ms=20000" +
+		";producer x transactional.id=x;producer y transactional.id=x;txn x init;txn x begin" +
+		";consumer c t group.id=g RESET group.protocol=" + one("classic|consumer") +
+		one("| isolation.level=read_committed") + one("|| enable.auto.commit=false") +
+		one("||| processing=6s max.poll.interval.ms=10000"))
+	for i := range rounds {
+		do(fmt.Sprintf("send %s t records=(%s=v%d)", one("p|p|x"), one("a|b"), i))
+		do(one(commonMoves))
+		do(one(s.moves))
+		do("wait " + one("2ms|1s|8s|25s"))
+	}
+	return strings.Join(accepted, "; ")
+}
+
+type timedEvent struct {
+	event.Event
+	at api.Time
+}
+
+// evidence is what one history offers against its notes.
+type evidence struct {
+	*testing.T
+	commands string
+	world    *world.World
+	events   []timedEvent
+	table    *turns.Fates
+}
+
+func gather(t *testing.T, commands string) *evidence {
+	r, steps := history(t, commands)
+	v := &evidence{T: t, commands: commands, world: r.World(steps.Last),
+		table: turns.ReadFates(texts(t), r, steps, nil)}
+	r.Timeline.Observe(1, steps.Last, nil, func(h trace.Happening, _ *world.World) bool {
+		for _, e := range h.Events {
+			v.events = append(v.events, timedEvent{Event: e, at: h.At})
+		}
+		return true
+	})
+	return v
+}
+
+func (v *evidence) count(matches func(timedEvent) bool) (n int) {
+	for _, e := range v.events {
+		if matches(e) {
+			n++
+		}
+	}
+	return n
+}
+
+func (v *evidence) has(kind event.Kind, reasons ...why.Why) bool {
+	return v.count(func(e timedEvent) bool {
+		return e.Kind == kind && (reasons == nil || slices.Contains(reasons, e.Why))
+	}) > 0
+}
+
+// fateOf sums a record's cells up.
+type fateOf struct {
+	*fate.Row
+	reads, mostWrites int
+	states            map[int][]fate.State // by cluster
+	offsets           []int64
+}
+
+func (v *evidence) fates() (list []fateOf) {
+	for _, s := range v.table.Sections {
+		for _, row := range slices.Concat(s.Lines...) {
+			f := fateOf{Row: row, states: map[int][]fate.State{}}
+			for _, r := range s.Readers {
+				f.reads += r.Times(row)
+			}
+			for _, l := range s.Logs {
+				f.mostWrites = max(f.mostWrites, len(l.Cells(row)))
+				for _, c := range l.Cells(row) {
+					f.states[l.Cluster] = append(f.states[l.Cluster], c.State)
+					f.offsets = append(f.offsets, c.Offset)
+				}
+			}
+			list = append(list, f)
+		}
+	}
+	return list
+}
+
+func (f fateOf) is(state fate.State) bool {
+	return slices.Contains(f.states[0], state) || slices.Contains(f.states[1], state)
+}
+
+var recordName = regexp.MustCompile(`\b[ab]=v\d+`)
+
+func (v *evidence) named(text string) (list []fateOf) {
+	all := v.fates()
+	for _, name := range recordName.FindAllString(text, -1) {
+		i := slices.IndexFunc(all, func(f fateOf) bool { return f.Text() == name })
+		require.GreaterOrEqual(v, i, 0, "the table has no %s", name)
+		list = append(list, all[i])
+	}
+	return list
+}
+
+// each checks the records that a note names, and that at least as many as it counts are like them.
+func (v *evidence) each(text, count string, holds func(fateOf) bool) {
+	for _, f := range v.named(text) {
+		assert.True(v, holds(f), "%s in: %s", f.Text(), text)
+	}
+	var writes int
+	for _, f := range v.fates() {
+		if holds(f) {
+			writes += max(f.mostWrites, 1)
+		}
+	}
+	assert.LessOrEqual(v, number(count), writes, text)
+}
+
+func number(text string) int {
+	n, _ := strconv.Atoi(text) // an absent count is 0
+	return n
+}
+
+// seconds reads "1 min 5 s" or "1:05".
+func seconds(text string) (span api.Span) {
+	if strings.Contains(text, ":") {
+		for part := range strings.SplitSeq(text, ":") {
+			span = 60*span + api.Span(number(part))*api.Second
+		}
+		return span
+	}
+	units := map[string]api.Span{"h": api.Hour, "min": api.Minute, "s": api.Second}
+	for words := strings.Fields(text); len(words) > 1; words = words[2:] {
+		span += api.Span(number(words[0])) * units[words[1]]
+	}
+	return span
+}
+
+// checkWait wants no progress within a wait, apart from its first and last moments.
+func (v *evidence) checkWait(length, from string, isProgress func(timedEvent) bool) {
+	const precision = 2 * api.Second
+	start := api.Start.Add(seconds(from))
+	end := start.Add(seconds(length))
+	assert.LessOrEqual(v, end, v.world.Now.Add(precision))
+	assert.Zero(v, v.count(func(e timedEvent) bool {
+		return start.Add(precision) < e.at && e.at.Add(precision) < end && isProgress(e)
+	}), "progress in the wait from %s", from)
+}
+
+func (v *evidence) rereads() (n int) {
+	for _, f := range v.fates() {
+		n += max(f.reads-1, 0)
+	}
+	return n
+}
+
+// A claim checks the first sentence of the notes that its pattern matches.
+var claims = map[string]func(v *evidence, text string, m []string){
+	`^(\d+) acknowledged records? of .* lost`: func(v *evidence, text string, m []string) {
+		v.each(text, m[1], func(f fateOf) bool {
+			return f.Answer.Told == fate.OK && (f.is(fate.Removed) || f.is(fate.Never))
+		})
+	},
+	`has (\d+) duplicates?:`: func(v *evidence, text string, m []string) {
+		v.each(text, m[1], func(f fateOf) bool { return f.mostWrites > 1 })
+	},
+	`^(\d+) records? of .* out of order`: func(v *evidence, text string, m []string) {
+		v.each(text, m[1], func(f fateOf) bool {
+			return slices.ContainsFunc(v.fates(), func(later fateOf) bool {
+				return later.At >= f.At && later.Row != f.Row && later.Offset >= 0 &&
+					later.Offset < slices.Max(f.offsets)
+			})
+		})
+	},
+	`^Group g skipped (\d+) record`: func(v *evidence, text string, m []string) {
+		isSlow := strings.Contains(v.commands, "processing=") // it can skip what it has fetched
+		hidesAborted := strings.Contains(v.commands, "read_committed") && len(v.world.Clusters) == 1
+		v.each(text, m[1], func(f fateOf) bool {
+			isHidden := hidesAborted && f.is(fate.Aborted)
+			return f.Offset >= 0 && !isHidden && (isSlow || f.reads < f.mostWrites ||
+				len(v.world.Clusters) > 1)
+		})
+	},
+	`^Group g read (\d+) records? of .* again`: func(v *evidence, text string, m []string) {
+		v.each(text, m[1], func(f fateOf) bool { return f.reads > 1 })
+	},
+	`^Group g made (\d+) repeated reads`: func(v *evidence, text string, m []string) {
+		v.each(text, "", func(f fateOf) bool { return f.reads > 1 })
+		assert.LessOrEqual(v, number(m[1]), v.rereads(), text)
+	},
+	`are blocked for|is blocked for`: func(v *evidence, text string, _ []string) {
+		v.each(text, "", func(f fateOf) bool { return f.is(fate.Undecided) || f.is(fate.Aborted) })
+	},
+	`^The last value of .* at offset (\d+) follows`: func(v *evidence, text string, m []string) {
+		older, newer := v.named(text)[0], v.named(text)[1]
+		assert.Less(v, number(older.Value[1:]), number(newer.Value[1:]))
+		assert.Contains(v, older.offsets, int64(number(m[1])))
+		assert.Less(v, slices.Min(newer.offsets), int64(number(m[1])))
+	},
+	`^One transaction has two outcomes`: func(v *evidence, text string, _ []string) {
+		v.each(text, "", func(f fateOf) bool { return f.is(fate.Aborted) && f.is(fate.Readable) })
+	},
+	`^Group g read .* was to commit that offset`: func(v *evidence, text string, _ []string) {
+		v.each(text, "", func(f fateOf) bool { return f.reads > 0 })
+		assert.Contains(v, v.commands, "txn x offsets")
+	},
+	`^The coordinator aborted (\d+) transaction`: func(v *evidence, _ string, m []string) {
+		assert.Equal(v, number(m[1]), v.count(func(e timedEvent) bool {
+			return e.Kind == event.TxnState && e.Why == why.TxnTimedOut
+		}))
+	},
+	`^(\d+) records? w.* deleted before a group`: func(v *evidence, text string, m []string) {
+		v.each(text, m[1], func(f fateOf) bool { return f.is(fate.Removed) })
+	},
+	`^A producer’s process ended`: func(v *evidence, text string, _ []string) {
+		v.each(text, "", func(f fateOf) bool {
+			return f.Answer.Told == fate.Abandoned && !f.is(fate.Readable) && !f.is(fate.Removed)
+		})
+	},
+	`^Unprocessed records pile up`: func(v *evidence, _ string, _ []string) {
+		assert.Contains(v, v.commands, "processing=")
+	},
+	`^(\d+) records? of .* not been copied to cluster B`: func(v *evidence, text string,
+		m []string) {
+		v.each(text, m[1], func(f fateOf) bool {
+			isCopied := slices.Contains(f.states[1], fate.Readable)
+			return f.Offset >= 0 && (f.mostWrites > 1 || !isCopied)
+		})
+	},
+	`^No consumer can read`: func(v *evidence, text string, _ []string) {
+		v.each(text, "", func(f fateOf) bool { return f.is(fate.Uncommitted) })
+	},
+	`producer (\w) got (\w+) for (\d+) send`: func(v *evidence, text string, m []string) {
+		v.each("", m[3], func(f fateOf) bool {
+			return v.world.Name(f.ID.Producer) == m[1] && f.Answer.Told == fate.Failed &&
+				fate.ErrorName(f.Answer.Code, f.Answer.Why) == m[2]
+		})
+		v.each(text, "",
+			func(f fateOf) bool { return f.Answer.Told == fate.Failed && f.Offset >= 0 })
+	},
+	`producer (\w) got (\w+) from \w+`: func(v *evidence, text string, m []string) {
+		assert.Positive(v, v.count(func(e timedEvent) bool {
+			return e.Kind == event.TxnCallDone && v.world.Name(e.Node) == m[1] &&
+				fate.ErrorName(e.Code, e.Why) == m[2]
+		}), text)
+	},
+	`[Cc]onsumer (\w) got (\w+)`: func(v *evidence, text string, m []string) {
+		assert.Positive(v, v.count(func(e timedEvent) bool {
+			return v.world.Name(e.Node) == m[1] && fate.ErrorName(e.Code, e.Why) == m[2]
+		}), text)
+	},
+	`^(elect|mirror): `: func(v *evidence, _ string, m []string) {
+		assert.Contains(v, v.commands, m[1]+" ")
+		assert.True(v, v.has(event.Refused))
+	},
+	`^Remote storage was failing .* at offset (\d+)`: func(v *evidence, text string, m []string) {
+		assert.Positive(v, v.count(func(e timedEvent) bool {
+			return e.Kind == event.RemoteFailed && e.From == int64(number(m[1]))
+		}), text)
+	},
+	`sent again, and written only once`: func(v *evidence, text string, _ []string) {
+		v.each(text, "", func(f fateOf) bool {
+			return v.count(func(e timedEvent) bool {
+				return e.Kind == event.Duplicate && e.From <= f.Offset && f.Offset <= e.To
+			}) > 0
+		})
+	},
+	`^(\w) started at offset (\d+)`: func(v *evidence, text string, m []string) {
+		assert.Positive(v, v.count(func(e timedEvent) bool {
+			return e.Kind == event.PositionReset && v.world.Name(e.Node) == m[1] &&
+				e.To == int64(number(m[2]))
+		}), text)
+	},
+	`^Producer (\w) waited about (.+) to write to .*, from (\S+) on`: func(v *evidence, _ string,
+		m []string) {
+		v.checkWait(m[2], m[3], func(e timedEvent) bool {
+			return e.Kind == event.SendDone && e.Code == errcode.None &&
+				v.world.Name(e.Node) == m[1]
+		})
+	},
+	`^Group g could not read on in (\S+) for about (.+), from (\S+) on`: func(v *evidence, _ string,
+		m []string) {
+		v.checkWait(m[2], m[3], func(e timedEvent) bool {
+			return e.Kind == event.MemberFetched && e.A > e.B &&
+				v.world.PartName(e.Topic, e.Part) == m[1]
+		})
+	},
+}
+
+func commanded(words ...string) func(*evidence) bool {
+	return func(v *evidence) bool {
+		return slices.ContainsFunc(words,
+			func(w string) bool { return strings.Contains(v.commands, w) })
+	}
+}
+
+func happened(kind event.Kind, reasons ...why.Why) func(*evidence) bool {
+	return func(v *evidence) bool { return v.has(kind, reasons...) }
+}
+
+var brokerFault = commanded("kill", "stop b", "suspend")
+
+// causes has what the trace must show if a note's cause has some words. Every cause needs an entry.
+var causes = []struct {
+	words string
+	holds func(*evidence) bool
+}{
+	{`became the leader|had taken over|unclean election|a change of leader|the new leader`,
+		happened(event.LeaderChanged)},
+	{`the failover to cluster|the mirror is stopped`, commanded("mirror m stop")},
+	{`got no acknowledgement and retried|retried a batch`, happened(event.ClientRetry)},
+	{`recognised the retry`, happened(event.Duplicate)},
+	{`resumed from its stored offsets`, commanded("restart m")},
+	{`Retention deleted`, happened(event.LogStartMoved)},
+	{`position was no longer in the log|of range`,
+		happened(event.PositionReset, why.PositionOutOfRange)},
+	{`beyond the end of the log`, happened(event.PositionReset)},
+	{`had no (committed )?offset`, happened(event.PositionReset, why.NoCommittedOffset)},
+	{`crashed before`, happened(event.PollChanged, why.ConsumerCrashed)},
+	{`went silent, and is removed|no consumer of the group was polling`,
+		commanded("crash c", "restart c", "processing=")},
+	{`was closed before`, happened(event.PollChanged, why.ConsumerClosed)},
+	{`gave up the partition`, happened(event.PartitionRevoked)},
+	{`had not committed|ahead of what it had process`, happened(event.PartitionAssigned)},
+	{`lost its coordinator|not reach a group coordinator|lost that commit`, brokerFault},
+	{`over a batch|with an earlier batch|over each record|not called .?poll`,
+		commanded("processing=")},
+	{`seekToBeginning`, happened(event.PositionReset, why.ApplicationSeeked)},
+	{`had (already )?read them in cluster`, commanded("consumer d")},
+	{`sync.group.offsets.enabled=false`, commanded("offsets.enabled=false")},
+	{`had not found the group`, func(v *evidence) bool {
+		return !v.has(event.Translated) || strings.Contains(v.commands, "restart m")
+	}},
+	{`rounded it down`, happened(event.Synced)},
+	{`had translated its commit`, happened(event.Translated)},
+	{`and was not running|\(m\) is not running`, commanded("crash m")},
+	{`could not reach cluster|link between the clusters`, commanded("network cut")},
+	{`link between the client`, commanded("cut p")},
+	{`open transaction|transaction was open|An abort does not`, happened(event.TxnState)},
+	{`no running coordinator has it open`, commanded("kill", "stop b", "suspend", "network cut")},
+	{`unfinished transaction was committing`, commanded("txn x offsets")},
+	{`writes aborted records as ordinary`, commanded("mirrormaker")},
+	{`broker \d went silent|no broker left|no replica left|no leader`, brokerFault},
+	{`waiting for followers|a follower, broker`, brokerFault},
+	{`fewer in-sync replicas`, happened(event.ISRChanged)},
+	{`a request got no response`, commanded("drop-response", "suspend", "kill", "cut")},
+	{`which was failing|only once it is uploaded`, happened(event.StoreDown)},
+	{`longer than remote.fetch.max.wait.ms`, commanded("latency=2s")},
+	{`an eager rebalance|a cooperative rebalance`, happened(event.RebalanceStarted)},
+	{`a KIP-848 rebalance`, commanded("protocol=consumer", "consumer d")},
+	{`higher leader epoch|mirror partition is`, commanded("mirror m start")},
+	{`y had called initTransactions`, commanded("txn y init")},
+	{`(x|process) had called initTransactions`, commanded("restart x")},
+	{`had exceeded transaction.timeout.ms`, happened(event.TxnState, why.TxnTimedOut)},
+	{`within delivery.timeout.ms`, happened(event.ClientExpired)},
+	{`metadata did not arrive`, happened(event.SendDone, why.MaxBlockMetadata)},
+	{`exceeds max.message.bytes`, happened(event.Refused, why.BatchTooLarge)},
+	{`in an error state|can no longer be committed|cannot be committed|is fatal|is aborting`,
+		happened(event.ClientTxnState)},
+	{`itself rejects this call|call timed out|after max.block.ms`, happened(event.TxnCallDone)},
+}
+
+var guess = regexp.MustCompile(`\b(either|may|might|would|will|perhaps|probably)\b`)
+
+// check returns the patterns that it has used.
+func (v *evidence) check(note fateview.Note) (used []string) {
+	text := strings.Join(strings.Fields(markup.Plain(note.Text)), " ")
+	detail := strings.Join(strings.Fields(markup.Plain(note.Detail)), " ")
+	assert.NotRegexp(v, guess, text+" "+detail)
+	for pattern, check := range claims {
+		if m := regexp.MustCompile(pattern).FindStringSubmatch(text); m != nil {
+			check(v, text, m)
+			used = append(used, pattern)
+		}
+	}
+	assert.NotEmpty(v, used, "nothing checks the note: %s", text)
+	isChecked := detail == "" || strings.HasPrefix(text, "elect:") ||
+		strings.HasPrefix(text, "mirror:") // a command's own answer
+	for _, cause := range causes {
+		if regexp.MustCompile(cause.words).MatchString(detail) {
+			isChecked = true
+			assert.True(v, cause.holds(v), "the trace lacks %q: %s %s", cause.words, text, detail)
+		}
+	}
+	assert.True(v, isChecked, "nothing checks the cause: %s %s", text, detail)
+	return used
+}
+
+func TestEveryNoteAgreesWithItsTableAndTrace(t *testing.T) {
+	const kindsLeast = 12
+	isUsed := map[string]bool{}
+	for _, s := range settings {
+		for seed := range seeds(6, 40, 200) {
+			t.Run(fmt.Sprint(s.name, " ", seed), func(t *testing.T) {
+				v := gather(t, s.draw(seed))
+				notes, _ := v.table.Notes(i18n.EN)
+				hasWaited := false
+				for _, note := range notes {
+					for _, pattern := range v.check(note) {
+						isUsed[pattern] = true
+					}
+					assert.False(t, hasWaited && note.Tone != fateview.Plain, "a wait comes last")
+					hasWaited = hasWaited || strings.Contains(note.Text, " about ")
+				}
+				if t.Failed() {
+					t.Log(v.commands)
+				}
+			})
+		}
+	}
+	assert.GreaterOrEqual(t, len(isUsed), kindsLeast)
+}

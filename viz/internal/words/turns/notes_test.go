@@ -1,0 +1,211 @@
+package turns_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/lesson"
+	"highwater/viz/i18n"
+	"highwater/viz/internal/player"
+	"highwater/viz/internal/words/turns"
+)
+
+const (
+	fromStart = " group.id=g auto.offset.reset=earliest"
+	tiered    = "cluster remote.log.storage.system.enable=true; " +
+		"topic t remote.storage.enable=true local.retention.ms=600000 segment.ms=600000; " +
+		"producer p; produce p t records=(a=1); wait 20min; "
+	readInA = "cluster; cluster; topic t; producer p; consumer c t" + fromStart + "; " +
+		"produce p t records=(a=1, b=2); wait 10s; "
+	syncing   = "mirrormaker m from=1 on=2 topics=(t) sync.group.offsets.enabled=true"
+	movesToB  = "close c; consumer d A.t on=2" + fromStart + "; wait 20s"
+	twoMirror = "cluster mirror.version=1; cluster mirror.version=1; topic t; producer p; " +
+		"mirror m start from=1 on=2 topics=(t); "
+	lostResponse = "drop-response p; send p t records=(k=1); wait 1s; "
+)
+
+// Each of says must be in the notes or the cells, in that order. Several are parted by a bar.
+var tables = []struct{ rule, commands, says, never string }{
+	{rule: "a failing store is named as the cause",
+		commands: tiered + "store fails; consumer c t" + fromStart + "; wait 1min",
+		says:     "only in remote storage, which was failing", never: "position"},
+	{rule: "so is a slow one",
+		commands: tiered + "store works latency=2s; consumer c t" + fromStart + "; wait 1min",
+		says:     "took longer than remote.fetch.max.wait.ms", never: "failing"},
+	{rule: "a failed upload is told",
+		commands: tiered + "store fails; produce p t records=(b=1); wait 30min",
+		says:     "segment of t-0 at offset 1 was to be uploaded"},
+	{rule: "a late commit of KIP-848 throws nothing",
+		commands: oneBroker + "produce p t records=(a=1, b=2, c=3); consumer c t" + fromStart +
+			" processing=5s max.poll.interval.ms=10000 commit=after; wait 1min",
+		says: "made 9 repeated reads|no offset was stored", never: "CommitFailedException"},
+	{rule: "a late classic commit throws",
+		commands: oneBroker + "produce p t records=(a=1, b=2, c=3); consumer c t" + fromStart +
+			" processing=5s max.poll.interval.ms=10000 commit=after group.protocol=classic; " +
+			"wait 1min",
+		says: "got CommitFailedException", never: "no offset was stored"},
+	{rule: "offsets are not synced by default",
+		commands: readInA + "mirrormaker m from=1 on=2 topics=(t); wait 15min; " + movesToB,
+		says:     "sync.group.offsets.enabled=false", never: "offset.lag.max"},
+	{rule: "MirrorMaker has yet to find a new group",
+		commands: "cluster; cluster; topic t; producer p; " + syncing + "; consumer c t" +
+			fromStart + "; produce p t records=(a=1); wait 3min; " + movesToB,
+		says: "refresh.groups.interval.seconds=600", never: "offset.lag.max"},
+	{rule: "a commit is rounded down",
+		commands: "cluster; cluster; topic t; producer p; consumer c t" + fromStart +
+			"; produce p t count=5; wait 10s; close c; produce p t count=5; " + syncing +
+			"; wait 15min; consumer d A.t on=2 group.id=g; wait 20s",
+		says: "rounded it down: offset.lag.max=100"},
+	{rule: "a group's last commit has yet to be mirrored",
+		commands: twoMirror + "consumer c t" + fromStart + "; wait 2min; " +
+			"produce p t records=(a=1); wait 10s; close c; mirror m stop topics=(t); wait 5s; " +
+			"consumer d t on=2" + fromStart + "; wait 20s",
+		says: "latest commit had not been copied|No Kafka release has cluster mirroring"},
+	{rule: "markers and aborted records are not skipped records",
+		commands: "cluster; topic t retention.ms=3600000; producer p transactional.id=x; " +
+			"consumer c t group.id=g isolation.level=read_committed; wait 10s; close c; " +
+			"txn p init; txn p begin; produce p t records=(a=1); txn p abort; txn p begin; " +
+			"produce p t records=(b=1); txn p commit; wait 2h; restart c; wait 10s",
+		says: "skipped 1 record of t-0: offset 2 (b=1)"},
+	{rule: "nor are the markers that MirrorMaker writes",
+		commands: "cluster; cluster; topic t retention.ms=3600000; producer p; " +
+			"mirrormaker m from=1 on=2 topics=(t) B.exactly.once.source.support=enabled; " +
+			"wait 10s; consumer c A.t on=2" + fromStart + "; wait 10s; close c; " +
+			"produce p t records=(a=1); wait 2h; restart c; wait 10s",
+		says: "skipped 1 record of A.t-0"},
+	{rule: "a wait belongs to its own producer, and follows the records",
+		commands: threeBrokers + "min.insync.replicas=2; producer fast acks=1; stop b2; stop b3; " +
+			"producer safe request.timeout.ms=3000 delivery.timeout.ms=6000; " +
+			"produce safe t records=(a=1); produce fast t records=(b=1, c=1) every=2s",
+		says:  "No consumer can read b=1 and 1 more|Producer safe waited about 6 s",
+		never: "so far"},
+	{rule: "an abort does not rewind a consumer",
+		commands: oneBroker + "topic out; producer x transactional.id=x; txn x init; consumer c t" +
+			fromStart + " enable.auto.commit=false; produce p t records=(a=1); wait 5s; " +
+			"txn x begin; txn x offsets of=c; txn x abort; produce p t records=(b=1); wait 5s; " +
+			"txn x begin; txn x offsets of=c; txn x commit; wait 1s",
+		says: "Group g read a=1 from t-0, and the transaction"},
+	{rule: "input that is read again after an abort is not left behind",
+		commands: oneBroker + "producer x transactional.id=x; txn x init; consumer c t" +
+			fromStart + " enable.auto.commit=false; produce p t records=(a=1); wait 5s; " +
+			"txn x begin; txn x offsets of=c; txn x abort; close c; restart c; wait 10s; " +
+			"txn x begin; txn x offsets of=c; txn x commit; wait 1s",
+		says: "read 2 times", never: "has not read it again"},
+	{rule: "two errors with one code keep their own causes",
+		commands: "cluster; topic t message.timestamp.before.max.ms=3600000; " +
+			"producer p linger.ms=0; send p t records=(a=1) timestamps=(-86400000); wait 1ms; " +
+			"produce p t records=(b=1) timestamps=(86400000)",
+		says: "1 send|too old|1 send|too far in the future", never: "2 sends"},
+	{rule: "linger.ms is no outage",
+		commands: "cluster; topic t; producer p linger.ms=5000; send p t records=(a=1); wait 10s",
+		says:     "offset 0", never: "!"},
+	{rule: "a closed consumer does not wait",
+		commands: oneBroker + "consumer c t" + fromStart + "; wait 10s; close c; " +
+			"produce p t records=(a=1); wait 1min",
+		says: "not running now", never: "!"},
+	{rule: "nor does a paused one",
+		commands: oneBroker + "consumer c t" + fromStart + "; wait 10s; poll c pause; " +
+			"produce p t records=(a=1); wait 1min",
+		says: "paused now", never: "!"},
+	{rule: "a duplicate can leave the older value last",
+		commands: "cluster; topic t; producer p enable.idempotence=false; " + lostResponse +
+			"send p t records=(k=2); wait 1min",
+		says: "2 duplicates|k=1 at offset 3 follows k=2|waited|duplicated; the older value"},
+	{rule: "a duplicate of the latest value does not",
+		commands: "cluster; topic t; producer p enable.idempotence=false; " + lostResponse +
+			"wait 1min",
+		says: "1 duplicate", never: "older"},
+	{rule: "a recognised retry and a second send are told apart",
+		commands: oneBroker + lostResponse + "wait 1min; produce p t records=(k=1)",
+		says:     "recognised the retry|waited|sent twice, written once|another send of the same"},
+	{rule: "a backfill goes by its own timestamp",
+		commands: oneBroker + "produce p t records=(a=1) timestamps=(-2592000000); wait 6min",
+		says:     "by retention.ms; its timestamp was 30 d old"},
+	{rule: "a timestamp that the broker has replaced decides nothing",
+		commands: "cluster; topic t retention.ms=1000 message.timestamp.type=LogAppendTime; " +
+			"producer p; produce p t records=(a=1) timestamps=(-2592000000); wait 6min",
+		says: "by retention.ms", never: "its timestamp"},
+	{rule: "a failed send is looked up in the log",
+		commands: "cluster; topic t; producer p retries=0; drop-response p; " +
+			"produce p t records=(a=1)",
+		says: "a=1 is in a log all the same", never: "may"},
+	{rule: "a zombie's error names its successor",
+		commands: inTransaction + "producer q transactional.id=x; txn q init; produce p t key=b",
+		says:     "q had called initTransactions|aborted by a new", never: "timeout"},
+	{rule: "a slow transaction's error names its timeout",
+		commands: inTransaction + "wait 2min; produce p t key=b",
+		says:     "had exceeded transaction.timeout.ms|aborted after", never: "initTransactions"},
+	{rule: "the open transaction is the successor's",
+		commands: inTransaction + "producer q transactional.id=x; txn q init; txn q begin; " +
+			"produce q t records=(b=1); wait 20s",
+		says: "Producer q has an open transaction"},
+	{rule: "a copied transaction is open at its source",
+		commands: twoMirror + "producer x transactional.id=x; txn x init; txn x begin; " +
+			"produce x t records=(a=1); wait 30s",
+		says: "in cluster B is blocked|Producer x has an open", never: "no running coordinator"},
+	{rule: "a record can end with its producer",
+		commands: "cluster; topic t; producer p linger.ms=60000; send p t records=(a=1); crash p",
+		says:     "before it had a result for a=1, and no log has it"},
+	{rule: "latest is the last stable offset",
+		commands: inTransaction + "consumer c t group.id=g isolation.level=read_committed; " +
+			"consumer d t group.id=h; wait 10s",
+		says: "c started at offset 0|started after it: auto.offset.reset=latest"},
+	{rule: "a join in milliseconds is a shortcut",
+		commands: oneBroker + "consumer c t group.id=g; wait 1s; " +
+			"produce p t records=(a=1); wait 5s",
+		says: "can take seconds to join"},
+	{rule: "a later record does not rest on it",
+		commands: oneBroker + "consumer c t group.id=g; wait 5s; " +
+			"produce p t records=(a=1); wait 5s",
+		says: "read", never: "!"},
+	{rule: "a close in the middle of a batch is a shortcut",
+		commands: oneBroker + "produce p t count=5; consumer c t" + fromStart +
+			" processing=5s; wait 7s; close c; wait 5s",
+		says: "skipped|finishes its batch first"},
+}
+
+func oneLine(lines []string) string {
+	return strings.Join(strings.Fields(strings.Join(lines, " ")), " ")
+}
+
+func TestANoteOrACellHasItsFact(t *testing.T) {
+	for _, c := range tables {
+		t.Run(c.rule, func(t *testing.T) {
+			r, steps := history(t, c.commands)
+			table := turns.ReadFates(texts(t), r, steps, nil)
+			assert.NotRegexp(t, `[{}]|fate\.|damage\.|cost\.|obstacle\.`,
+				oneLine(table.View(i18n.RU).Lines()))
+			said := oneLine(table.View(i18n.EN).Lines())
+			if c.never != "" {
+				assert.NotContains(t, said, c.never)
+			}
+			rest := said
+			for part := range strings.SplitSeq(c.says, "|") {
+				_, after, isSaid := strings.Cut(rest, part)
+				require.True(t, isSaid, "%q is not, or too early, in %s", part, said)
+				rest = after
+			}
+		})
+	}
+}
+
+func TestADefaultIsOfferedOnlyIfItsHistoryRuns(t *testing.T) {
+	const slow = "cluster; topic t; producer p; produce p t count=5; consumer c t" + fromStart +
+		" processing=5s max.poll.interval.ms=10000; wait 1min"
+	// With Kafka's default, broker 1 leads again, so that its crash leaves nothing to consume from.
+	const killed = "cluster brokers=2; topic t assignment=(b1:b2); producer p; " +
+		"produce p t count=1; stop b1; start b1; wait 10min; kill b1; consume c t"
+	for text, isOffered := range map[string]bool{slow: true, killed: false} {
+		l, err := lesson.LoadHistory("history.txt", []byte(strings.ReplaceAll(text, "; ", "\n")))
+		require.NoError(t, err)
+		played, err := l.Play("", nil)
+		require.NoError(t, err)
+		table := turns.ReadFates(texts(t), player.RunOf(played),
+			turns.Range{First: 1, Last: played.Timeline.Len(), IsWhole: true}, nil)
+		require.Len(t, table.Defaults, 1)
+		assert.Equal(t, isOffered, table.View(i18n.EN).Notes[0].Link.Line != "", text)
+	}
+}
