@@ -92,6 +92,6 @@ func TestIgnoredSettingsAreNamedAboveTheTableAndTheImage(t *testing.T) {
 	assert.Equal(t, []string{"log.preallocate", "flush.ms", "preallocate", "client.id",
 		"compression.lz4.level", "fetch.min.bytes"}, named)
 	do(t, s, "steps on")
-	assert.Len(t, s.steps.Exchange(s.turnInput(describedSize)).Caveats, len(named)+1,
-		"with group.protocol")
+	assert.Len(t, s.steps.Exchange(s.turnInput(describedSize)).Caveats, len(named)+2,
+		"with group.protocol, and the shortcut of a join in milliseconds")
 }
