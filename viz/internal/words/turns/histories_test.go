@@ -72,6 +72,9 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 		commands: threeBrokers + "min.insync.replicas=3; stop b3; " +
 			"producer p delivery.timeout.ms=8000 request.timeout.ms=3000; produce p t key=a",
 		says: "last attempt that finished got NOT_ENOUGH_REPLICAS"},
+	{rule: "the last step gives each of its notes its cause",
+		commands: oneBroker + lostResponse + "wait 1min",
+		says:     "request.timeout.ms=30000. The table of records"},
 	{rule: "a zombie is called fenced",
 		commands: inTransaction + "topic u; producer q transactional.id=x; txn q init; " +
 			"produce p u key=b",

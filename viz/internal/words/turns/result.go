@@ -11,7 +11,6 @@ import (
 	"highwater/internal/model/conversation"
 	"highwater/internal/model/fate"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/fateview"
 	"highwater/viz/internal/words/damage"
 	"highwater/viz/internal/words/fates"
 )
@@ -79,9 +78,7 @@ func (c *Told) findings(t *conversation.Turn) (said []string) {
 		said = []string{headline, explanation}
 	}
 	for _, note := range notes[:min(len(notes), notesMax)] {
-		if said = append(said, note.Text); len(said) == 1 || note.Tone == fateview.Bad {
-			said = append(said, note.Detail)
-		}
+		said = append(said, note.Text, note.Detail)
 	}
 	if said == nil {
 		said = []string{c.say("turn.result")}
