@@ -76,19 +76,19 @@ func (p *page) followReading(f *pageFigure) {
 	f.player.Read(f.reached, p.cueIndex(f.reached) > p.cueIndex(f.player.Cue()))
 }
 
-// askCueAround follows a link that stands in a paragraph with a cue, and so means that paragraph's
-// value of the control. It reports whether the link does.
-func (p *page) askCueAround(l *article.Link, f *pageFigure) bool {
+// leadTo follows a link into a figure. One that stands in a paragraph with a cue means that
+// paragraph's value of the control.
+func (p *page) leadTo(l *article.Link, f *pageFigure) {
 	i := slices.IndexFunc(p.cues, func(c cuedParagraph) bool { return slices.Contains(c.links, l) })
 	if i < 0 || &p.figures[p.cues[i].cue.Figure] != f {
-		return false
+		f.follow(l)
+		return
 	}
 	cue := *p.cues[i].cue
 	if l.Stop != "" {
 		cue.Stop, cue.From = l.Stop, ""
 	}
 	f.player.AskCue(&cue)
-	return true
 }
 
 // linksBeingRead are those of the paragraph whose cue a figure has last been given.

@@ -77,8 +77,8 @@ func (a *App) pointIntoFigure(p *page, l *article.Link) {
 			continue
 		}
 		p.operate(index)
-		if !p.askCueAround(l, f) {
-			f.follow(l)
+		if !f.staysFor(l) {
+			p.leadTo(l, f)
 		}
 		if aside := p.doc.Figures[index].Aside; p.hides(aside) {
 			p.goToAnchor(aside)

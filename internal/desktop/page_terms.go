@@ -25,17 +25,21 @@ func (p *page) tieTerms(index int, live *article.Live) {
 	})
 }
 
-// follow goes to a link's own stop, or else to its object's. A figure in use stays if it draws the
-// object.
+// follow goes to a link's own stop, or else to its object's.
 func (f *pageFigure) follow(l *article.Link) {
 	stop := l.Stop
-	if stop == "" && (!f.player.IsInUse(f.ledTo) || !f.draws(l.Object.Name)) {
+	if stop == "" {
 		stop = l.Object.Stop
 	}
 	if f.player.HasStop(stop) {
 		f.player.GoTo(stop)
 		f.ledTo = f.player.PlaceOf(stop)
 	}
+}
+
+// staysFor reports whether a term without a moment of its own leaves a figure in use where it is.
+func (f *pageFigure) staysFor(l *article.Link) bool {
+	return l.Stop == "" && f.player.IsInUse(f.ledTo) && f.draws(l.Object.Name)
 }
 
 // ringStandIn rings what stands in for the lit object, if a figure has been drawn without that.

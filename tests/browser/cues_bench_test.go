@@ -16,7 +16,7 @@ const timeScrolling = `{
 	const pixelsPerSecond = 120, frames = [];
 	const figures = [...document.querySelectorAll("highwater-figure:not(details *)")].slice(0, 3);
 	const end = scrollY + figures.at(-1).getBoundingClientRect().bottom;
-	const hasCues = !!document.querySelector("[data-cue]");
+	const hasCues = !!document.querySelector("[data-highwater-cue]");
 	let start, last;
 	const frame = (now) => {
 		start ??= now;

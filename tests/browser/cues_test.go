@@ -27,7 +27,7 @@ const cueProbes = `(() => {
 	addEventListener("highwater", ({ target, detail }) => {
 		if (detail.type === "moment") moments.set(target, [...moments.get(target) ?? [], detail]);
 	});
-	window.cues = () => [...document.querySelectorAll("[data-cue]")];
+	window.cues = () => [...document.querySelectorAll("[data-highwater-cue]")];
 	window.readTo = (mark) => {
 		const paragraph = mark.closest("p"), passage = mark.closest(".passage");
 		const underPicture = 38 + parseFloat(passage.style.getPropertyValue("--kept")) + 24;
@@ -35,7 +35,7 @@ const cueProbes = `(() => {
 		scrollBy({ top: paragraph.getBoundingClientRect().top - top, behavior: "instant" });
 		window.reading = { mark, paragraph, passage, top: paragraph.getBoundingClientRect().top,
 			figure: passage.querySelector("highwater-figure") };
-		return passage.querySelector(".scene").dataset.scene + " at " + mark.dataset.cue;
+		return passage.querySelector(".scene").dataset.scene + " at " + mark.dataset.highwaterCue;
 	};
 	window.isShown = () => {
 		const { mark, figure, paragraph } = reading, heard = moments.get(figure) ?? [];
@@ -47,7 +47,7 @@ const cueProbes = `(() => {
 		const hasValue = name ? shown.includes(name + "=" + value) || names(own) && !names(shown)
 			: shown.every((pair) => own.includes(pair));
 		const rests = !figure.shadowRoot.querySelector(".play[data-state=playing]");
-		return paragraph.hasAttribute("data-cued") && heard.at(-1)?.stop === mark.dataset.cue &&
+		return paragraph.hasAttribute("data-cued") && heard.at(-1)?.stop === mark.dataset.highwaterCue &&
 			hasValue && rests && getComputedStyle(figure).opacity === "1";
 	};
 	window.faults = () => {
@@ -124,11 +124,11 @@ func (r *remote) scrollThrough() {
 	}
 }
 
-// openPassage opens chapter 5 at the invitation of a scene, whose figure gets the id f.
-func openPassage(t *testing.T, s setup, scene string) *tab {
+// openPassage opens a chapter at a scene, whose figure gets the id f.
+func openPassage(t *testing.T, s setup, chapter, scene string) *tab {
 	s.before, s.media = savingData+cueProbes, reducedMotion()
-	p := openFigureWith(t, s, "compaction-bug", "[scene="+scene+"]")
-	p.do(`window.own = [...f.closest(".passage").querySelectorAll("[data-cue]")]`)
+	p := openFigureWith(t, s, chapter, "[scene="+scene+"]")
+	p.do(`window.own = [...f.closest(".passage").querySelectorAll("[data-highwater-cue]")]`)
 	return p
 }
 
@@ -142,7 +142,7 @@ const (
 
 func TestScrollingBackGivesTheFigureBackToItsReader(t *testing.T) {
 	for _, s := range []setup{laptop(), phone()} {
-		p := openPassage(t, s, "key-returns")
+		p := openPassage(t, s, "compaction-bug", "key-returns")
 		p.do(backAtFigure)
 		p.do(`part("f", ".overlay [role=slider]").focus({ preventScroll: true })`)
 		p.press(kb.End)
@@ -161,7 +161,7 @@ func TestScrollingBackGivesTheFigureBackToItsReader(t *testing.T) {
 
 func TestNoCueComesWhileAQuestionIsRead(t *testing.T) {
 	for _, s := range []setup{laptop(), phone(), {w: 1920, h: 1300}} {
-		p := openPassage(t, s, "on-call")
+		p := openPassage(t, s, "compaction-bug", "on-call")
 		for _, place := range []string{
 			`f.closest(".passage").scrollIntoView({ behavior: "instant" })`,
 			`f.previousElementSibling.scrollIntoView({ block: "center", behavior: "instant" })`} {
@@ -173,13 +173,13 @@ func TestNoCueComesWhileAQuestionIsRead(t *testing.T) {
 }
 
 func TestAPictureFadesBesideTextAboutSomethingElse(t *testing.T) {
-	p := openPassage(t, laptop(), "on-call")
+	p := openPassage(t, laptop(), "compaction-bug", "on-call")
 	p.do(`readTo(f.closest(".pinned").nextElementSibling)`)
 	p.await("the faded picture", `getComputedStyle(f).opacity < 0.3`)
 }
 
 func TestAPhoneNeverLeavesTheFocusUnderItsPicture(t *testing.T) {
-	p := openPassage(t, phone(), "key-returns")
+	p := openPassage(t, phone(), "compaction-bug", "key-returns")
 	const isUncovered = `((e) => { const { x, y, width, height } = e.getBoundingClientRect();
 		return e.contains(e.getRootNode().elementFromPoint(x + width / 2, y + height / 2)); })(
 		f.shadowRoot.activeElement ?? document.activeElement)`
@@ -195,7 +195,8 @@ func TestAPhoneNeverLeavesTheFocusUnderItsPicture(t *testing.T) {
 func TestWithoutRoomOrOnPaperAChapterIsOneColumn(t *testing.T) {
 	const isInColumn = `getComputedStyle(f).position !== "sticky" &&
 		own[0].closest("p").getBoundingClientRect().top >= f.getBoundingClientRect().bottom`
-	p := openPassage(t, setup{w: 683, h: 325, scale: 2}, "key-returns") // a laptop at 200 %
+	zoomed := setup{w: 683, h: 325, scale: 2} // a laptop at 200 %
+	p := openPassage(t, zoomed, "compaction-bug", "key-returns")
 	p.do(`own[1].scrollIntoView({ behavior: "instant" })`)
 	p.afterFrames(10)
 	assertValue(p, true, isInColumn+" && "+hasNoCue)
@@ -205,4 +206,42 @@ func TestWithoutRoomOrOnPaperAChapterIsOneColumn(t *testing.T) {
 	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
 	assertValue(p, true, isInColumn)
 	assert.Contains(t, eval[string](p, `f.querySelector("img").alt`), "alice = 100", "its outcome")
+}
+
+func TestAQuestionThatAPressUncoversDoesNotPushTheText(t *testing.T) {
+	p := openPassage(t, laptop(), "mirroring", "blackout")
+	p.do(`document.documentElement.style.overflowAnchor = "none"; readTo(own[2])`) // as in Safari
+	p.await("the cue", "isShown()")
+	p.pressPart(".previous")
+	p.await("the question", `f.nextElementSibling.checkVisibility()`)
+	p.afterFrames(10)
+	assert.Empty(t, eval[[]string](p, "faults()"))
+	assertValue(p, "billed", `lastMoment("f").stop`)
+}
+
+func TestANarrowedWindowKeepsItsCue(t *testing.T) {
+	p := openPassage(t, laptop(), "compaction-bug", "key-returns")
+	p.do("readTo(own[1])")
+	p.await("the cue", "isShown()")
+	p.resize(setup{w: 500, h: 800})
+	p.afterFrames(20)
+	assertValue(p, true, `own[1].closest("p").hasAttribute("data-cued")`)
+}
+
+func TestAParagraphWithAMomentMovesItsFigureOnTheWayBackToo(t *testing.T) {
+	page := figureTag("f", `ui="bare" from="deleted" to="back" style="position:fixed;width:400px"`) +
+		`<p data-cue="fadeIn">Another script's mark</p>`
+	for _, stop := range []string{"deleted", "forgotten", "back"} {
+		page += fmt.Sprintf(`<p id=%[1]q data-moment=%[1]q style="margin:80vh 0 80vh 500px">x</p>`,
+			stop)
+	}
+	p := hostPage(t, setup{media: reducedMotion()}, page)
+	p.await("the figure", "f.ready")
+	for _, stop := range []string{"deleted", "back", "forgotten"} {
+		for _, beyond := range []int{600, 0} {
+			p.do(fmt.Sprintf(`%s.scrollIntoView({ block: "center" }); scrollBy(0, %d)`, stop, beyond))
+			p.afterFrames(10)
+		}
+		p.awaitStop("f", stop)
+	}
 }

@@ -5,14 +5,14 @@ import { figureByID } from "./basics.js";
 
 /** @typedef {import("./element.js").Figure} Figure */
 
-export const cueSelector = "[data-cue]";
+export const cueSelector = "[data-highwater-cue]";
 
 /** @returns {Element} */
 export const paragraphOf = (/** @type {Element} */ node) => node.closest("p, li") ?? node;
 
 /** @returns {import("./engine.js").Cue} */
 export const cueOf = (/** @type {HTMLElement} */ { dataset }) =>
-  ({ stop: dataset.cue ?? "", from: dataset.from ?? "", choice: dataset.choice ?? "" });
+  ({ stop: dataset.highwaterCue ?? "", from: dataset.from ?? "", choice: dataset.choice ?? "" });
 
 /** The figure that a cue names, or else the nearest one above it. */
 export function figureCuedBy(/** @type {HTMLElement} */ mark) {
@@ -34,4 +34,11 @@ export function askCueAround(link, figure, stop) {
   const cue = cueOf(mark);
   figure.view?.askCue(stop ? { ...cue, stop, from: "" } : cue);
   return true;
+}
+
+/** The paragraph whose cue a figure has last been given, if its reader has come to one. */
+export function cuedParagraphOf(/** @type {HTMLElement} */ figure) {
+  const marks = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(`[data-cued] ${cueSelector}`)]);
+  const mark = marks.find((other) => figureCuedBy(other) === figure);
+  return mark && paragraphOf(mark);
 }

@@ -1,5 +1,6 @@
 // The question or the task of a figure; internal/publish/article writes their markup.
 import { create, setAttributes, tagName, word } from "./basics.js";
+import { cuedParagraphOf } from "./cues.js";
 import { pieces } from "../js/markup.js";
 import { refresh } from "./schedule.js";
 
@@ -76,7 +77,19 @@ export class Prediction {
     }
   }
 
-  get #figureTop() { return this.card.parentElement?.querySelector(tagName)?.getBoundingClientRect().top ?? 0; }
+  /**
+   * Changes the card's height without moving what the reader looks at: a cue's paragraph, or the figure.
+   * @param {() => void} change
+   */
+  #resize(change) {
+    const figure = /** @type {HTMLElement | null | undefined} */ (this.card.parentElement?.querySelector(tagName));
+    const watched = figure && (cuedParagraphOf(figure) ?? figure);
+    const top = () => watched?.getBoundingClientRect().top ?? 0;
+    const before = top();
+    change();
+    const pushed = top() - before;
+    if (pushed) scrollBy({ top: pushed, behavior: "instant" });
+  }
 
   get #answers() { return [...this.card.querySelectorAll("details")]; }
 
@@ -95,13 +108,12 @@ export class Prediction {
    * @param {string} failure
    */
   show(status, failure) {
-    setAttributes(this.card, { "data-later": failure || this.stage.showsQuestion() ? null : "" });
+    const isLater = !failure && !this.stage.showsQuestion();
+    if (isLater !== this.card.hasAttribute("data-later")) this.#resize(() => this.card.toggleAttribute("data-later"));
     const isDue = status && (this.stage.hasEnded() || status.stop === this.card.dataset.judgedAt);
-    if (!this.#chosen || !failure && !isDue) return;
-    const top = this.#figureTop;
-    this.#chosen.open = true;
-    const pushed = this.#figureTop - top; // by a verdict above it
-    if (pushed) scrollBy({ top: pushed, behavior: "instant" });
+    const chosen = this.#chosen;
+    if (!chosen || !failure && !isDue) return;
+    this.#resize(() => { chosen.open = true; });
     this.#chosen = null;
   }
 }

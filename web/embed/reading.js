@@ -13,6 +13,9 @@ const markSelector = `${cueSelector}, [data-moment]:not(${pressable})`;
 /** How far under a picture that is pinned above the text a cue's paragraph takes over, in pixels. */
 const underPicture = 70;
 
+/** How far above the line a paragraph with data-moment may end, as a share of the viewport. */
+const momentSlack = 0.05;
+
 /** In milliseconds. A paragraph that is passed in less time is not shown. */
 const dwellTime = 90;
 
@@ -60,19 +63,23 @@ const blockAfter = (/** @type {Element | null} */ node) =>
  */
 function hasPassed(figure, mark) {
   const next = mark?.matches(cueSelector) ? blockAfter(paragraphOf(mark)) : null;
-  return !!next && next.getBoundingClientRect().top <= readingLine(figure, next);
+  const top = next?.getBoundingClientRect().top ?? Infinity;
+  return !!next && top < innerHeight && (top <= 0 || top <= readingLine(figure, next));
 }
 
 /**
+ * A cue holds from the line on, unless the page has turned it off. A moment holds only on the line.
  * @param {Figure} figure
- * @param {HTMLElement[]} marks
- * @returns {HTMLElement | null} null above the first one, and where the page has turned its cues off
+ * @param {HTMLElement} mark
  */
-function markReached(figure, marks) {
-  const paragraphs = marks.map((mark) => mark.matches(cueSelector) ? paragraphOf(mark) : mark);
-  const line = readingLine(figure, paragraphs[0]);
-  return marks.findLast((mark, i) => paragraphs[i].getBoundingClientRect().top <= line &&
-    !mark.closest(`[data-highwater-cues="off"]`)) ?? null;
+function isReached(figure, mark) {
+  const isCue = mark.matches(cueSelector);
+  const paragraph = isCue ? paragraphOf(mark) : mark;
+  const { top, bottom } = paragraph.getBoundingClientRect();
+  if (top >= innerHeight || isCue && mark.closest(`[data-highwater-cues="off"]`)) return false;
+  if (bottom <= 0) return isCue;
+  const line = readingLine(figure, paragraph);
+  return top <= line && (isCue || bottom >= line - momentSlack * innerHeight);
 }
 
 /** @type {WeakMap<object, HTMLElement | null>} the mark that the view of each figure has been told of */
@@ -92,8 +99,7 @@ function follow(figure, mark) {
   followed.set(view, mark);
   if (before) paragraphOf(before).removeAttribute("data-cued");
   if (mark && !mark.matches(cueSelector)) {
-    const { bottom, top } = mark.getBoundingClientRect();
-    if (bottom > 0 && top < innerHeight) view.go(mark.dataset.moment ?? "");
+    view.go(mark.dataset.moment ?? "");
     return;
   }
   const goesBack = !!mark && !!before && !!(before.compareDocumentPosition(mark) & Node.DOCUMENT_POSITION_PRECEDING);
@@ -113,13 +119,14 @@ function look(figure, marks) {
     followed.set(view, null);
     view.expectCues(marks.filter((mark) => mark.matches(cueSelector)).map(cueOf));
   }
-  const mark = markReached(figure, marks);
+  const mark = marks.findLast((other) => isReached(figure, other)) ?? null;
   figure.toggleAttribute("data-passed", hasPassed(figure, mark));
   const earlier = arriving.get(figure);
   if (earlier && earlier.mark === mark) return;
   clearTimeout(earlier?.timer);
   arriving.delete(figure);
   if (mark === followed.get(view)) return;
+  if (!(mark ?? followed.get(view))?.matches(cueSelector)) return follow(figure, mark);
   arriving.set(figure, { mark, timer: window.setTimeout(() => {
     arriving.delete(figure);
     follow(figure, mark);

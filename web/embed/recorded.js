@@ -242,8 +242,14 @@ export class Recorded {
 
   /** @param {import("./engine.js").Way} way */
   playInto({ choice, from, to }) {
-    const indexOf = (/** @type {string} */ stop) => Math.max(this.#stops.findIndex(({ id }) => id === stop), 0);
+    const indexOf = (/** @type {string} */ stop) => this.#stops.findIndex(({ id }) => id === stop);
     this.#withWholeTake(choice, () => {
+      const stop = [from, to].find((id) => id && indexOf(id) < 0);
+      if (stop) {
+        const stops = this.#stops.map(({ id }) => id).join(", ");
+        this.listener.refuseChoice(word(this.options.language, "no-stop", { stop, stops }), choice);
+        return this.pause();
+      }
       if (from) this.#frame = this.#stops[indexOf(from)].frame;
       const until = to ? this.#stops[indexOf(to)].frame : this.#frame;
       const seconds = (until - this.#frame) / (this.#take?.rate ?? 1);

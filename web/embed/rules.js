@@ -78,7 +78,7 @@ export class Rules {
   #visited = { from: Infinity, to: -Infinity };
   /** @type {Loan | null} */ #loan = null;
   /** @type {Cue | null} that of the paragraph that has it */ #cue = null;
-  /** @type {{cue: Cue | null, plays: boolean} | null} what the text has asked, and it has not done yet */
+  /** @type {{cue: Cue | null, plays: boolean, isPress?: boolean} | null} what the text has asked, and it has not done */
   #due = null;
   #hold;
   #figure;
@@ -322,6 +322,7 @@ export class Rules {
    */
   follow({ seen, inView }) {
     if (this.#traits.isTask || this.showsSteps) return;
+    if (this.isCued && this.#interrupted) this.#due ??= { cue: this.#cue, plays: false }; // by the steps
     if (this.#due || this.isCued) {
       this.#takeCue(seen);
       return;
@@ -353,15 +354,20 @@ export class Rules {
     this.#due = cue || this.isCued ? { cue, plays } : null;
   }
 
-  /** @param {Cue} cue which the reader has asked for, so that it even closes the steps */
+  /**
+   * It even closes the steps. Unless a paragraph has the figure, this is a press like any other.
+   * @param {Cue} cue which the reader has asked for
+   */
   askCue(cue) {
-    if (!this.#closesStepsFor(() => this.askCue(cue))) this.noteCue(cue, true);
+    if (this.#closesStepsFor(() => this.askCue(cue))) return;
+    this.noteCue(cue, true);
+    if (this.#due) this.#due.isPress = !this.isCued;
   }
 
   #takeCue(/** @type {boolean} */ seen) {
     const { status } = this;
     if (!this.#due || !status || this.#figure.awaitsSteps()) return;
-    const { cue, plays } = this.#due;
+    const { cue, plays, isPress } = this.#due;
     this.#due = null;
     this.#cue = cue;
     if (!cue) {
@@ -370,6 +376,7 @@ export class Rules {
     }
     this.#loan ??= { status: { ...status }, choice: this.choice, hold: this.#hold, visited: this.#visited,
       played: this.played, resumes: status.playing || this.#interrupted };
+    if (isPress) this.#loan = null;
     const way = this.#wayInto(cue, plays && seen && !this.#traits.reduced);
     this.played = true;
     this.#interrupted = false;

@@ -111,7 +111,8 @@ const isInUse = (figure) => movedBy.has(figure) ? movedBy.get(figure) === "reade
   : figure.view?.waits || !!figure.shadowRoot?.querySelector(".play[data-state=playing]");
 
 /**
- * Goes to the term's own moment, or else to its object's. A figure in use stays if it draws the object.
+ * Goes to the term's own moment, or else to its paragraph's cue or its object's moment.
+ * A figure in use stays if it draws the object.
  * @param {HTMLElement} term
  */
 function press(term) {
@@ -121,8 +122,9 @@ function press(term) {
   if (!figure) return;
   unfold(figure);
   const isDrawn = figure.shadowRoot?.querySelector(`.live [data-names~="${CSS.escape(object)}"]`);
-  const stop = at ?? (isDrawn && isInUse(figure) ? "" : drawnAt);
-  const isCued = askCueAround(term, figure, at);
+  const stays = !at && isDrawn && isInUse(figure);
+  const stop = stays ? "" : at ?? drawnAt;
+  const isCued = !stays && askCueAround(term, figure, at);
   if (stop || isCued) movedBy.set(figure, "term");
   if (stop && !isCued) figure.view?.go(stop);
   bringIntoView(figure);

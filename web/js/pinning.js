@@ -64,7 +64,7 @@ function pin(figure) {
   // The root's height, unlike the window's, stays the same when a phone's own bar comes and goes.
   const room = { width: figure.offsetWidth, height: document.documentElement.clientHeight, rows,
     line: parseFloat(getComputedStyle(passage).lineHeight) };
-  const chosen = passage.querySelector("[data-cue]") ? choosePin(picture, room) : null;
+  const chosen = passage.querySelector("[data-highwater-cue]") ? choosePin(picture, room) : null;
   passage.setAttribute("data-highwater-cues", chosen ? "on" : "off");
   if (!chosen) {
     delete passage.dataset.pin;

@@ -20,6 +20,13 @@ const blocks = ":is(h1, h2, h3, p, li, tr, pre, fieldset, highwater-figure):not(
 const isShown = (/** @type {Element} */ block) => block.getClientRects().length > 0 &&
   !block.closest("details:not([open]) > :not(summary), .passage:has([data-cued]) highwater-figure");
 
+/** The line on which a block is read, in pixels. Text that passes behind a picture is read under that. */
+function lineOf(/** @type {Element} */ block) {
+  const underBarAndPicture = 100;
+  const cover = parseFloat(getComputedStyle(block).scrollMarginTop);
+  return block.closest(`[data-pin="above"]`) && cover ? cover + underBarAndPicture : readingLine * root.clientHeight;
+}
+
 /** @param {Element} block */
 function isMostlyInView(block) {
   const { top, bottom, height } = block.getBoundingClientRect();
@@ -32,13 +39,12 @@ function isMostlyInView(block) {
  * @returns {Place | undefined}
  */
 function findPlace(text) {
-  const line = readingLine * root.clientHeight;
   const shown = [...text.querySelectorAll(blocks)].filter(isShown);
   const block = shown.find((other) => other.hasAttribute("machine") && isMostlyInView(other)) ??
-    shown.find((other) => other.getBoundingClientRect().bottom > line) ?? shown.at(-1);
+    shown.find((other) => other.getBoundingClientRect().bottom > lineOf(other)) ?? shown.at(-1);
   if (!block || scrollY <= 0) return undefined;
   const { top, height } = block.getBoundingClientRect();
-  return { block, top, share: Math.min(Math.max((line - top) / Math.max(height, 1), 0), 1) };
+  return { block, top, share: Math.min(Math.max((lineOf(block) - top) / Math.max(height, 1), 0), 1) };
 }
 
 /**
@@ -48,7 +54,7 @@ function findPlace(text) {
 function returnTo(place) {
   const { top, height } = place.block.getBoundingClientRect();
   const spare = root.clientHeight - height;
-  const onLine = readingLine * root.clientHeight - place.share * height;
+  const onLine = lineOf(place.block) - place.share * height;
   const wanted = Math.min(Math.max(onLine, Math.min(spare, 0)), Math.max(spare, 0));
   scrollBy({ top: top - wanted, behavior: "instant" });
   place.top = place.block.getBoundingClientRect().top;

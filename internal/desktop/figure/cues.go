@@ -48,10 +48,15 @@ func (p *Player) Read(cue *article.Cue, plays bool) {
 	p.ask(request{cue: cue, plays: plays})
 }
 
-// AskCue plays a cue that the reader has asked for, so it even closes the steps.
+// AskCue plays a cue that the reader has asked for, so it even closes the steps. Unless a paragraph
+// has the figure, it is a press like any other.
 func (p *Player) AskCue(cue *article.Cue) {
 	p.closeSteps()
+	isPress := !p.IsCued()
 	p.ask(request{cue: cue, plays: true})
+	if isPress {
+		p.reading.loan = nil
+	}
 }
 
 func (p *Player) ask(r request) {

@@ -21,6 +21,9 @@ func (p *Player) ToggleSteps() {
 	if p.Refusal = ""; p.ShowsSteps() {
 		p.closeSteps()
 	} else if !p.Report.Offer.HasNoSteps {
+		if p.IsCued() && p.Report.Playing { // its motion is cut short, but not its way
+			p.reading.due = &request{cue: p.reading.cue}
+		}
 		p.run("steps on")
 	}
 }

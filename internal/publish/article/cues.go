@@ -58,12 +58,16 @@ func (c *cueLink) read(d *Document) {
 		return
 	}
 	c.paragraph = c.node
+	isInImage := false
 	for c.paragraph.Type() != ast.TypeBlock {
+		isInImage = isInImage || c.paragraph.Kind() == ast.KindImage
 		c.paragraph = c.paragraph.Parent()
 	}
 	switch kind := c.paragraph.Kind(); {
-	case kind != ast.KindParagraph && kind != ast.KindTextBlock:
+	case isInImage, kind != ast.KindParagraph && kind != ast.KindTextBlock:
 		c.refuse("only a paragraph or an item of a list can have one")
+	case c.paragraph.ChildCount() == 1 && !c.node.HasChildren():
+		c.refuse("its paragraph has no words; put it right before the text that it belongs to")
 	case d.cueIn(c.paragraph) != nil:
 		c.refuse("its paragraph already has one; split the paragraph")
 	}
@@ -104,6 +108,17 @@ func (d *Document) cueIn(paragraph ast.Node) *Cue {
 		}
 	}
 	return nil
+}
+
+// holdsCue reports whether a block has a cue, however deep.
+func (d *Document) holdsCue(block ast.Node) bool {
+	return slices.ContainsFunc(d.cues, func(c *cueLink) bool {
+		n := c.paragraph
+		for n != nil && n != block {
+			n = n.Parent()
+		}
+		return n != nil
+	})
 }
 
 func (d *Document) isCue(link ast.Node) bool {
@@ -169,7 +184,7 @@ func (d *Document) checkCue(c *cueLink, f *Figure, s *app.Session) {
 // startTag opens the element that web/embed/cues.js follows.
 func (c *cueLink) startTag() string {
 	tag := "<span"
-	for _, a := range []struct{ name, value string }{{"cue", c.Stop}, {"from", c.From},
+	for _, a := range []struct{ name, value string }{{"highwater-cue", c.Stop}, {"from", c.From},
 		{"choice", c.Choice}, {"figure", c.query().Get("figure")}} {
 		if a.value != "" {
 			tag += fmt.Sprintf(` data-%s="%s"`, a.name, escape(a.value))

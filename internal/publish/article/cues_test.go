@@ -38,6 +38,10 @@ func TestACueThatNamesNothingIsAnErrorWithItsLine(t *testing.T) {
 		"[](#cue=sent&figure=other)A":             `no figure has the id "other"`,
 		"[](#cue=sent&move=ship&set.state=paid)A": cueForm,
 		"[](#cue=sent&colour=red)A":               cueForm,
+		"[](#cue=%zz)A":                           cueForm,
+		"[](#from=never&cue=sent)A":               `no stop "never"`,
+		"[](#cue=sent)":                           "its paragraph has no words",
+		"![[](#cue=sent)A](a.png)":                "only a paragraph or an item of a list",
 		"[](#cue=)A":                              cueForm,
 		`<a href="#cue=sent">A</a>`:               cueForm,
 		"[](#cue=sent)A [](#cue=written)B":        "already has one; split the paragraph",
@@ -59,8 +63,9 @@ func TestACueThatNamesNothingIsAnErrorWithItsLine(t *testing.T) {
 func TestACueBecomesAMarkThatTheScriptFollows(t *testing.T) {
 	const prose = "[](#cue=written&from=sent&move=ship)It is *sent*.\n\n" +
 		"- [It is paid](#cue=sent&figure=orders), too.\n"
-	const first = `<span data-cue="written" data-from="sent" data-choice="set state=sent"></span>`
-	const second = `<span data-cue="sent" data-figure="orders">It is paid</span>, too.`
+	const first = `<span data-highwater-cue="written" data-from="sent" ` +
+		`data-choice="set state=sent"></span>`
+	const second = `<span data-highwater-cue="sent" data-figure="orders">It is paid</span>, too.`
 	d, err := checked(t, choosable+prose, "")
 	require.NoError(t, err)
 	assert.Contains(t, string(d.Markdown("/")), first+"It is *sent*.\n\n- "+second)
@@ -76,7 +81,7 @@ func TestACueBecomesAMarkThatTheScriptFollows(t *testing.T) {
 
 func TestAPassagePinsItsSceneUpToItsLastCue(t *testing.T) {
 	d, err := checked(t, "## One\n\nTry it.\n\n"+choosable+
-		"[](#cue=sent)Sent.\n\n[](#cue=written)Written.\n\n"+
+		"[](#cue=sent)Sent.\n\n- [](#cue=written)Written.\n\n"+
 		"Something else.\n\n## Two\n\nNo figure.\n", "")
 	require.NoError(t, err)
 	drawAll(d)
@@ -85,7 +90,8 @@ func TestAPassagePinsItsSceneUpToItsLastCue(t *testing.T) {
 	require.NoError(t, err)
 	assert.Regexp(t, `^<div class="passage"[^>]*><div class="invitation"><h2.*One</h2>\s*`+
 		`<p>Try it.</p>\s*`+
-		`</div><div class="pinned">FIGURE\s*<p>.*Sent.</p>\s*<p>.*Written.</p>\s*</div>\s*`+
+		`</div><div class="pinned">FIGURE\s*<p>.*Sent.</p>\s*`+
+		`<ul>\s*<li>.*Written.</li>\s*</ul>\s*</div>\s*`+
 		`<p>Something else.</p>\s*</div>\s*<h2.*Two</h2>\s*<p>No figure.</p>\s*$`, html)
 }
 

@@ -22,7 +22,8 @@ type stopLink struct {
 }
 
 var (
-	stopFragment = regexp.MustCompile(`^#(?:at|cue|figure|object)=`)
+	stopFragment = regexp.MustCompile(`^#(?:at|figure|object|(?:.*&)?cue)=`)
+	cueFragment  = regexp.MustCompile(`^#(?:.*&)?cue=`)
 	htmlFragment = regexp.MustCompile(`(?i)<a(?:\s[^>]*)?(\shref=["']?(#[^"'\s>]*)["']?)`)
 )
 
@@ -34,10 +35,9 @@ func (d *Document) findLinks(n ast.Node, aside string) {
 	for _, l := range d.fragmentLinks(n) {
 		l.aside = aside
 		switch {
-		case !stopFragment.MatchString(l.fragment):
-		case l.query().Has("cue"):
+		case cueFragment.MatchString(l.fragment):
 			d.addCue(l)
-		default:
+		case stopFragment.MatchString(l.fragment):
 			d.links = append(d.links, l)
 		}
 	}

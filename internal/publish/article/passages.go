@@ -35,7 +35,7 @@ func (d *Document) passages() (list []passage) {
 			case figures[n] != nil:
 				p.scene, p.lastCue = n, n
 				count++
-			case count > 0 && d.cueIn(n) != nil:
+			case count > 0 && d.holdsCue(n):
 				p.lastCue = n
 			}
 		}
