@@ -16,9 +16,15 @@ const root = document.documentElement;
 
 const blocks = ":is(h1, h2, h3, p, li, tr, pre, fieldset, highwater-figure):not(highwater-figure *)";
 
-/** A browser may lay out the text of a closed fold. A figure under a cue stands still, and marks no place. */
-const isShown = (/** @type {Element} */ block) => block.getClientRects().length > 0 &&
-  !block.closest("details:not([open]) > :not(summary), .passage:has([data-cued]) highwater-figure");
+/** A pinned figure marks no place once its text has begun to move past it. */
+function isStuck(/** @type {Element} */ block) {
+  const cue = block.matches("[data-pin] highwater-figure") && block.closest(".pinned")?.querySelector(":scope > p");
+  return !!cue && cue.getBoundingClientRect().top < Math.max(lineOf(cue), root.clientHeight / 2);
+}
+
+/** A browser may lay out the text of a closed fold. */
+const isShown = (/** @type {Element} */ block) =>
+  block.getClientRects().length > 0 && !block.closest("details:not([open]) > :not(summary)") && !isStuck(block);
 
 /** The line on which a block is read, in pixels. Text that passes behind a picture is read under that. */
 function lineOf(/** @type {Element} */ block) {
