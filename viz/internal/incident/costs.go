@@ -27,7 +27,7 @@ func Costs(w Words) iter.Seq2[string, string] {
 			list = append(list, w.uncopied(&o.Mirroring[i])...)
 		}
 		if behind := o.Behind.Partitions; behind != nil { // its count includes markers
-			list = append(list, cost{cause: w.slowMembers(behind),
+			list = append(list, cost{cause: w.slowMember(&o.Behind),
 				text: w.say("outcome.where-behind", "parts", w.partitions(behind))})
 		}
 		for _, c := range list {
@@ -48,12 +48,13 @@ func (w Words) Because(o world.Obstacle) string {
 	return w.obstacle(o)
 }
 
-// slowMembers says how long the running members of some partitions' topics take over a record.
-func (w Words) slowMembers(partitions []api.TP) (text string) {
+// slowMember names the member whose time for a record is a backlog's obstacle.
+func (w Words) slowMember(b *world.Backlog) (text string) {
 	for _, m := range w.World.Members {
-		isOwn := slices.ContainsFunc(partitions,
+		isOwn := slices.ContainsFunc(b.Partitions,
 			func(tp api.TP) bool { return tp.Topic == m.Topic })
-		if isOwn && m.Running && m.Processing > 0 {
+		isAtWork := m.Running && (m.Behind || m.Busy())
+		if isOwn && isAtWork && m.Processing.MS() == b.Obstacle.Value {
 			return w.say("cost.processing", "client", m.Name, "time", m.Processing.MS())
 		}
 	}

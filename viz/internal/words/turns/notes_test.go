@@ -161,6 +161,10 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: oneBroker + "consumer c t group.id=g; wait 5s; " +
 			"produce p t records=(a=1); wait 5s",
 		says: "read", never: "!"},
+	{rule: "a backlog is blamed on the member that is slow",
+		commands: oneBroker + "produce p t count=30; consumer fast t group.id=h processing=1ms; " +
+			"consumer slow t" + fromStart + " processing=5s; wait 30s",
+		says: "pile up|slow takes 5 s", never: "fast takes"},
 	{rule: "a close in the middle of a batch is a shortcut",
 		commands: oneBroker + "produce p t count=5; consumer c t" + fromStart +
 			" processing=5s; wait 7s; close c; wait 5s",
