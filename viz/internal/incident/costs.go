@@ -22,7 +22,11 @@ func Costs(w Words) iter.Seq2[string, string] {
 			}
 		}
 		count("cost.deleted", o.Deleted)
-		count("cost.unread", o.Unread)
+		if o.Unread > 1 && len(w.World.Groups) > 1 { // it counts a record once for each group
+			list = append(list, cost{text: w.say("cost.unread-uncounted")})
+		} else {
+			count("cost.unread", o.Unread)
+		}
 		for i := range o.Mirroring {
 			list = append(list, w.uncopied(&o.Mirroring[i])...)
 		}

@@ -290,7 +290,7 @@ var claims = map[string]func(v *evidence, text string, m []string){
 			return e.Kind == event.TxnState && e.Why == why.TxnTimedOut
 		}))
 	},
-	`^(\d+) records? w.* deleted before a group`: func(v *evidence, text string, m []string) {
+	`(\d*) records? w.* deleted before a group`: func(v *evidence, text string, m []string) {
 		v.each(text, m[1], func(f fateOf) bool { return f.is(fate.Removed) })
 	},
 	`^A producer’s process ended`: func(v *evidence, text string, _ []string) {

@@ -165,6 +165,11 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: oneBroker + "produce p t count=30; consumer fast t group.id=h processing=1ms; " +
 			"consumer slow t" + fromStart + " processing=5s; wait 30s",
 		says: "pile up|slow takes 5 s", never: "fast takes"},
+	{rule: "a record that two groups have missed is not two records",
+		commands: "cluster; topic t retention.ms=60000; producer p; consumer c t group.id=g; " +
+			"consumer d t group.id=h; wait 5s; close c; close d; produce p t records=(a=1); " +
+			"wait 20min",
+		says: "deleted before a group", never: "2 records"},
 	{rule: "a close in the middle of a batch is a shortcut",
 		commands: oneBroker + "produce p t count=5; consumer c t" + fromStart +
 			" processing=5s; wait 7s; close c; wait 5s",
