@@ -10,8 +10,8 @@ import (
 // StaleHarm is among the Harms of a StaleValue's Older row.
 const StaleHarm = "stale"
 
-// StaleValue is a key whose last record in a leader's log is not the one that its producer sent
-// last, because a retry or a late request has put Older at Offset, behind Newer.
+// StaleValue is a key whose last record in a leader's log is not the one that was sent last,
+// because a retry or a late request has put Older at Offset, behind Newer.
 type StaleValue struct {
 	Place
 	Older, Newer *Row
@@ -34,25 +34,22 @@ func (l *Ledger) findStaleValues(end *world.World) {
 }
 
 func (r *replica) staleValues() (list []StaleValue) {
-	newest, last := map[sender]*Row{}, map[string]*write{}
-	senderOf := func(row *Row) sender {
-		return sender{producer: row.ID.Producer, topicKey: keyOf(row)}
-	}
+	newest, last := map[string]*Row{}, map[string]*write{}
 	for _, w := range r.byOffset {
 		wasSuperseded := w.Removal != nil && w.Removal.Why == why.RecordSuperseded
 		if w.row.LacksKey || w.row.Marker != "" || w.State != Readable && !wasSuperseded {
 			continue
 		}
 		last[w.row.Key] = w
-		if by := senderOf(w.row); newest[by] == nil || newest[by].number < w.row.number {
-			newest[by] = w.row
+		if known := newest[w.row.Key]; known == nil || known.number < w.row.number {
+			newest[w.row.Key] = w.row
 		}
 	}
 	for _, w := range r.byOffset {
 		if last[w.row.Key] != w || w.State != Readable {
 			continue
 		}
-		older, newer := w.row, newest[senderOf(w.row)]
+		older, newer := w.row, newest[w.row.Key]
 		isDisplaced := slices.Contains(older.Harms, "duplicated") ||
 			slices.Contains(older.Harms, "reordered")
 		if isDisplaced && (older.Value != newer.Value || older.Tombstone != newer.Tombstone) {

@@ -170,6 +170,10 @@ var tables = []struct{ rule, commands, says, never string }{
 			"consumer d t group.id=h; wait 5s; close c; close d; produce p t records=(a=1); " +
 			"wait 20min",
 		says: "deleted before a group", never: "2 records"},
+	{rule: "the value that a duplicate displaces can be another producer's",
+		commands: "cluster; topic t; producer p enable.idempotence=false; producer q; " +
+			lostResponse + "produce q t records=(k=2); wait 1min",
+		says: "1 duplicate|k=1 at offset 2 follows k=2"},
 	{rule: "a close in the middle of a batch is a shortcut",
 		commands: oneBroker + "produce p t count=5; consumer c t" + fromStart +
 			" processing=5s; wait 7s; close c; wait 5s",
