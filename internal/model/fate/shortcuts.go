@@ -50,6 +50,8 @@ func (t *Table) noteShortcut(w *world.World, e *event.Event) {
 		t.take(MirrorPrototype)
 	case e.Kind == event.LimitsRaised, e.Kind == event.LimitHeld:
 		t.take(Coordinated)
+	case e.Node.IsBroker() && w.IsDark(e.Node.Cluster()):
+		t.wasDark = true
 	}
 }
 
@@ -72,7 +74,7 @@ func (t *Table) closeShortcuts(end *world.World) {
 		case reason == "no-coordinator" && hasOneCoordinator(c):
 			t.take(OneCoordinator)
 		case reason == "no-broker" && !wait.Reads && len(c.Brokers) >= brokersOfSlowRebootstrap:
-			if end.Now > wait.To.Add(api.Second) {
+			if t.wasDark && end.Now > wait.To.Add(api.Second) {
 				t.take(Rebootstrap)
 			}
 		}

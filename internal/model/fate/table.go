@@ -31,6 +31,7 @@ type Table struct {
 	AbortedInputs []AbortedInput
 	Shortcuts     []Shortcut
 
+	wasDark bool // all brokers of a cluster have been down at once
 	byID    map[ID]*Row
 	logs    []*replica
 	readers []*reader

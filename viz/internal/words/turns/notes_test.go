@@ -24,6 +24,7 @@ const (
 	movesToB  = "close c; consumer d A.t on=2" + fromStart + "; wait 20s"
 	twoMirror = "cluster mirror.version=1; cluster mirror.version=1; topic t; producer p; " +
 		"mirror m start from=1 on=2 topics=(t); "
+	threeWritten = "cluster brokers=3; topic t replicas=3; producer p; produce p t count=1; "
 	lostResponse = "drop-response p; send p t records=(k=1); wait 1s; "
 )
 
@@ -174,6 +175,14 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: "cluster; topic t; producer p enable.idempotence=false; producer q; " +
 			lostResponse + "produce q t records=(k=2); wait 1min",
 		says: "1 duplicate|k=1 at offset 2 follows k=2"},
+	{rule: "a producer finds a cluster that was down too soon",
+		commands: threeWritten + "kill b1; kill b2; kill b3; send p t count=1; wait 30s; " +
+			"start b1; start b2; start b3; wait 1min",
+		says: "After all brokers have been down"},
+	{rule: "suspended brokers are not down",
+		commands: threeWritten + "suspend b1; suspend b2; suspend b3; send p t count=1; " +
+			"wait 30s; resume b1; resume b2; resume b3; wait 1min",
+		says: "waited", never: "have been down"},
 	{rule: "a close in the middle of a batch is a shortcut",
 		commands: oneBroker + "produce p t count=5; consumer c t" + fromStart +
 			" processing=5s; wait 7s; close c; wait 5s",
