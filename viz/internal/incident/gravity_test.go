@@ -110,3 +110,16 @@ func TestAReportPutsAGraverCauseAboveTheDamage(t *testing.T) {
 		assert.NotRegexp(t, "empty|real ones", report)
 	}
 }
+
+func TestAStallNamesItsClientIfAnotherCanGoOn(t *testing.T) {
+	h := newHistory(t)
+	h.must("cluster brokers=3; topic t replicas=3; producer cut-off; producer other; " +
+		"consumer c t group=hung; consumer d t group=well; produce cut-off t count=1; wait 5s; " +
+		"cut cut-off b1; poll c hang; send cut-off t count=1; produce other t count=9 every=2s")
+	words := incident.Words{Texts: loadTexts(t), Lang: i18n.EN, World: h.run.W}
+	o := h.run.W.Outcome()
+	card := words.Card(&o, nil)
+	assert.Regexp(t, `(?i)writes of producer cut-off stopped`, card.Headline)
+	assert.Regexp(t, `(?i)reads of group hung stopped`, card.Headline)
+	assert.Contains(t, strings.Join(card.Causes, " "), "Writes of producer `cut-off` to")
+}

@@ -166,12 +166,27 @@ func (w Words) Measure(m *replay.Measure, o *world.Outcome) string {
 		return w.say("outcome.duplicated-loop", "n", w.real(n))
 	case m.Stall == nil:
 		return w.say("outcome."+m.ID, "n", w.real(n))
+	case m.Stall(o).Open && w.hasSeveralClients(m.Stall(o) == &o.Reads):
+		return w.say("outcome."+m.ID+"-open-of", "time", w.seconds(n), "client", m.Stall(o).Client)
 	case m.Stall(o).Open:
 		return w.say("outcome."+m.ID+"-open", "time", w.seconds(n))
 	case m.Stall(o).Times > 1:
 		return w.say("outcome."+m.ID+"-often", "time", w.seconds(n))
 	}
 	return w.say("outcome."+m.ID, "time", w.seconds(n))
+}
+
+// hasSeveralClients reports whether a stall must name its group, or else its producer, because
+// another one may have gone on.
+func (w Words) hasSeveralClients(reads bool) bool {
+	switch {
+	case w.World == nil:
+		return false
+	case reads:
+		return slices.ContainsFunc(w.World.Members,
+			func(m world.Member) bool { return m.Group != w.World.Members[0].Group })
+	}
+	return len(w.World.Producers) > 1
 }
 
 func (w Words) seconds(n int64) string {
@@ -190,8 +205,9 @@ func (w Words) causes(o *world.Outcome) (paragraphs []paragraph) {
 		obstacles = append(obstacles, obstacle)
 		paragraphs = append(paragraphs, paragraph{text: sentence, measures: measures})
 	}
-	together := o.Writes.Obstacle == o.Reads.Obstacle && o.Writes.Open == o.Reads.Open &&
+	isAlike := o.Writes.Obstacle == o.Reads.Obstacle && o.Writes.Open == o.Reads.Open &&
 		slices.Equal(o.Writes.Partitions, o.Reads.Partitions)
+	together := isAlike && !w.hasSeveralClients(false) && !w.hasSeveralClients(true)
 	failure := w.say("outcome.where-failed", "error", o.Error.String())
 	if o.Expired {
 		failure = w.say("outcome.where-expired")
@@ -201,6 +217,8 @@ func (w Words) causes(o *world.Outcome) (paragraphs []paragraph) {
 		case o.Writes.Length == 0 || o.Writes.Open != open:
 		case together:
 			add(o.Writes.Obstacle, w.stalled("outcome.where-both", &o.Writes), "writes", "reads")
+		case w.hasSeveralClients(false) && o.Writes.Times <= 1:
+			add(o.Writes.Obstacle, w.stalled("outcome.where-writes-of", &o.Writes), "writes")
 		default:
 			add(o.Writes.Obstacle, w.stalled("outcome.where-writes", &o.Writes), "writes")
 		}
