@@ -54,6 +54,17 @@ func TestTheTableOfFatesIsReadAndARowFollowed(t *testing.T) {
 	assertValue(p, "fates", "document.activeElement.id")
 }
 
+func TestAPartitionsNumberStaysWithItsTopic(t *testing.T) {
+	p := openHistory(t, setup{w: 390, h: 844})
+	p.runHistory("cluster\ncluster\ntopic orders\nproducer p\nproduce p orders count=1\n" +
+		"mirrormaker m from=1 on=2 topics=(orders)\nwait 1min")
+	p.awaitText("#fates", "A.orders-0")
+	assertValue(p, "Cluster B · A.orders-\u20600",
+		`fates.querySelector("tbody td:last-child").dataset.label`)
+	assertValue(p, "s-0 pre", `((end) => end.textContent + " " + getComputedStyle(end).whiteSpace)(
+		fates.querySelector("thead th:last-child .unbroken"))`)
+}
+
 func TestALessonsTableOfFatesCloses(t *testing.T) {
 	p := newTab(t, setup{}).open("en/high-watermark/")
 	for _, closeIt := range []func(){func() { p.press(kb.Escape) },

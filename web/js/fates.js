@@ -10,10 +10,17 @@ import { pieces, plain } from "./markup.js";
  *   notes: {text: string, detail: string, tone: string, link: Link}[], sections: Section[]}} Fates
  */
 
+/** @param {string} word a partition's number at its end stays on the line of its topic */
+const withNumber = (word) =>
+  word.split(/(\w-\d+)$/).map((piece, i) => i % 2 ? el("span", { class: "unbroken" }, piece) : piece);
+
 /** @param {string} source a long name in it may break after a dot or an underscore */
 const marked = (source) => pieces(source).map(({ text, code }) => !code ? text :
   el("code", {},
-    text.split(/([^._]*[._])/).flatMap((word, i) => i % 2 ? [word, el("wbr")] : word)));
+    text.split(/([^._]*[._])/).flatMap((word, i) => i % 2 ? [word, el("wbr")] : withNumber(word))));
+
+/** @param {string} source an attribute has no markup, so a word joiner holds a partition's number */
+const labelOf = (source) => plain(source).replace(/-(?=\d)/g, "-\u2060");
 
 /** @param {Link} link */
 const buttonOf = ({ label, line }) =>
@@ -25,13 +32,13 @@ const wordsOf = ({ text, note }) =>
 
 /** @param {Section} section the roles outlast the cards of a phone, which are not laid out as a table */
 function tableOf({ head, rows }) {
-  const labels = head.map(({ text, note }) => plain([text, note].filter(Boolean).join(" · ")));
+  const labels = head.map(({ text, note }) => labelOf([text, note].filter(Boolean).join(" · ")));
   return el("table", { role: "table", "aria-label": plain(head[0].note) },
     el("thead", {}, el("tr", { role: "row" },
       head.map((cell) => el("th", { scope: "col", role: "columnheader" }, wordsOf(cell))))),
     el("tbody", {}, rows.map(({ cells: [record, ...cells], line }) =>
       el("tr", { role: "row" },
-        el("th", { scope: "row", role: "rowheader", class: record.tone, "data-label": plain(head[0].note) },
+        el("th", { scope: "row", role: "rowheader", class: record.tone, "data-label": labelOf(head[0].note) },
           el("button", { type: "button", "data-say": line, "data-key": line }, wordsOf(record))),
         cells.map((cell, i) =>
           el("td", { role: "cell", class: cell.tone, "data-label": labels[i + 1] }, wordsOf(cell)))))));
