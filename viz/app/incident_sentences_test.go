@@ -130,7 +130,7 @@ func TestARebalanceLoopIsOneCardAndEndsItsEntries(t *testing.T) {
 	cards := s.Status().Incident.Damage
 	require.Len(t, cards, 1)
 	reread := itoa(int(s.playhead.World().Counters().Reread))
-	assert.Contains(t, cards[0].Text, reread+" records of orders-0, orders-1 and orders-2")
+	assert.Contains(t, cards[0].Text, reread+" repeated reads of orders-0, orders-1 and orders-2")
 	assert.Contains(t, cards[0].Cause, "Each of 2 consumers took longer")
 
 	assigned := len(saying(s, "was assigned"))
