@@ -1,6 +1,7 @@
 package mirror
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/viz/cluster"
@@ -80,7 +81,7 @@ func (y *layout) gapUnder(site int) draw.Box {
 // outcomeBox is the place of a site's outcome.
 func (y *layout) outcomeBox(site int) draw.Box {
 	if y.gable == 0 || len(y.seats) < 2 {
-		return y.siteRow(site, partOutcome)
+		return cmp.Or(y.siteRow(site, partOutcome), y.siteRow(site, rowLowOutcome))
 	}
 	left, right := y.gapUnder(0).CutLeft(y.body.W/2, 0)
 	if y.hasTies() {

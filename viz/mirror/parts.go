@@ -52,7 +52,8 @@ const (
 	rowGap     = "mirror"
 	rowMargin  = "margins"
 
-	rowEpochFlag = "epoch flag"
+	rowEpochFlag  = "epoch flag"
+	rowLowOutcome = "low outcome"
 )
 
 // The priorities of the parts, from the first that is dropped.
@@ -103,6 +104,14 @@ func onlyIf(present bool, row part) part {
 	return row
 }
 
+// size chooses the height of a row.
+func (p *planner) size(usual, compact float32) float32 {
+	if p.in.IsCompact() {
+		return compact
+	}
+	return usual
+}
+
 // table lists every part of the picture.
 func (p *planner) table() table {
 	const gapLeast = 21
@@ -127,39 +136,46 @@ func (p *planner) table() table {
 
 // gapHeight is that of the space between two sites.
 func (p *planner) gapHeight() float32 {
-	const usual, withButtons, oneOfSeveral = 54, 76, 44
+	const usual, withButtons, oneOfSeveral, compact = 54, 76, 44, 40
 	switch {
 	case p.hasTies(), p.hasTranslation():
 		return tiesHeight
 	case p.in.Machine != nil && !p.wide && p.asksFor(partGroupSync):
 		return withButtons
 	case len(p.seats) > 2:
-		return oneOfSeveral
+		return p.size(oneOfSeveral, compact)
 	}
-	return usual
+	return p.size(usual, compact)
 }
 
-// marginHeight is less where the ties between the sites take much of a phone's screen.
+// marginHeight is less where a phone's screen is shared with a text, or with the sites' ties.
 func (p *planner) marginHeight() float32 {
 	const usual, tight = 6, 4
 	if !p.wide && p.hasTies() {
 		return tight
 	}
-	return usual
+	return p.size(usual, tight)
 }
 
 // siteParts has the sizes of the rows inside a site.
 func (p *planner) siteParts() table {
-	const roof, roofLeast, marks, marksLeast = 28, 21, 28, 20
+	const roof, roofCompact, roofLeast, marks, marksLeast = 28, 24, 21, 28, 20
+	const deletedLeast = labelRow + partsApart
 	const outcomeLeast = theme.Lead + 5
 	selected := p.anyStop((*scene).selectsRecord)
 	outcome := part{Name: partOutcome, Least: outcomeLeast, Priority: keepOutcome, Named: true}
+	low := outcome
+	low.Name = rowLowOutcome
 	for site := range p.seats {
-		outcome.Size = max(outcome.Size, p.outcomeHeight(site)+partsApart)
+		if p.outcomeRow(site) == rowLowOutcome {
+			low.Size = max(low.Size, p.outcomeHeight(site)+partsApart)
+		} else {
+			outcome.Size = max(outcome.Size, p.outcomeHeight(site)+partsApart)
+		}
 	}
 	return table{
-		onlyIf(p.gable == 0,
-			part{Name: rowRoof, Size: roof, Least: roofLeast, Priority: fit.Essential}),
+		onlyIf(p.gable == 0, part{Name: rowRoof, Size: p.size(roof, roofCompact), Least: roofLeast,
+			Priority: fit.Essential}),
 		{Name: rowMargin, Size: p.marginHeight(), Least: 2, Priority: fit.Essential},
 		{Name: rowOffsets, Size: textLeast + 1, Least: textLeast, Priority: keepOffsets,
 			Named: p.tiles == nil},
@@ -174,17 +190,19 @@ func (p *planner) siteParts() table {
 		{Name: rowMarks, Size: marks, Least: marksLeast, Priority: keepMarks,
 			Named: p.tiles != nil || p.asksFor(partLosses, "mirror-end") ||
 				p.anyLog(func(s *scene, l *lane) bool { return s.onlyMarks(l) != nil })},
-		{Name: rowDeleted, Size: marks, Least: labelRow + partsApart, Priority: keepOffsets},
-		p.recordsPart(), p.clientsPart(), onlyIf(p.gable == 0, outcome),
+		{Name: rowDeleted, Size: p.size(marks, deletedLeast), Least: deletedLeast,
+			Priority: keepOffsets},
+		p.recordsPart(), p.clientsPart(), onlyIf(p.gable == 0, outcome), low,
 	}
 }
 
 func (p *planner) recordsPart() part {
 	const cells, cellsLeast, withMarker, tiles, lengths, tilesLeast = 54, 37, 44, 50, 40, 23
+	const tilesCompact = 46
 	row := part{Name: partRecords, Size: cells, Least: cellsLeast, Priority: fit.Essential}
 	switch {
 	case p.tiles != nil && p.tiles.named:
-		row.Size, row.Least = tiles, tilesLeast
+		row.Size, row.Least = p.size(tiles, tilesCompact), tilesLeast
 	case p.tiles != nil:
 		row.Size, row.Least = lengths, tilesLeast
 	case p.gable > 0: // a key and its value share a line
@@ -214,6 +232,16 @@ func (p *planner) clientsPart() part {
 
 func (p *planner) outcomeHeight(site int) float32 {
 	return p.in.OutcomeRoom(p.body.W-2*sitePadding, p.seats[site].owners...).Y
+}
+
+// outcomeRow names the row of a site's outcome. Only on a phone do those differ in height.
+func (p *planner) outcomeRow(site int) string {
+	for other := range p.seats {
+		if p.in.IsCompact() && p.outcomeHeight(site) < p.outcomeHeight(other) {
+			return rowLowOutcome
+		}
+	}
+	return partOutcome
 }
 
 // rowsOf lists the rows of a site, from the top.
@@ -261,7 +289,7 @@ func (p *planner) rowsOf(site int) []rowKey {
 		keys = append(keys, rowKey{part: partClients}, rowKey{part: footOf(site, underClients)})
 	}
 	if p.outcomeHeight(site) > 0 {
-		keys = append(keys, rowKey{part: partOutcome})
+		keys = append(keys, rowKey{part: p.outcomeRow(site)})
 	}
 	return append(keys, rowKey{part: footOf(site, "")}, rowKey{part: rowMargin})
 }

@@ -57,11 +57,15 @@ func (s *scene) lateAnnouncement(w *cluster.World, l *lane) (from api.NodeID,
 }
 
 func (s *scene) hasLateAnnouncement() bool {
-	hasLimit := s.lead() != nil && len(s.rounds()) > 0
-	return hasLimit && slices.ContainsFunc(s.lanes, func(l lane) bool {
-		from, _ := s.lateAnnouncement(s.in.After, &l)
-		return from != 0
-	})
+	return slices.ContainsFunc(s.lanes, func(l lane) bool { return s.awaitsAnnouncement(&l) })
+}
+
+func (s *scene) awaitsAnnouncement(l *lane) bool {
+	if s.lead() == nil || len(s.rounds()) == 0 {
+		return false
+	}
+	from, _ := s.lateAnnouncement(s.in.After, l)
+	return from != 0
 }
 
 func (s *scene) drawLateAnnouncements() {
@@ -74,7 +78,8 @@ func (s *scene) drawLateAnnouncements() {
 
 // drawLateAnnouncement draws one above its replica while it waits, and then its arrival in vain.
 func (s *scene) drawLateAnnouncement(l *lane, r round, seat *seat) {
-	if s.Gap < logview.MarkerHeight {
+	gap := max(s.Gap, seat.GapAbove)
+	if gap < logview.MarkerHeight {
 		return
 	}
 	key, badge := "round.delayed", logview.Marker{ID: "announcement", Tint: s.T.Wait, Hollow: true}
@@ -89,7 +94,7 @@ func (s *scene) drawLateAnnouncement(l *lane, r round, seat *seat) {
 	}
 	badge.Label = s.in.Say(key, "name", r.limitName, "n", boundText(limit),
 		"broker", int(from.Local()))
-	at := draw.P(seat.Box.X+sideGap+badge.Width(s.T)/2, seat.Box.Y-s.Gap/2)
+	at := draw.P(seat.Box.X+sideGap+badge.Width(s.T)/2, seat.Box.Y-gap/2)
 	way := s.deliveryProgress(l)
 	if way == 0 || s.hasReports() || seat.NameInLine { // those leave no room in the broker
 		badge.Badge(s.Kit, at)

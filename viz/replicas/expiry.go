@@ -58,7 +58,7 @@ func (s *scene) drawExpiry(l *lane, r *view.Record, cell draw.Box) {
 	const radius, margin, corner = 5.5, 6, 5
 	left, shown := s.timeLeft(l, r)
 	rows := s.seatOf(l.Node).Rows
-	if !shown || rows[recordsRow].H < logRow { // in a squeezed log, it would cover words
+	if !shown || rows[recordsRow].H < usualLogRow(s.in) { // in a squeezed log, it would cover words
 		return
 	}
 	if left == 0 && s.awaitsPass(l, r) {

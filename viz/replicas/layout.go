@@ -112,6 +112,7 @@ func (n *needs) plan() {
 	stage.Demands.Large = slices.DeleteFunc(slices.Clone(stage.Demands.Large),
 		func(name string) bool { return name == partRecords }) // they grow along the axis
 	cast := view.CastClients(n.in, n.stops[0].isOnCard)
+	cast.Dense = n.in.IsCompact()
 	apart, merged := seatsOf(n.stops, false), seatsOf(n.stops, true)
 	var owners []string
 	for i := range apart {
@@ -165,22 +166,36 @@ func (n *needs) anyStop(test func(*scene) bool) bool { return slices.ContainsFun
 
 // brokers describes some seats to the planner.
 func (n *needs) brokers(seats []seat, width planner.Width, cramped bool) planner.Brokers {
-	// A name with its state and a remark, and with its state alone.
-	const usualHeight, leastHeight, leastWidth = 59, 43, 84
-	nameWidth, _ := n.measureNames(seats)
+	// A name with its state and a remark, with its state and some air, and with its state alone.
+	const usualHeight, compactHeight, leastHeight, leastWidth = 59, 47, 43, 84
+	nameWidth, lines := n.measureNames(seats)
 	b := planner.Brokers{Width: width, Name: draw.P(nameWidth, usualHeight),
 		NameLeast: draw.P(leastWidth, leastHeight),
 		Rows:      func(c planner.Columns) planner.Rows { return n.rows(seats, c, cramped) }}
 	if n.anyStop(func(s *scene) bool { return s.forgot >= 0 }) {
 		b.NameLeast.Y = usualHeight
+	} else if n.in.IsCompact() && lines == 0 {
+		b.Name.Y = compactHeight
 	}
 	if n.anyStop((*scene).hasReports) {
 		b.Note = draw.P(reportWidth, flagRow)
+	} else if n.savesNameRows(leastWidth) {
+		b.Names = planner.NamesBeside
 	}
 	for i := range seats {
 		b.Owners = append(b.Owners, seats[i].names)
 	}
 	return b
+}
+
+// savesNameRows reports whether a phone has names of some width beside the logs. Above them, each
+// would add a second row that is mostly empty to that of a sweeping cleaner.
+func (n *needs) savesNameRows(nameWidth float32) bool {
+	legible, _ := n.offsets.Widths()
+	sweeps := func(s *scene) bool {
+		return slices.ContainsFunc(s.lanes, func(l lane) bool { return s.hasSweep(&l) })
+	}
+	return n.in.IsCompact() && nameWidth+legible+2*narrowEdge <= n.area.W && n.anyStop(sweeps)
 }
 
 // measureNames returns the width of the widest label of the scene, and the height of the most words

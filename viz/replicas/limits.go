@@ -212,7 +212,10 @@ func (s *scene) drawPole(r round, x float32, limit int64) {
 			top = seat.Name.Bottom()
 		}
 		if i < len(s.seats)-1 {
-			bottom += s.Gap
+			bottom = s.seats[i+1].Box.Y
+		}
+		if s.Name == 0 && s.isJudged(seat) && seat.Outcome.Y > top { // it would cross the words
+			bottom = seat.Outcome.Y
 		}
 		if s.hasMessages() && l.state != down && int64(max(r.limit(l.settled()), 0)) < limit {
 			pen = pen.Dashed(4, 5)

@@ -5,6 +5,7 @@ import (
 	"highwater/viz/internal/fit"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/planner"
+	"highwater/viz/view"
 )
 
 // The rows that show= has no name for.
@@ -24,6 +25,7 @@ const (
 	flagRow             = logview.MarkerHeight + 2
 	textRow             = 18
 	logRow              = logview.RecordHeight + 2*logview.LogPadding
+	logRowCompact       = 52
 	logRowLeast         = 46
 	logRowCramped       = 36
 )
@@ -74,6 +76,11 @@ func (n *needs) rows(seats []seat, c planner.Columns, cramped bool) planner.Rows
 	}
 	acks := n.anyStop(func(s *scene) bool { return s.hasAcks() || s.hasLosses() })
 	limits := n.anyStop(func(s *scene) bool { return len(s.rounds()) > 0 })
+	ruler := planner.Row{Name: rowRuler, Size: flagRow, Least: textRow - 1, Priority: keepRuler,
+		Named: true}
+	if n.in.IsCompact() {
+		ruler.Size = textRow
+	}
 	rows := planner.Rows{Cramped: cramped, Between: n.gapParts(),
 		Header: []planner.Row{
 			{Name: partConfigs, Size: configs, Priority: keepConfigs},
@@ -84,7 +91,7 @@ func (n *needs) rows(seats []seat, c planner.Columns, cramped bool) planner.Rows
 				Named: n.anyStop((*scene).namesLimits)},
 			{Name: partAcks, Size: sizeIf(acks, flagRow+sizeIf(c.Name == 0, textRow)),
 				Priority: keepAcks, Named: n.anyStop((*scene).hasLosses)},
-			{Name: rowRuler, Size: flagRow, Least: textRow - 1, Priority: keepRuler, Named: true},
+			ruler,
 		}}
 	parts := n.brokerParts(c, cramped)
 	for i := range seats {
@@ -97,6 +104,7 @@ func (n *needs) rows(seats []seat, c planner.Columns, cramped bool) planner.Rows
 			own = append(own, part.Row)
 		}
 		rows.Inside = append(rows.Inside, own)
+		rows.Over = append(rows.Over, n.announcementRow(&seats[i]))
 	}
 	return rows
 }
@@ -109,12 +117,20 @@ func (n *needs) has(seat *seat, part brokerPart) bool {
 	})
 }
 
+// usualLogRow is the height of a log that is not squeezed.
+func usualLogRow(in *view.Input) float32 {
+	if in.IsCompact() {
+		return logRowCompact
+	}
+	return logRow
+}
+
 // recordsRow is the index of a broker's records among its parts.
 const recordsRow = 3
 
 // brokerParts are the rows of a broker, from top to bottom.
 func (n *needs) brokerParts(c planner.Columns, cramped bool) []brokerPart {
-	records := planner.Row{Name: partRecords, Size: logRow,
+	records := planner.Row{Name: partRecords, Size: usualLogRow(n.in),
 		Least: logRowLeast + sizeIf(c.Name > 0, 4), Priority: fit.Essential}
 	if cramped {
 		records.Least = logRowCramped
@@ -171,6 +187,13 @@ func (n *needs) partsUnderLog(c planner.Columns) []brokerPart {
 	}
 }
 
+// announcementRow is for a message that waits above a seat. Only a phone keeps its gaps unequal.
+func (n *needs) announcementRow(seat *seat) planner.Row {
+	waits := n.in.IsCompact() && n.has(seat, brokerPart{needed: (*scene).awaitsAnnouncement})
+	return planner.Row{Name: "announcement", Size: sizeIf(waits, flagRow), Least: 1,
+		Priority: keepNotes}
+}
+
 // gapParts widen the space between two brokers.
 func (n *needs) gapParts() []planner.Row {
 	const wire, note, countdown = 20, 16, 36
@@ -180,8 +203,8 @@ func (n *needs) gapParts() []planner.Row {
 	if cut || n.anyStop(func(s *scene) bool { return s.in.Cue.Parts.Wants(partFetches) }) {
 		priority = keepNamedFetches
 	}
-	noted := n.in.Scene != nil &&
-		(n.anyStop((*scene).hasNoteAtRecord) || n.anyStop((*scene).hasLateAnnouncement))
+	announced := !n.in.IsCompact() && n.anyStop((*scene).hasLateAnnouncement)
+	noted := n.in.Scene != nil && (n.anyStop((*scene).hasNoteAtRecord) || announced)
 	return []planner.Row{
 		{Name: partFetches, Size: sizeIf(wired, wire), Priority: priority, Named: cut},
 		{Name: partRemovalTimer, Size: sizeIf(n.anyStop((*scene).hasCountdown), countdown),

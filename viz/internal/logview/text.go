@@ -12,7 +12,12 @@ import (
 const (
 	largestText = 19 // the size of a key in a very large cell
 	lineGap     = 2  // the least room between a key and its value
+	// A cell is at least so many times as high and as wide as the size of its key.
+	heightPerText, widthPerText = 3.2, 4.2
 )
+
+// HeightForLabel is the height from which a cell of some width has its largest label.
+func HeightForLabel(width float32) float32 { return width / widthPerText * heightPerText }
 
 // Label writes the key above the value, as large as both fit. A low cell has them on one line.
 func (c Cell) Label(k ui.Kit, b draw.Box, ink draw.RGBA) {
@@ -23,7 +28,7 @@ func (c Cell) Label(k ui.Kit, b draw.Box, ink draw.RGBA) {
 	room := textRoom(b)
 	px := c.Px
 	if px == 0 {
-		px = float32(int(max(min(b.H/3.2, b.W/4.2, largestText), theme.Body)))
+		px = float32(int(max(min(b.H/heightPerText, b.W/widthPerText, largestText), theme.Body)))
 	}
 	lines := c.lines(k.T, room, max(min(px, b.H/2-1), least), ink)
 	if len(lines) == 3 && b.H < 3*(least+5) {

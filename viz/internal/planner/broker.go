@@ -11,6 +11,8 @@ import (
 // Broker is the place of a broker.
 type Broker struct {
 	Box, Name draw.Box
+	// GapAbove is the free height over its box.
+	GapAbove float32
 	// NameInLine is set if the name's place is a single line above the rows.
 	NameInLine bool
 	// Aside is the place of the note and the outcome. Outcome is the rest of it, and is empty if it
@@ -30,6 +32,10 @@ const outcomeAir = 2
 const nameBesideOutcome = 122
 
 func (d *draft) nameWidthAbove() float32 { return min(d.brokers.Name.X+cardGap, nameBesideOutcome) }
+
+// hasOutcomesBelow reports whether names above the rows leave the outcomes to the brokers' feet.
+// Under a note, an outcome takes a row of its own, and at the foot it shares that of the buttons.
+func (d *draft) hasOutcomesBelow() bool { return d.cast.Dense && d.brokers.Note.Y > 0 }
 
 // brokerRows puts a broker's padding, name and outcome around the screen's rows.
 func (d *draft) brokerRows(i int, rows *Rows) []Row {
@@ -52,7 +58,7 @@ func (d *draft) brokerRows(i int, rows *Rows) []Row {
 	case !owns && d.brokers.Names == NamesAbove: // such a name is only a title
 		name.Priority = 0
 	case !owns, d.Outcome > 0:
-	case d.Name == 0:
+	case d.Name == 0 && !d.hasOutcomesBelow():
 		size, least := d.cast.outcomeSize(d.stage.Theme, owners, d.Rows-d.nameWidthAbove())
 		size.Y = max(size.Y+outcomeAir+d.brokers.Note.Y, d.brokers.Name.Y)
 		least = max(min(least+d.brokers.Note.Y, d.brokers.Name.Y), d.brokers.NameLeast.Y)
@@ -79,6 +85,10 @@ func (d *draft) placeBroker(rows []Row, top float32, heights fit.Table[struct{}]
 	}
 	b := Broker{Box: draw.B(d.Body.X, top, d.Body.W, row.Y-top),
 		Rows: boxes[headRows : len(boxes)-footRows]}
+	under, inner := boxes[len(boxes)-footRows], b.Box.Pad(d.edge(), 0)
+	if under.H > 0 || d.Name > 0 {
+		b.Outcome = draw.B(inner.X, under.Y+outcomeAir, inner.W, under.H)
+	}
 	hasOutcome := true
 	if name, outcome := boxes[1], boxes[2]; d.Name == 0 {
 		name.H += outcome.H
@@ -87,12 +97,10 @@ func (d *draft) placeBroker(rows []Row, top float32, heights fit.Table[struct{}]
 			b.Name, b.NameInLine = name, true
 		}
 	} else {
-		under, inner := boxes[len(boxes)-footRows], b.Box.Pad(d.edge(), 0)
 		foot := boxes[len(boxes)-footRows+1]
 		inner.H -= under.H + foot.H
 		b.Name, _ = inner.Pad(0, nameMargin).CutLeft(d.Name-nameGap/2, 0)
 		b.Aside, _ = inner.Pad(0, asideMargin).CutRight(max(d.Outcome-outcomeGap, 0), 0)
-		b.Outcome = draw.B(inner.X, under.Y+outcomeAir, inner.W, under.H)
 		hasOutcome = d.Outcome > 0 && b.Aside.H-d.brokers.Note.Y >= outcomeLeast
 	}
 	if hasOutcome {

@@ -35,6 +35,8 @@ type Cast struct {
 	ProducersAbove bool
 	// Dense gives cards and brokers their least padding, and the least gaps between them.
 	Dense bool
+	// LinksHaveLabel keeps room for a line of words between the arrows to Dense consumers.
+	LinksHaveLabel bool
 	// UnlinkedConsumers is set if no arrow leads to the consumers, although the cast is Linked.
 	UnlinkedConsumers bool
 
@@ -55,6 +57,8 @@ type Client struct {
 	// Owners are the names whose outcome stands in it.
 	Owners                 []string
 	OutcomeReplacesRecords bool
+	// OutcomeBesideName saves a group the row of its outcome, if that fits there.
+	OutcomeBesideName bool
 	// Members are the consumers inside a group.
 	Members []Client
 	// Where room is short, the lowest Priority is left out first, and a Named client last.
@@ -117,7 +121,9 @@ type Rows struct {
 	Inside [][]Row // for each broker
 	// Between are added to the gap between two brokers.
 	Between []Row
-	Below   []Row // under the last broker
+	// Over, if set, has a row for each broker, which widens only the gap above that one.
+	Over  []Row
+	Below []Row // under the last broker
 	// Record, if set, replaces that of the Cast.
 	Record draw.Pt
 	// Cramped lets the brokers give up most of their padding.

@@ -35,8 +35,8 @@ func (d *draft) divideHeight() {
 	gap := Row{Name: rowGap, Size: d.cast.spacing(4, 10), Least: 4, Priority: fit.Essential}
 	between := append([]Row{gap}, rows.Between...)
 	table := slices.Concat(rows.Header, []Row{d.blockRow(&d.producerCards)}, rows.Above,
-		slices.Concat(inside...), slices.Repeat(between, max(len(inside)-1, 0)), rows.Below,
-		[]Row{d.blockRow(&d.consumerCards)})
+		rows.Over, slices.Concat(inside...), slices.Repeat(between, max(len(inside)-1, 0)),
+		rows.Below, []Row{d.blockRow(&d.consumerCards)})
 	plan := countedByName(table).Fit(d.stage.Area.H, d.stage.Demands)
 	d.Lacking, d.Dropped = plan.Lacking, append(d.Dropped, plan.Dropped...)
 	for _, row := range plan.Table {
@@ -69,12 +69,14 @@ func countedByName(rows []Row) (table fit.Table[struct{}]) {
 
 // linkRoom is the usual and the least height between the brokers and a row of cards.
 func (d *draft) linkRoom(side draw.Side) (usual, least float32) {
-	const plain, linked, linkedLeast, aboveLane = 14, 32, 16, 6
+	const plain, linked, labelled, linkedLeast, aboveLane = 14, 32, 22, 16, 6
 	switch {
 	case !d.linked:
 		return plain, plain
 	case side == draw.Up, d.cast.UnlinkedConsumers:
 		return d.cast.spacing(aboveLane, plain), aboveLane
+	case d.cast.LinksHaveLabel:
+		return labelled, linkedLeast
 	}
 	return d.cast.spacing(linkedLeast, linked), linkedLeast
 }
@@ -131,10 +133,15 @@ func (d *draft) placeBody(rows *Rows, inside [][]Row, heights fit.Table[struct{}
 	rest := d.Body
 	rest.Y = d.placeRows(rows.Above, rest, heights)
 	for i, own := range inside {
+		var gap float32
 		if i > 0 {
-			rest.Y += d.Gap
+			gap = d.Gap
 		}
-		broker := d.placeBroker(own, rest.Y, heights)
+		if rows.Over != nil && rows.Over[i].Size > 0 {
+			gap += heights.Size(rows.Over[i].Name)
+		}
+		broker := d.placeBroker(own, rest.Y+gap, heights)
+		broker.GapAbove = gap
 		for j, row := range rows.Inside[i] {
 			if strings.HasSuffix(row.Name, rowRecords) {
 				logs = logs.Join(broker.Rows[j])

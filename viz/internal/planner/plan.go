@@ -16,7 +16,7 @@ type Layout struct {
 	// Body is the brokers, with the rows above and below them.
 	Body    draw.Box
 	Brokers []Broker
-	// Gap is the height between two brokers.
+	// Gap is the least height between two brokers.
 	Gap float32
 	// Producers and Consumers are the cards that have found room.
 	Producers, Consumers []Card

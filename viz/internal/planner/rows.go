@@ -43,6 +43,11 @@ func (s cardSizer) group(c *Client, width float32) Card {
 	card := Card{Client: c, Side: s.side}
 	card.Name = draw.B(nodeview.Padding, 1, width-2*nodeview.Padding,
 		s.height(nameHeightLeast, nodeview.NameHeight))
+	outcome, _ := s.cast.outcomeSize(s.theme, c.Owners, anyWidth)
+	if c.OutcomeBesideName && outcome.X > 0 && s.nameWidth(c)+cardGap+outcome.X <= card.Name.W {
+		card.Name.H = max(card.Name.H, outcome.Y+2*outcomeAir)
+		card.Outcome, card.Name = card.Name.CutRight(outcome.X, cardGap)
+	}
 	inner := draw.B(groupMargin, card.Name.Bottom(), width-2*groupMargin, 0)
 	s.inGroup = true
 	members, height := s.rows(c.Members, inner.W)
@@ -50,8 +55,11 @@ func (s cardSizer) group(c *Client, width float32) Card {
 		card.Members = append(card.Members, member.shifted(inner.X, inner.Y))
 	}
 	inner.Y += height + gap/2
-	inner.H = s.outcomeHeight(c, inner.W)
-	card.Outcome, card.Box = inner, draw.B(0, 0, width, inner.Bottom()+gap/2)
+	if card.Outcome.Empty() {
+		inner.H = s.outcomeHeight(c, inner.W)
+		card.Outcome = inner
+	}
+	card.Box = draw.B(0, 0, width, inner.Bottom()+gap/2)
 	return card
 }
 

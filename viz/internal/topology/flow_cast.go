@@ -175,6 +175,8 @@ func (c *cast) anyStop(test func(*view.Input) bool) bool {
 	return slices.ContainsFunc(c.stops, test)
 }
 
+func (c *cast) isCompact() bool { return !c.live && c.stops[0].IsCompact() }
+
 // shows reports whether any stop draws a part.
 func (c *cast) shows(part string) bool {
 	return c.anyStop(func(stop *view.Input) bool { return stop.Cue.Parts.Shows(part) })

@@ -40,7 +40,9 @@ func (c *cast) clients(stageWidth float32) planner.Cast {
 	usual, least := c.usualCell(), c.leastCell()
 	shared := slices.ContainsFunc(c.groups, func(g castGroup) bool { return len(g.members) > 1 })
 	clients := planner.Cast{Linked: true, ConsumersBelow: !shared || stageWidth < sharersBeside,
-		Record: draw.P(usual.X+cellGap, usual.Y), RecordLeast: draw.P(least.X+cellGap, least.Y)}
+		Record: draw.P(usual.X+cellGap, usual.Y), RecordLeast: draw.P(least.X+cellGap, least.Y),
+		Dense: c.isCompact()}
+	clients.LinksHaveLabel = clients.Dense && len(c.groups) == 2 && len(c.partitions) > 1
 	for _, stop := range c.stops {
 		clients.Outcomes = append(clients.Outcomes, stop.Outcomes...)
 	}
@@ -127,6 +129,8 @@ func (c *cast) group(g *castGroup) planner.Client {
 	}
 	frame := planner.Client{Name: c.stops[0].Say("cluster.group", "name", g.name),
 		Owners: []string{g.name}, Named: true}
+	titleHasLag := c.shows(partDetails) || c.shows(partCommits)
+	frame.OutcomeBesideName = c.isCompact() && !titleHasLag
 	for i := range g.members {
 		frame.Members = append(frame.Members, c.consumer(g, i))
 	}

@@ -208,7 +208,11 @@ func (c *cast) cellIn(l *flowLayout, columns planner.Columns) draw.Pt {
 	room := columns.Rows - l.nameWidth - cellGap
 	width := min(columns.Record-cellGap, room/max(c.columns, 1)-l.recordGap)
 	width = max(width, min(c.leastCell().X, room/2))
-	return draw.P(width, min(c.usualCell().Y, max(width*upright, twoLines)))
+	height := min(c.usualCell().Y, max(width*upright, twoLines))
+	if c.isCompact() {
+		height = min(height, max(logview.HeightForLabel(width), logview.RecordHeight))
+	}
+	return draw.P(width, height)
 }
 
 // columnsWanted leaves a log an open end and, in a task, room for the learner's records.
@@ -294,6 +298,9 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 		Priority: fit.Essential}
 	rows[logTopMargin] = planner.Row{Name: "log margins", Size: margin, Least: marginLeast,
 		Priority: fit.Essential}
+	if c.isCompact() {
+		rows[logTopMargin].Size = gapLeast
+	}
 	rows[logBottomMargin] = rows[logTopMargin]
 	if c.names(partSegments) {
 		rows[logSegments] = planner.Row{Name: partSegments, Size: segmentsRow,
@@ -323,6 +330,9 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 	if !isLast {
 		rows[logGap] = planner.Row{Name: "log gaps", Size: flowGap, Least: gapLeast,
 			Priority: fit.Essential}
+		if c.isCompact() {
+			rows[logGap].Size = cellGap
+		}
 	}
 	if c.drawsLedgers() { // the tags of its records stand above the pointers
 		rows[logTopMargin].Size, rows[logBottomMargin].Size = gapLeast, gapLeast
