@@ -27,6 +27,7 @@ func (s *snapshot) build(f *draw.Frame, how shot) *view.Input {
 	in := s.frameInput(how)
 	if in.Chrome == Plate && in.Steps == nil {
 		in.Room.LegendRows = s.legendRows(how.size)
+		in.Compact = in.Bare && s.fitFigure(how.size.X).Compact
 	}
 	scene.Build(f, in)
 	return in

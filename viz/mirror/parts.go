@@ -106,7 +106,7 @@ func onlyIf(present bool, row part) part {
 
 // size chooses the height of a row.
 func (p *planner) size(usual, compact float32) float32 {
-	if p.in.IsCompact() {
+	if p.in.Compact {
 		return compact
 	}
 	return usual
@@ -237,7 +237,7 @@ func (p *planner) outcomeHeight(site int) float32 {
 // outcomeRow names the row of a site's outcome. Only on a phone do those differ in height.
 func (p *planner) outcomeRow(site int) string {
 	for other := range p.seats {
-		if p.in.IsCompact() && p.outcomeHeight(site) < p.outcomeHeight(other) {
+		if p.in.Compact && p.outcomeHeight(site) < p.outcomeHeight(other) {
 			return rowLowOutcome
 		}
 	}

@@ -56,7 +56,11 @@ func (s *scene) shownRuns(l *lane) []run {
 func (s *scene) tileBox(l *lane, c strip.Column) draw.Box {
 	const apart, widthLeast = 2, 2
 	b := s.stretch(l, c)
-	b = b.Pad(apart, min(b.H/8, logview.LogPadding-1))
+	above := min(b.H/8, logview.LogPadding-1)
+	if s.in.Compact {
+		above = min(above, logview.LogPaddingLeast)
+	}
+	b = b.Pad(apart, above)
 	b.W = max(b.W, widthLeast)
 	return b
 }

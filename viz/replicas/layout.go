@@ -112,7 +112,7 @@ func (n *needs) plan() {
 	stage.Demands.Large = slices.DeleteFunc(slices.Clone(stage.Demands.Large),
 		func(name string) bool { return name == partRecords }) // they grow along the axis
 	cast := view.CastClients(n.in, n.stops[0].isOnCard)
-	cast.Dense = n.in.IsCompact()
+	cast.Dense = n.in.Compact
 	apart, merged := seatsOf(n.stops, false), seatsOf(n.stops, true)
 	var owners []string
 	for i := range apart {
@@ -174,9 +174,10 @@ func (n *needs) brokers(seats []seat, width planner.Width, cramped bool) planner
 		Rows:      func(c planner.Columns) planner.Rows { return n.rows(seats, c, cramped) }}
 	if n.anyStop(func(s *scene) bool { return s.forgot >= 0 }) {
 		b.NameLeast.Y = usualHeight
-	} else if n.in.IsCompact() && lines == 0 {
+	} else if n.in.Compact && lines == 0 {
 		b.Name.Y = compactHeight
 	}
+	b.NameRow = sizeIf(n.in.Compact, flagRow+1)
 	if n.anyStop((*scene).hasReports) {
 		b.Note = draw.P(reportWidth, flagRow)
 	} else if n.savesNameRows(leastWidth) {
@@ -195,7 +196,7 @@ func (n *needs) savesNameRows(nameWidth float32) bool {
 	sweeps := func(s *scene) bool {
 		return slices.ContainsFunc(s.lanes, func(l lane) bool { return s.hasSweep(&l) })
 	}
-	return n.in.IsCompact() && nameWidth+legible+2*narrowEdge <= n.area.W && n.anyStop(sweeps)
+	return n.in.Compact && nameWidth+legible+2*narrowEdge <= n.area.W && n.anyStop(sweeps)
 }
 
 // measureNames returns the width of the widest label of the scene, and the height of the most words

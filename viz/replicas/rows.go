@@ -25,7 +25,7 @@ const (
 	flagRow             = logview.MarkerHeight + 2
 	textRow             = 18
 	logRow              = logview.RecordHeight + 2*logview.LogPadding
-	logRowCompact       = 52
+	logRowCompact       = logview.RecordHeight + 2*logview.LogPaddingLeast
 	logRowLeast         = 46
 	logRowCramped       = 36
 )
@@ -78,7 +78,7 @@ func (n *needs) rows(seats []seat, c planner.Columns, cramped bool) planner.Rows
 	limits := n.anyStop(func(s *scene) bool { return len(s.rounds()) > 0 })
 	ruler := planner.Row{Name: rowRuler, Size: flagRow, Least: textRow - 1, Priority: keepRuler,
 		Named: true}
-	if n.in.IsCompact() {
+	if n.in.Compact {
 		ruler.Size = textRow
 	}
 	rows := planner.Rows{Cramped: cramped, Between: n.gapParts(),
@@ -119,7 +119,7 @@ func (n *needs) has(seat *seat, part brokerPart) bool {
 
 // usualLogRow is the height of a log that is not squeezed.
 func usualLogRow(in *view.Input) float32 {
-	if in.IsCompact() {
+	if in.Compact {
 		return logRowCompact
 	}
 	return logRow
@@ -189,7 +189,7 @@ func (n *needs) partsUnderLog(c planner.Columns) []brokerPart {
 
 // announcementRow is for a message that waits above a seat. Only a phone keeps its gaps unequal.
 func (n *needs) announcementRow(seat *seat) planner.Row {
-	waits := n.in.IsCompact() && n.has(seat, brokerPart{needed: (*scene).awaitsAnnouncement})
+	waits := n.in.Compact && n.has(seat, brokerPart{needed: (*scene).awaitsAnnouncement})
 	return planner.Row{Name: "announcement", Size: sizeIf(waits, flagRow), Least: 1,
 		Priority: keepNotes}
 }
@@ -203,7 +203,7 @@ func (n *needs) gapParts() []planner.Row {
 	if cut || n.anyStop(func(s *scene) bool { return s.in.Cue.Parts.Wants(partFetches) }) {
 		priority = keepNamedFetches
 	}
-	announced := !n.in.IsCompact() && n.anyStop((*scene).hasLateAnnouncement)
+	announced := !n.in.Compact && n.anyStop((*scene).hasLateAnnouncement)
 	noted := n.in.Scene != nil && (n.anyStop((*scene).hasNoteAtRecord) || announced)
 	return []planner.Row{
 		{Name: partFetches, Size: sizeIf(wired, wire), Priority: priority, Named: cut},

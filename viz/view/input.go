@@ -42,6 +42,8 @@ type Input struct {
 	NoHeader bool
 	// Bare draws only the picture, with the Plate chrome.
 	Bare bool
+	// Compact asks a screen to spend little height on air, and to keep the size of every label.
+	Compact bool
 	// Premise stands over the picture, and says what it rests on.
 	Premise string
 	// Badge, if set, is drawn in place of Premise: it names the system, and BadgeNote follows it.

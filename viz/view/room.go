@@ -27,13 +27,6 @@ type Placement struct {
 	Above, Below float32
 }
 
-// IsCompact reports whether the picture is a scene's figure on a phone. There it stays in view above
-// its text, so its screen spends little height on air. A machine and the steps have no such text.
-func (in *Input) IsCompact() bool {
-	const phoneWidth = 480
-	return in.Bare && in.W < phoneWidth && in.Machine == nil && !in.InSteps
-}
-
 // Need records that a part of the picture has one height and needs another to be whole.
 func (in *Input) Need(have, want float32) {
 	if want-have > 0.01 {

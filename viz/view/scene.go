@@ -35,7 +35,7 @@ func (in *Input) Stops() []*Input {
 	}
 	for _, stop := range in.Scene.Stops {
 		stop.W, stop.H, stop.Theme = in.W, in.H, in.Theme
-		stop.Chrome, stop.Bare = in.Chrome, in.Bare
+		stop.Chrome, stop.Bare, stop.Compact = in.Chrome, in.Bare, in.Compact
 		if stop.Beside != nil {
 			stop.Beside.W, stop.Beside.H, stop.Beside.Theme = in.W, in.H, in.Theme
 		}
@@ -44,12 +44,13 @@ func (in *Input) Stops() []*Input {
 }
 
 type layoutKey[K comparable, V any] struct {
-	key    K
-	size   draw.Pt
-	theme  theme.Theme
-	chrome Chrome
-	bare   bool
-	feet   *fit.Feet
+	key     K
+	size    draw.Pt
+	theme   theme.Theme
+	chrome  Chrome
+	bare    bool
+	compact bool
+	feet    *fit.Feet
 }
 
 // colourless is the key of a layout that holds no colour, and so serves light and dark pages alike.
@@ -62,7 +63,8 @@ func Once[K comparable, V any](in *Input, key K, layOut func() V) V {
 	if scene == nil {
 		return layOut()
 	}
-	full := layoutKey[K, V]{key, draw.P(in.W, in.H), *in.Theme, in.Chrome, in.Bare, scene.Feet}
+	full := layoutKey[K, V]{key, draw.P(in.W, in.H), *in.Theme, in.Chrome, in.Bare,
+		in.Compact, scene.Feet}
 	if _, isShared := any(key).(colourless); isShared {
 		full.theme = theme.Theme{Least: in.Theme.Least, High: in.Theme.High}
 	}

@@ -9,6 +9,9 @@ import (
 // LogPadding is the space between a log's edge and its records, and RecordGap that between two.
 const LogPadding, RecordGap = 6, 6
 
+// LogPaddingLeast is that above and below the records of a low log.
+const LogPaddingLeast = 3
+
 // Log is the ground of some records: a partition's, or one segment's. Its right end is open.
 type Log struct {
 	// ID and Say are those of its group. Say may be empty, as for the only log of a broker.

@@ -79,7 +79,7 @@ type Brokers struct {
 	// Name and NameLeast are the room for a broker's name and state.
 	Name, NameLeast draw.Pt
 	Names           NamePlace
-	// NameRow is the least height of a name's row above the others, if the usual one is too low.
+	// NameRow, if set, is the height of a name's row above the others, in place of the usual one.
 	NameRow float32
 	// Note is room for the screen's own words, above a broker's outcome.
 	Note draw.Pt

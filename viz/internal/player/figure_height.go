@@ -2,6 +2,7 @@ package player
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"highwater/viz/draw"
@@ -22,6 +23,8 @@ const (
 type Fit struct {
 	Height     float32
 	LegendRows int
+	// Compact is set if it must be drawn so, to stay in view above a phone's text.
+	Compact bool
 }
 
 // Framing is what an author has asked of a figure, in a form that can be a cache's key.
@@ -46,7 +49,27 @@ func (f *Figure) Fit(lib *Library, run *Run, input func(r *Run, beat float32) *v
 			moments = append(moments, input(r, beat))
 		}
 	}
-	return fitAll(moments, figureLeast, figureMost)
+	usual := fitAll(moments, figureLeast, figureMost)
+	if !slices.ContainsFunc(moments, outgrowsPhone) {
+		return usual
+	}
+	for _, in := range moments {
+		in.Compact = true
+	}
+	compact := fitAll(moments, figureLeast, figureMost)
+	compact.Compact = true
+	if compact.Height < usual.Height {
+		return compact
+	}
+	return usual
+}
+
+// outgrowsPhone reports whether a scene's picture, as it was last drawn, leaves a phone of 390×750
+// fewer than ten lines of the text that tells it. A machine and two runs have no such text.
+func outgrowsPhone(in *view.Input) bool {
+	const phoneWidth, aboveText = 480, 456
+	return in.W < phoneWidth && in.Room.ControlsFrom > aboveText && in.Machine == nil &&
+		in.Beside == nil
 }
 
 // FitTurns measures a figure that shows its range as steps, while its reader waits. Each height

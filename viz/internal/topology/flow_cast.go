@@ -175,7 +175,7 @@ func (c *cast) anyStop(test func(*view.Input) bool) bool {
 	return slices.ContainsFunc(c.stops, test)
 }
 
-func (c *cast) isCompact() bool { return !c.live && c.stops[0].IsCompact() }
+func (c *cast) isCompact() bool { return c.stops[0].Compact }
 
 // shows reports whether any stop draws a part.
 func (c *cast) shows(part string) bool {

@@ -90,17 +90,21 @@ func (r *Row) Draw(p Painter) {
 }
 
 // cellIn is the box of a cell in its column. The margins give way before the words do.
-func cellIn(column draw.Box, hasTiles bool) draw.Box {
+func (r *Row) cellIn(column draw.Box) draw.Box {
 	const tight, roomy, long, low, high = 66, 90, 140, 44, 58
 	const tileLeast, tileRoomy = 12, 33
 	ease := theme.Phase(column.W, tight, roomy)
-	if hasTiles && column.W < tileRoomy {
+	if !r.In.Cue.Subject.HasAll() && column.W < tileRoomy {
 		ease = theme.Phase(column.W, tileLeast, tileRoomy)
 	} else if column.W > long {
 		ease = 0
 	}
-	return column.Pad(min(draw.Lerp(1.25, logview.RecordGap/2, ease), column.W/6),
-		draw.Lerp(3, logview.LogPadding-1, theme.Phase(column.H, low, high)))
+	above := draw.Lerp(logview.LogPaddingLeast, logview.LogPadding-1,
+		theme.Phase(column.H, low, high))
+	if r.In.Compact {
+		above = logview.LogPaddingLeast
+	}
+	return column.Pad(min(draw.Lerp(1.25, logview.RecordGap/2, ease), column.W/6), above)
 }
 
 // DrawWindow draws the columns of a log of any length, without a track. It reads only the offsets
@@ -144,7 +148,7 @@ func (r *Row) columns(p Painter) {
 	b, l := r.Box, r.Log
 	for _, c := range r.Axis.Cols {
 		column := draw.B(r.Axis.Left(c.From), b.Y, r.Axis.Width(c.From), b.H)
-		cell := r.clearOfPoles(c, cellIn(column, !r.In.Cue.Subject.HasAll()))
+		cell := r.clearOfPoles(c, r.cellIn(column))
 		if r.CellBox != nil {
 			cell = r.CellBox(column)
 		}
