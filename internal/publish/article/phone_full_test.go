@@ -18,7 +18,7 @@ import (
 
 func TestAPhoneCanPinEveryCuedSceneOfTheBook(t *testing.T) {
 	// Above ten lines of text, a phone of 390×750 has 456 points, and web/js/pinning.js shrinks a
-	// picture by at most a fifth. That allows 570, of which some is left for another browser's bars.
+	// picture by at most a fifth. That allows 570, of which a little is kept in reserve.
 	const width, toldMost = 360, 560
 	chapters, err := filepath.Glob("../../../web/articles/*.md")
 	require.NoError(t, err)
@@ -41,8 +41,9 @@ func TestAPhoneCanPinEveryCuedSceneOfTheBook(t *testing.T) {
 			require.NoError(t, err)
 			live.Session.Frame(width, live.Session.FigureHeight(width))
 			report := live.Session.FigureReport()
-			assert.Positive(t, report.ControlsFrom, "%s in %s", live.Scene, lang)
-			assert.LessOrEqual(t, report.ControlsFrom, float32(toldMost), "%s in %s", live.Scene, lang)
+			name := live.Scene + " in " + lang
+			assert.Positive(t, report.ControlsFrom, name)
+			assert.LessOrEqual(t, report.ControlsFrom, float32(toldMost), name)
 			measured[report.Lang]++
 		}
 	}
