@@ -47,8 +47,9 @@ const cueProbes = `(() => {
 		const hasValue = name ? shown.includes(name + "=" + value) || names(own) && !names(shown)
 			: shown.every((pair) => own.includes(pair));
 		const rests = !figure.shadowRoot.querySelector(".play[data-state=playing]");
-		return paragraph.hasAttribute("data-cued") && heard.at(-1)?.stop === mark.dataset.highwaterCue &&
-			hasValue && rests && getComputedStyle(figure).opacity === "1";
+		const isAtStop = heard.at(-1)?.stop === mark.dataset.highwaterCue;
+		return paragraph.hasAttribute("data-cued") && isAtStop && hasValue && rests &&
+			getComputedStyle(figure).opacity === "1";
 	};
 	window.faults = () => {
 		const { paragraph, passage, figure, top } = reading;
@@ -229,7 +230,8 @@ func TestANarrowedWindowKeepsItsCue(t *testing.T) {
 }
 
 func TestAParagraphWithAMomentMovesItsFigureOnTheWayBackToo(t *testing.T) {
-	page := figureTag("f", `ui="bare" from="deleted" to="back" style="position:fixed;width:400px"`) +
+	page := figureTag("f",
+		`ui="bare" from="deleted" to="back" style="position:fixed;width:400px"`) +
 		`<p data-cue="fadeIn">Another script's mark</p>`
 	for _, stop := range []string{"deleted", "forgotten", "back"} {
 		page += fmt.Sprintf(`<p id=%[1]q data-moment=%[1]q style="margin:80vh 0 80vh 500px">x</p>`,
@@ -239,7 +241,8 @@ func TestAParagraphWithAMomentMovesItsFigureOnTheWayBackToo(t *testing.T) {
 	p.await("the figure", "f.ready")
 	for _, stop := range []string{"deleted", "back", "forgotten"} {
 		for _, beyond := range []int{600, 0} {
-			p.do(fmt.Sprintf(`%s.scrollIntoView({ block: "center" }); scrollBy(0, %d)`, stop, beyond))
+			p.do(fmt.Sprintf(`%s.scrollIntoView({ block: "center" }); scrollBy(0, %d)`,
+				stop, beyond))
 			p.afterFrames(10)
 		}
 		p.awaitStop("f", stop)

@@ -97,7 +97,8 @@ func filmReading(t *testing.T, lang string) []byte {
 	p.visit(siteURL + lang + "/articles/compaction-bug/")
 	p.await("all figures", `!document.querySelector(".awaited:not(details *)")`)
 	p.do(`document.querySelector("[scene=key-returns]").id = "f";
-		window.own = [...f.closest(".passage").querySelectorAll("[data-highwater-cue]")]; readTo(own[1])`)
+		window.own = [...f.closest(".passage").querySelectorAll("[data-highwater-cue]")];
+		readTo(own[1])`)
 	p.await("the other value's recording", "isShown()")
 	p.do(backAtFigure)
 	p.await("the invitation", hasNoCue+` && lastMoment("f").stop === "first-pass"`)
