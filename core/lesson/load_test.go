@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/api"
 	"golang.org/x/text/encoding/unicode"
+	"highwater/core/api"
 )
 
 const draft = `lesson id=draft screen=stage

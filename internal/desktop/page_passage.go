@@ -171,7 +171,9 @@ func (c pageColumn) passageInColumn(s passage) (tops []float32) {
 		tops = append(tops, text.blocks(blocks[s.scene+1:s.lastCue+1])...)
 	})
 	c.setTravel(f, c.y-foot)
-	return append(tops, c.restOf(s)...)
+	tops = append(tops, c.restOf(s)...)
+	c.veil(f)
+	return tops
 }
 
 // restOf draws what follows a passage's last cue.

@@ -148,9 +148,9 @@ func (v figureView) drawPinnedEdge(f *pageFigure) {
 	}
 }
 
-// veil dims a scene beside a paragraph that is about something else, unless the reader is at it.
+// veil dims a scene while the text is about something else, unless the reader is at it.
 func (c pageColumn) veil(f *pageFigure) {
-	const opacity, overhang = 0.84, 8
+	const opacity, overhang = 0.84, 6
 	p := c.page
 	isInHand := p.figureOf(c.pointer.hovered) == f || p.figureOf(p.hand.focus.id) == f
 	if f.isPassed && f.player != nil && !f.player.ShowsSteps() && !isInHand {

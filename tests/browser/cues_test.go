@@ -49,7 +49,7 @@ const cueProbes = `(() => {
 		const rests = !figure.shadowRoot.querySelector(".play[data-state=playing]");
 		const isAtStop = heard.at(-1)?.stop === mark.dataset.highwaterCue;
 		return paragraph.hasAttribute("data-cued") && isAtStop && hasValue && rests &&
-			getComputedStyle(figure).opacity === "1";
+			getComputedStyle(figure, "::after").opacity === "0";
 	};
 	window.faults = () => {
 		const { paragraph, passage, figure, top } = reading;
@@ -174,9 +174,11 @@ func TestNoCueComesWhileAQuestionIsRead(t *testing.T) {
 }
 
 func TestAPictureFadesBesideTextAboutSomethingElse(t *testing.T) {
-	p := openPassage(t, laptop(), "compaction-bug", "on-call")
-	p.do(`readTo(f.closest(".pinned").nextElementSibling)`)
-	p.await("the faded picture", `getComputedStyle(f).opacity < 0.3`)
+	for _, s := range []setup{laptop(), phone()} {
+		p := openPassage(t, s, "compaction-bug", "on-call")
+		p.do(`readTo(f.closest(".pinned").nextElementSibling)`)
+		p.await("the faded picture", `getComputedStyle(f, "::after").opacity > 0.7`)
+	}
 }
 
 func TestAPhoneNeverLeavesTheFocusUnderItsPicture(t *testing.T) {

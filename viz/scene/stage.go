@@ -197,7 +197,7 @@ func (st *stage) controlsFrom() float32 {
 		return outcome.Bottom()
 	}
 	if st.moveRow > 0 {
-		const glow = 6 // of a button, which reaches out of its row
+		const glow = 3 // of a button, which reaches out of its row
 		return st.below.Y - glow
 	}
 	return st.below.Y

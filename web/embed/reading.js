@@ -62,9 +62,9 @@ const blockAfter = (/** @type {Element | null} */ node) =>
  * @param {HTMLElement | null} mark the last one reached
  */
 function hasPassed(figure, mark) {
-  const next = mark?.matches(cueSelector) ? blockAfter(paragraphOf(mark)) : null;
-  const top = next?.getBoundingClientRect().top ?? Infinity;
-  return !!next && top < innerHeight && (top <= 0 || top <= readingLine(figure, next));
+  if (!mark?.matches(cueSelector)) return false;
+  const top = blockAfter(paragraphOf(mark))?.getBoundingClientRect().top ?? Infinity;
+  return top < innerHeight && (top <= 0 || top <= readingLine(figure, paragraphOf(mark)));
 }
 
 /**
