@@ -127,7 +127,7 @@ func (b *Broker) mayAppend(in Incoming, tp api.TP) (code errcode.Code, reason wh
 		return errcode.UnknownTopicOrPartition, why.TopicDeleted, 0, 0
 	case p == nil:
 		return errcode.UnknownTopicOrPartition, why.PartitionUnknown, 0, 0
-	case slices.Contains(b.Image.Topics[tp.Topic].Denied, in.From):
+	case b.denies(in.From, tp.Topic):
 		return errcode.TopicAuthorizationFailed, why.NotAuthorized, 0, 0
 	case r == nil || r.Role != Leader:
 		return errcode.NotLeaderOrFollower, why.NotTheLeader, int64(p.Leader), int64(b.ID)
@@ -138,6 +138,12 @@ func (b *Broker) mayAppend(in Incoming, tp api.TP) (code errcode.Code, reason wh
 		return errcode.NotEnoughReplicas, why.TooFewInSync, int64(least), int64(len(r.ISR))
 	}
 	return errcode.None, why.None, 0, 0
+}
+
+// denies reports whether a client lacks the right to a topic. KafkaApis checks that first, so such
+// a partition never joins a transaction.
+func (b *Broker) denies(client api.NodeID, topic int32) bool {
+	return int(topic) < len(b.Image.Topics) && slices.Contains(b.Image.Topics[topic].Denied, client)
 }
 
 // tellAppend tells of an append or of a duplicate; data is what a producer sent, nil for what a

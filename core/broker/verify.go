@@ -63,7 +63,8 @@ func (b *Broker) verify(now api.Time, in Incoming, e *effect.Effects) {
 		p := &in.Request.Parts[i]
 		var one Verified
 		r := b.Replica(p.Topic, p.Partition)
-		if r != nil && r.Role == Leader && (adds || r.config().TransactionVerification) {
+		isTaken := r != nil && r.Role == Leader && !b.denies(in.From, p.Topic)
+		if isTaken && (adds || r.config().TransactionVerification) {
 			h := &p.Data.Header
 			one.Guard, one.Code = b.own(p.TP).log().StartVerification(h.ProducerID,
 				h.ProducerEpoch, h.BaseSequence, adds, now.MS())
