@@ -169,15 +169,7 @@ func (b *Broker) raiseHW(now api.Time, r *Replica, e *effect.Effects) {
 		b.reportHeld(r, e)
 		return
 	}
-	hw := r.Log.EndOffset
-	var slowest *Book
-	for i := range r.Books {
-		f := &r.Books[i]
-		if f.LEO < hw && (r.maximal(f.ID) ||
-			f.CaughtUp(r.Log.EndOffset, now, b.Config.ReplicaLagMS) && b.mayJoin(f)) {
-			hw, slowest = f.LEO, f
-		}
-	}
+	hw, slowest := b.replicatedTo(now, r)
 	before, stable := r.Log.HW, r.Log.LastStableOffset()
 	if hw <= before || !r.log().RaiseHW(hw) {
 		b.reportWait(r, slowest, e)
@@ -197,6 +189,26 @@ func (b *Broker) raiseHW(now api.Time, r *Replica, e *effect.Effects) {
 	}
 	b.wakeFetches(now, r.TP())
 	b.serveOutsiders(now, r.TP(), e)
+}
+
+// replicatedTo is how far a leader's followers allow its high watermark to go.
+func (b *Broker) replicatedTo(now api.Time, r *Replica) (hw int64, slowest *Book) {
+	hw = r.Log.EndOffset
+	for i := range r.Books {
+		f := &r.Books[i]
+		if f.LEO < hw && (r.maximal(f.ID) ||
+			f.CaughtUp(r.Log.EndOffset, now, b.Config.ReplicaLagMS) && b.mayJoin(f)) {
+			hw, slowest = f.LEO, f
+		}
+	}
+	return hw, slowest
+}
+
+// IsWatermarkIdle reports whether a leader would raise its high watermark, if anything made it
+// compute that again. A change of min.insync.replicas does not.
+func (b *Broker) IsWatermarkIdle(now api.Time, r *Replica) bool {
+	hw, _ := b.replicatedTo(now, r)
+	return hw > r.Log.HW && !b.HeldByMinISR(r)
 }
 
 // HeldByMinISR reports whether a leader's ISR is too small for its high watermark to advance.

@@ -102,7 +102,9 @@ func (s *step) join(m *world.Member) *consumer.Session {
 		session.TakeOver(m)
 	default:
 		m.Rejected, m.Epoch = true, 0
-		s.emit(s.memberEvent(event.PollFailed, m, why.InstanceUnreleased))
+		e := s.memberEvent(event.PollFailed, m, why.InstanceUnreleased)
+		e.Topic = m.Topic
+		s.emit(e)
 		return nil
 	}
 	m.Epoch = g.Epoch

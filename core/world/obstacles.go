@@ -12,6 +12,12 @@ import (
 	"highwater/core/producer"
 )
 
+// The obstacles that several rules name.
+const (
+	watermarkIdle audit.Reason = "watermark-idle"
+	initialDelay  audit.Reason = "initial-delay"
+)
+
 // SampleStalls notes which clients wait, and for what. The world has been as it is since the second
 // that began at from, and up to the start of another second.
 func (w *World) SampleStalls(from, to api.Time) {
@@ -105,8 +111,11 @@ func (w *World) writeObstacle(p *Producer, tp api.TP) Obstacle {
 	}
 	for _, n := range p.Client.Nodes {
 		switch {
-		case len(n.InFlight) == 0:
+		case len(n.InFlight) == 0, n.ID != leader.Local() && !carries(&n, tp):
 		case w.awaitsFollowers(p, &n):
+			if w.Broker(leader).IsWatermarkIdle(w.Now, r) {
+				return Obstacle{Reason: watermarkIdle}
+			}
 			// Every request does that for a moment.
 			if api.Span(w.Now-n.InFlight[0].SentAt) > api.Second+2*w.Net.Latency {
 				return Obstacle{Reason: "followers-late"}
@@ -117,6 +126,13 @@ func (w *World) writeObstacle(p *Producer, tp api.TP) Obstacle {
 		}
 	}
 	return Obstacle{}
+}
+
+// carries reports whether a request that a broker has not answered has a batch for a partition.
+func carries(n *producer.Node, tp api.TP) bool {
+	return slices.ContainsFunc(n.InFlight, func(q api.Request) bool {
+		return slices.ContainsFunc(q.Parts, func(p api.RequestPart) bool { return p.TP == tp })
+	})
 }
 
 // awaitsFollowers reports whether a producer's oldest request to a broker is in that leader's log,
@@ -160,9 +176,12 @@ func (w *World) leaderObstacle(cluster int, tp api.TP) Obstacle {
 		return Obstacle{}
 	}
 	reachable := func(id api.NodeID) bool { return !w.silent(id, c.Controller.ID) }
+	isUp := func(id api.NodeID) bool { return w.Broker(id).Up }
 	switch {
-	case !slices.ContainsFunc(c.Brokers, func(b *broker.Broker) bool { return reachable(b.ID) }):
+	case w.IsDark(cluster):
 		return Obstacle{Reason: "no-broker"}
+	case !slices.ContainsFunc(p.Replicas, reachable) && slices.ContainsFunc(p.Replicas, isUp):
+		return Obstacle{Reason: "replicas-silent"}
 	case !slices.ContainsFunc(p.Replicas, reachable):
 		return Obstacle{Reason: "no-replica", Config: "replication.factor",
 			Value: int64(len(p.Replicas))}
@@ -202,8 +221,9 @@ func (c *Cluster) unfenced(id api.NodeID) Obstacle {
 func (w *World) replicationObstacle(leader api.NodeID, r *broker.Replica) Obstacle {
 	c := w.Of(leader)
 	p := c.Image().Partition(r.TP())
-	if least := p.MinISR(c.Image().Topics[r.Topic].Config); len(p.ISR) < least {
-		return Obstacle{Reason: "min-isr", Config: "min.insync.replicas", Value: int64(least)}
+	if config := c.Image().Topics[r.Topic].Config; len(p.ISR) < p.MinISR(config) {
+		return Obstacle{Reason: "min-isr", Config: "min.insync.replicas",
+			Value: config.MinInSyncReplicas}
 	}
 	lagging := Obstacle{Config: "replica.lag.time.max.ms", Value: c.Config.ReplicaLagMS}
 	for _, id := range p.ISR {
@@ -287,7 +307,11 @@ func (w *World) watermarkObstacle(leader api.NodeID, r *broker.Replica) Obstacle
 	if o := w.leaderObstacle(leader.Cluster(), r.TP()); o.Reason != "" {
 		return o
 	}
-	return w.replicationObstacle(leader, r)
+	o := w.replicationObstacle(leader, r)
+	if o.Reason == "" && w.Broker(leader).IsWatermarkIdle(w.Now, r) {
+		return Obstacle{Reason: watermarkIdle}
+	}
+	return o
 }
 
 // reader returns the running member of a group that has a partition, or nil.
@@ -308,40 +332,59 @@ func (w *World) reader(g *consumer.Group, tp api.TP) (found *Member, position Po
 
 // ownerObstacle is why no running member of a group has a partition.
 func (w *World) ownerObstacle(g *consumer.Group, tp api.TP) Obstacle {
-	var running *Member
+	var running, rejected *Member
 	areAllBusy := true
 	for i := range w.Members {
-		m := &w.Members[i]
-		if m.Cluster == g.Cluster && m.Group == g.Name && m.Topic == tp.Topic && m.Polling() {
+		switch m := &w.Members[i]; {
+		case m.Cluster != g.Cluster || m.Group != g.Name || m.Topic != tp.Topic || !m.Polling():
+		case m.Rejected:
+			rejected = m
+		default:
 			running, areAllBusy = m, areAllBusy && m.Busy()
 		}
 	}
-	if running == nil {
+	switch {
+	case running == nil && rejected != nil:
+		return Obstacle{Reason: audit.Reason(consumer.InstanceInUse), Client: rejected.Name}
+	case running == nil:
 		return Obstacle{Reason: "no-members"}
-	}
-	if isOverdue(running) {
+	case isOverdue(running):
 		return overdue(running)
-	}
-	if !w.ReachesCoordinator(running) {
+	case !w.ReachesCoordinator(running):
 		return Obstacle{Reason: "no-coordinator", Client: running.Name}
 	}
 	for _, s := range g.Sessions {
-		holds := s.Topic == tp.Topic && (s.Assigned | s.Revoking).Has(tp.Partition)
-		if s.ExpiresAt != api.Never && (holds || running.Rejoining) {
-			timeout, config := s.Timeout()
-			return Obstacle{Reason: "session", Client: w.MemberByID(s.Client).Name, Config: config,
-				Value: timeout.MS()}
+		holds := s.Topic == tp.Topic && (s.Assigned | s.Revoking | s.Target).Has(tp.Partition)
+		if s.ExpiresAt != api.Never && (holds || g.Classic.On && running.Rejoining) {
+			return w.sessionObstacle(&s)
 		}
 	}
+	isRebalancing := running.Rejoining || g.Classic.Phase == consumer.Preparing ||
+		g.Classic.Phase == consumer.Completing
 	switch wait := w.MemberWait(running); {
 	case areAllBusy:
 		return Obstacle{Reason: "busy", Client: running.Name}
-	case wait == consumer.NotAllowed, wait == consumer.InstanceInUse,
-		wait == consumer.OtherProtocol:
+	case wait == consumer.NotAllowed, wait == consumer.OtherProtocol:
 		return Obstacle{Reason: audit.Reason(wait), Client: running.Name}
+	case g.Classic.Initial && g.Classic.Phase == consumer.Preparing:
+		return Obstacle{Reason: initialDelay}
 	case running.MetadataAt != 0 && !running.Rejoining:
 		return Obstacle{Reason: "old-metadata", Client: running.Name,
 			Config: "metadata.max.age.ms", Value: running.Config.MetadataMaxAge().MS()}
+	case g.Classic.On && !isRebalancing:
+		return Obstacle{Reason: "unassigned"}
 	}
 	return Obstacle{Reason: audit.Reason("rebalance-" + running.Config.Protocol())}
+}
+
+// sessionObstacle is that of a session which gets no heartbeats, and has yet to expire.
+func (w *World) sessionObstacle(s *consumer.Session) Obstacle {
+	m := w.MemberByID(s.Client)
+	timeout, config := s.Timeout()
+	o := Obstacle{Reason: "session", Client: m.Name, Config: config, Value: timeout.MS()}
+	wasClosed := (!m.Running || !s.Of(m)) && audit.WasClosed(&w.observed.audit, m.ID)
+	if s.Config.InstanceID != "" && (s.Away || wasClosed) {
+		o.Reason = "static-session"
+	}
+	return o
 }

@@ -176,6 +176,7 @@ func (a *Audit) Waiting(f Flow, since, until api.Time, span api.Span, o Obstacle
 func (a *Audit) Reading(at api.Time, f Flow, position int64, hindered bool) {
 	if s := a.flow(f); !hindered || position > s.position {
 		s.position = position
+		s.endWait(s.held.To) // its beginning was rounded down too
 		s.progress(at)
 	}
 }

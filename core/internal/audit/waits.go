@@ -12,6 +12,8 @@ import (
 type Wait struct {
 	Flow
 	Period
+	// Whole is all the time without progress around it, behind any obstacle or an unknown one.
+	Whole    Period
 	Obstacle Obstacle
 }
 
@@ -21,28 +23,32 @@ const waitsKept = 8
 // Length is at least StallLeast in a Wait that is remembered.
 func (w Wait) Length() api.Span { return api.Span(w.To - w.From) }
 
-// Held notes that an obstacle has held a flow for a period. A zero one ends the present wait.
+// Held notes that a flow has waited for a period, behind an obstacle that is zero if it is unknown.
 func Held(a *Audit, f Flow, p Period, o Obstacle) {
 	s := a.flow(f)
-	p.From = max(p.From, s.progressAt)
-	if s.held.Obstacle != o || p.From > s.held.To.Add(api.Second) {
+	if !f.Reads { // a group's progress is known only by the second, as is its wait
+		p.From = max(p.From, s.progressAt)
+	}
+	switch whole := s.held.Whole; {
+	case s.held.To == 0 || p.From > s.held.To.Add(api.Second):
 		s.endWait(p.From)
-		s.held = Wait{Flow: f, Period: p, Obstacle: o}
+		s.held = Wait{Flow: f, Period: p, Whole: p, Obstacle: o}
+	case s.held.Obstacle != o:
+		s.endWait(p.From)
+		s.held = Wait{Flow: f, Period: p, Whole: whole, Obstacle: o}
 	}
 	s.held.To = p.To
 }
 
 // endWait lets the present wait last up to a moment, if it went on when it was last sampled.
 func (s *flowState) endWait(now api.Time) {
-	ended := s.held
-	s.held = Wait{}
-	if now <= ended.To.Add(api.Second) {
-		ended.To = now
-	}
-	if !ended.counts() {
+	if s.held.To == 0 {
 		return
 	}
-	s.waits = append(slices.Clip(s.waits), ended)
+	if now <= s.held.To.Add(api.Second) {
+		s.held.To = now
+	}
+	s.waits, s.held = s.allWaits(), Wait{}
 	if len(s.waits) > waitsKept {
 		shortest := slices.MinFunc(s.waits, func(x, y Wait) int {
 			return cmp.Compare(x.Length(), y.Length())
@@ -51,16 +57,24 @@ func (s *flowState) endWait(now api.Time) {
 	}
 }
 
-func (w Wait) counts() bool { return w.Obstacle.Reason != "" && w.Length() >= StallLeast }
+// allWaits is a new list, in which the present Whole reaches as far as the present wait.
+func (s *flowState) allWaits() []Wait {
+	list := slices.Clone(s.waits)
+	if s.held.Obstacle.Reason != "" && s.held.Length() >= StallLeast {
+		list = append(list, s.held)
+	}
+	for i := range list {
+		if list[i].Whole.From == s.held.Whole.From {
+			list[i].Whole.To = s.held.To
+		}
+	}
+	return list
+}
 
 // WaitsOf lists those of all flows, also the ones that go on.
 func WaitsOf(a *Audit) (list []Wait) {
 	for i := range a.flows {
-		s := &a.flows[i]
-		list = append(list, s.waits...)
-		if s.held.counts() {
-			list = append(list, s.held)
-		}
+		list = append(list, a.flows[i].allWaits()...)
 	}
 	return list
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/world"
@@ -106,30 +107,53 @@ func (w Words) uncopied(m *world.Mirroring) (list []cost) {
 	return list
 }
 
-// delay is the waits of one client behind one obstacle. Its Wait is the longest of them.
+// delay is the times without progress of one client behind the same obstacles. Its parts are those
+// of the longest, and share one Whole.
 type delay struct {
-	world.Wait
+	parts []world.Wait
 	// partitions are those that have waited together with the longest.
 	partitions []api.TP
 	hasOthers  bool
 }
 
-func length(w world.Wait) api.Span { return api.Span(w.To - w.From) }
+func (d delay) whole() world.Period { return d.parts[0].Whole }
+
+func (d delay) isLike(other delay) bool {
+	return slices.EqualFunc(d.parts, other.parts, func(a, b world.Wait) bool {
+		return a.Client == b.Client && a.Reads == b.Reads && a.Obstacle == b.Obstacle
+	})
+}
+
+func length(p world.Period) api.Span { return api.Span(p.To - p.From) }
+
+// wholeWaits has one delay for each time without progress in one partition, the longest first.
+func (w Words) wholeWaits() (list []delay) {
+	for _, wait := range w.World.Waits() {
+		i := slices.IndexFunc(list, func(d delay) bool {
+			first := d.parts[0]
+			return first.Client == wait.Client && first.Reads == wait.Reads &&
+				first.TP == wait.TP && first.Whole == wait.Whole
+		})
+		if i < 0 {
+			i, list = len(list), append(list, delay{partitions: []api.TP{wait.TP}})
+		}
+		list[i].parts = append(list[i].parts, wait)
+	}
+	slices.SortStableFunc(list, func(a, b delay) int {
+		return cmp.Compare(length(b.whole()), length(a.whole()))
+	})
+	return list
+}
 
 func (w Words) delays() (list []delay) {
-	waits := w.World.Waits()
-	slices.SortStableFunc(waits, func(a, b world.Wait) int {
-		return cmp.Compare(length(b), length(a))
-	})
-	for _, wait := range waits {
-		i := slices.IndexFunc(list, func(d delay) bool {
-			return d.Client == wait.Client && d.Reads == wait.Reads && d.Obstacle == wait.Obstacle
-		})
+	for _, next := range w.wholeWaits() {
+		i, own := slices.IndexFunc(list, next.isLike), next.whole()
 		switch {
 		case i < 0:
-			list = append(list, delay{Wait: wait, partitions: []api.TP{wait.TP}})
-		case wait.From <= list[i].From.Add(api.Second) && list[i].To <= wait.To.Add(api.Second):
-			list[i].partitions = append(list[i].partitions, wait.TP)
+			list = append(list, next)
+		case own.From <= list[i].whole().From.Add(api.Second) &&
+			list[i].whole().To <= own.To.Add(api.Second):
+			list[i].partitions = append(list[i].partitions, next.partitions...)
 		default:
 			list[i].hasOthers = true
 		}
@@ -137,27 +161,53 @@ func (w Words) delays() (list []delay) {
 	return list
 }
 
-// Delays lists the longest times for which an obstacle has held a client up, in the order of their
-// beginnings. Each has a sentence and its cause.
+func (w Words) about(span api.Span) string {
+	return w.seconds(int64((span + api.Second/2) / api.Second))
+}
+
+// delayCause gives each obstacle its share, unless one has lasted all the time.
+func (w Words) delayCause(d delay) string {
+	const precision = 2 * api.Second
+	if first := d.parts[0]; length(first.Whole)-length(first.Period) < precision {
+		return w.obstacle(first.Obstacle)
+	}
+	var obstacles []world.Obstacle
+	shares := map[world.Obstacle]api.Span{}
+	for _, part := range d.parts {
+		if shares[part.Obstacle] == 0 {
+			obstacles = append(obstacles, part.Obstacle)
+		}
+		shares[part.Obstacle] += length(part.Period)
+	}
+	var sentences []string
+	for _, o := range obstacles {
+		sentences = append(sentences,
+			w.say("cost.part", "time", w.about(shares[o]), "cause", w.obstacleName(o)))
+	}
+	return strings.Join(sentences, " ")
+}
+
+// Delays lists the longest times for which a client has made no progress, in the order of their
+// beginnings. Each has a sentence and its causes.
 func Delays(w Words) iter.Seq2[string, string] {
 	const listedMax = 4
 	return func(yield func(wait, cause string) bool) {
 		list := w.delays()
 		list = list[:min(len(list), listedMax)]
-		slices.SortStableFunc(list, func(a, b delay) int { return cmp.Compare(a.From, b.From) })
+		slices.SortStableFunc(list,
+			func(a, b delay) int { return cmp.Compare(a.whole().From, b.whole().From) })
 		for _, d := range list {
 			key := "cost.write-wait"
-			if d.Reads {
+			if d.parts[0].Reads {
 				key = "cost.read-wait"
 			}
 			slices.SortFunc(d.partitions, api.TP.Compare)
-			text := w.say(key, "client", d.Client, "parts", w.partitions(d.partitions),
-				"time", w.seconds(int64((length(d.Wait)+api.Second/2)/api.Second)),
-				"clock", w.clock(d.From))
+			text := w.say(key, "client", d.parts[0].Client, "parts", w.partitions(d.partitions),
+				"time", w.about(length(d.whole())), "clock", w.clock(d.whole().From))
 			if d.hasOthers {
 				text += " " + w.say("cost.other-waits")
 			}
-			if !yield(text, w.obstacle(d.Obstacle)) {
+			if !yield(text, w.delayCause(d)) {
 				return
 			}
 		}

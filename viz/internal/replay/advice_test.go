@@ -147,7 +147,7 @@ func TestEveryReasonHasCuresAndEveryCureItsTexts(t *testing.T) {
 	assert.ElementsMatch(t, strings.Fields("cut clusters-cut source-offline target-offline "+
 		"maker-down mirror-paused paused no-coordinator no-remote-storage unstable-offset "+
 		"slow-remote-storage stale-leader-epoch offset-not-available instance-in-use "+
-		"other-protocol old-metadata"),
+		"other-protocol old-metadata watermark-idle initial-delay unassigned"),
 		withoutCure,
 		"these need a repair, and no change")
 	for _, row := range causes {

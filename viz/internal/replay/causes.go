@@ -139,7 +139,7 @@ var causes = []struct {
 	{sendRejected, []cure{retries}},
 	{"unfenced", []cure{shortBrokerSession, stopCleanly}},
 	{"no-quorum no-election", []cure{spreadControllers}},
-	{"no-replica", []cure{moreReplicas, spreadReplicas}},
+	{"no-replica replicas-silent", []cure{moreReplicas, spreadReplicas}},
 	{"no-broker", []cure{separatePower}},
 	{"no-clean-replica", []cure{higherMinISR, uncleanElection}},
 	{"unclean-due", []cure{higherMinISR}},
@@ -167,7 +167,7 @@ var causes = []struct {
 	// Reads that wait.
 	{"open-transaction", []cure{shortTransaction}},
 	{"no-marker", []cure{abortHanging, coordinated}},
-	{"session", []cure{shortSession, supervise}},
+	{"session static-session", []cure{shortSession, supervise}},
 	{"hung", []cure{shortPoll, supervise}},
 	{"no-members", []cure{supervise}},
 	{"not-authorized", []cure{restoreAccess}},
