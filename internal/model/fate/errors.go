@@ -22,6 +22,8 @@ type Error struct {
 	Varies bool
 	// LastAttempt is the error of the last attempt of a send that has timed out, if it got one.
 	LastAttempt errcode.Code
+	// Retries is the config of a producer that has used them up.
+	Retries int64
 	// Ousting is set if the error is that of a producer whose epoch somebody else has ended.
 	Ousting Ousting
 	// Rows are those of the failed sends.
@@ -74,14 +76,34 @@ func (l *Ledger) noteError(h *trace.Happening, w *world.World, e *event.Event) {
 	if e.Kind == event.NothingCommitted {
 		list = &l.table.EmptyCommits
 	}
-	i := slices.IndexFunc(*list, next.isLike)
+	next.addTo(list)
+}
+
+// addTo counts an error with its like, or appends it.
+func (e Error) addTo(list *[]Error) {
+	i := slices.IndexFunc(*list, e.isLike)
 	if i < 0 {
-		*list = append(*list, next)
+		*list = append(*list, e)
 		return
 	}
 	old := &(*list)[i]
-	old.Count, old.Rows = old.Count+1, append(old.Rows, next.Rows...)
-	old.Varies = old.Varies || old.Cause.A != next.Cause.A || old.Cause.B != next.Cause.B
+	old.Count, old.Rows = old.Count+1, append(old.Rows, e.Rows...)
+	old.Varies = old.Varies || old.Cause.A != e.Cause.A || old.Cause.B != e.Cause.B
+}
+
+// findUnheard gives each unwritten send with acks=0 the rejection or the loss of its request.
+func (l *Ledger) findUnheard() {
+	for _, row := range l.table.Rows {
+		cause, isKnown := l.rejections[requestPart{message: row.request, TP: row.TP()}]
+		if !isKnown {
+			cause, isKnown = l.lost[row.request]
+		}
+		if isKnown && row.Answer.Told == Unacknowledged && row.Offset < 0 {
+			unheard := Error{Cause: cause, Count: 1, Rows: []*Row{row}, Event: event.Event{
+				Kind: event.SendDone, Node: row.ID.Producer, Code: cause.Code}}
+			unheard.addTo(&l.table.Unheard)
+		}
+	}
 }
 
 // explainSend gives a failed send its row, and what its own last request has met with.
@@ -89,6 +111,9 @@ func (l *Ledger) explainSend(w *world.World, failed *Error) {
 	e := &failed.Event
 	if e.Why == why.FailDeadline {
 		failed.LastAttempt = l.retried[sentBatch{client: e.Node, number: e.From}]
+	}
+	if e.Why == why.FailRetries {
+		failed.Retries = int64(w.Producer(w.Name(e.Node)).Client.Config.Retries)
 	}
 	row := l.table.byID[l.walk.InProducer(w, e.Node, e.A)]
 	if row == nil {
@@ -106,7 +131,8 @@ func (e Error) isLike(other Error) bool {
 	isSameCall := a.Kind == b.Kind && a.Node == b.Node && a.Topic == b.Topic &&
 		(a.A == b.A || a.Kind == event.SendDone || a.Kind == event.NothingCommitted)
 	isSameCause := a.Why == b.Why && e.Cause.Why == other.Cause.Why && e.Ousting == other.Ousting
-	return isSameCall && isSameCause && a.Code == b.Code && e.LastAttempt == other.LastAttempt
+	return isSameCall && isSameCause && a.Code == b.Code && e.LastAttempt == other.LastAttempt &&
+		e.Retries == other.Retries
 }
 
 // Held lists those of some records that a log has.

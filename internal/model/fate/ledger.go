@@ -21,6 +21,7 @@ type Ledger struct {
 	table      *Table
 	logOf      map[replicaID]*replica
 	rejections map[requestPart]event.Event
+	lost       map[int64]event.Event      // the messages that have never arrived
 	retried    map[sentBatch]errcode.Code // the latest
 	latest     map[sender]*Row
 	oustings   map[api.NodeID]Ousting
@@ -44,11 +45,12 @@ type reader struct {
 
 // NewLedger begins with the records that a world has.
 func NewLedger(walk *Walker, start *world.World) *Ledger {
-	l := &Ledger{walk: walk, table: &Table{byID: map[ID]*Row{}}, logOf: map[replicaID]*replica{},
+	table := &Table{byID: map[ID]*Row{}, stoppedBehind: map[Place]string{}}
+	l := &Ledger{walk: walk, table: table, logOf: map[replicaID]*replica{},
 		rejections: map[requestPart]event.Event{}, retried: map[sentBatch]errcode.Code{},
 		latest: map[sender]*Row{}, oustings: map[api.NodeID]Ousting{},
 		staged: map[transactor][]stagedOffset{}, abortedBy: map[transactor]why.Why{},
-		abortOf: map[*Row]why.Why{}}
+		abortOf: map[*Row]why.Why{}, lost: map[int64]event.Event{}}
 	for b := range start.AllBrokers() {
 		for _, r := range b.Replicas {
 			l.written(start, replicaID{broker: b.ID, TP: r.TP()}, 0, math.MaxInt64, 0)
@@ -105,6 +107,8 @@ func (l *Ledger) noteEvent(w *world.World, step int, e *event.Event) {
 	switch {
 	case e.Kind == event.Refused && e.Msg != 0:
 		l.rejections[requestPart{message: e.Msg, TP: partitionOf(e)}] = *e
+	case e.Kind == event.Lost && e.Msg != 0:
+		l.lost[e.Msg] = *e
 	case e.Kind == event.ClientRetry:
 		l.retried[sentBatch{client: e.Node, number: e.From}] = e.Code
 	case e.Kind == event.ClientMade: // a restarted producer numbers its batches anew
@@ -113,6 +117,8 @@ func (l *Ledger) noteEvent(w *world.World, step int, e *event.Event) {
 		delete(l.oustings, e.Node)
 	case e.Kind == event.ConfigWarning && !slices.Contains(l.table.Warnings, *e):
 		l.table.Warnings = append(l.table.Warnings, *e)
+	case e.Kind == event.MirrorState:
+		l.noteMirrorState(w, e)
 	case e.Kind == event.TxnState:
 		l.noteTxnState(w, e)
 	case e.Kind == event.TxnCallDone && e.Code == errcode.None:
@@ -206,6 +212,8 @@ func (l *Ledger) Close(end *world.World) *Table {
 	}
 	l.findStaleValues(end)
 	l.closeAbortedInputs(end)
+	l.findUnheard()
+	t.closeGaps()
 	t.closeShortcuts(end)
 	for _, row := range t.Rows {
 		sender, c := row.ID.Producer, &end.Clusters[row.Cluster]

@@ -170,6 +170,9 @@ func (l *Ledger) noteLog(w *world.World, step int, e *event.Event) {
 			}
 		}
 	}
+	if e.Kind == event.LogStartMoved {
+		l.noteGaps(w, r, affected)
+	}
 }
 
 func without(all, some []*write) (rest []*write) {

@@ -18,6 +18,8 @@ type Table struct {
 	Errors []Error
 	// EmptyCommits have returned normally, and have stored nothing.
 	EmptyCommits []Error
+	// Unheard are the sends with acks=0 that were rejected or lost on their way. Nobody is told.
+	Unheard []Error
 	// TimedOut counts the transactions that a coordinator has aborted after their timeout.
 	TimedOut int
 	// Warnings are about the settings that the simulator has taken otherwise than Kafka would.
@@ -29,6 +31,7 @@ type Table struct {
 	FailedUploads []event.Event
 	StaleValues   []StaleValue
 	AbortedInputs []AbortedInput
+	Gaps          []Gap
 	Shortcuts     []Shortcut
 
 	wasDark bool // all brokers of a cluster have been down at once
@@ -36,6 +39,8 @@ type Table struct {
 	logs    []*replica
 	readers []*reader
 	routes  []route
+	// stoppedBehind has the obstacle of each copy when its mirror was last stopped.
+	stoppedBehind map[Place]string
 }
 
 // Row is one call of send. Its Offset is that of its first write, or -1.
@@ -91,6 +96,14 @@ func ErrorName(c errcode.Code, reason why.Why) string {
 		return "TimeoutException"
 	case why.PollIntervalExceeded:
 		return "CommitFailedException"
+	case why.NoCommittedOffset:
+		return "NoOffsetForPartitionException"
+	case why.PositionOutOfRange:
+		return "OffsetOutOfRangeException"
+	case why.PositionTruncated:
+		return "LogTruncationException"
+	case why.InstanceUnreleased:
+		return "UNRELEASED_INSTANCE_ID"
 	case why.MaxBlockMemory:
 		return "BufferExhaustedException"
 	case why.RecordOverRequestSize, why.RecordOverBuffer:

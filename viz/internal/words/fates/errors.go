@@ -1,6 +1,7 @@
 package fates
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -13,16 +14,34 @@ import (
 	"highwater/viz/story"
 )
 
-// failures words the errors. One whose cause is that of the error before it does not repeat that.
+// failures words the errors. One whose cause is that of the error before it says only that.
 func (w Words) failures() (notes []fateview.Note) {
 	var before string
 	for _, failed := range slices.Concat(w.Errors, w.EmptyCommits) {
 		note := fateview.Note{Text: w.failure(failed), Tone: fateview.Warn}
 		cause := w.causeOf(failed)
-		if cause != before {
-			note.Detail = cause
+		note.Detail = cause
+		if cause == before && cause != "" {
+			note.Detail = w.say("fate.error-same")
 		}
 		before, notes = cause, append(notes, note)
+	}
+	return notes
+}
+
+// unheard words the failures that acks=0 has hidden.
+func (w Words) unheard() (notes []fateview.Note) {
+	for _, failed := range w.Unheard {
+		note, records := fateview.Note{Tone: fateview.Warn}, w.named(failed.Rows)
+		if failed.Cause.Kind == event.Lost {
+			note.Text = w.say("fate.unarrived", "records", records)
+			note.Detail = w.why(failed.Cause)
+		} else {
+			note.Text = w.say("fate.unheard", "records", records,
+				"error", failed.Event.Code.String())
+			note.Detail = w.rejection(failed)
+		}
+		notes = append(notes, note)
 	}
 	return notes
 }
@@ -54,22 +73,44 @@ func (w Words) failure(failed fate.Error) (text string) {
 
 // causeOf is empty if the run has recorded none.
 func (w Words) causeOf(failed fate.Error) string {
-	if o := failed.Ousting; o.Why == why.TxnFencing && o.By != 0 {
-		return w.say("fate.ousted-by", "client", w.World.Name(o.By))
-	} else if o.Why != why.None {
-		return w.say("fate.ousted-" + o.Why.Key())
-	}
-	isFenced := slices.Contains(
-		[]errcode.Code{errcode.InvalidProducerEpoch, errcode.ProducerFenced}, failed.Event.Code)
+	e, ousting := failed.Event, failed.Ousting
+	isFenced := e.Code == errcode.InvalidProducerEpoch || e.Code == errcode.ProducerFenced
 	switch {
+	case e.Why == why.TxnInError && !isFenced:
+		return strings.TrimSpace(w.why(e) + " " + w.ousting(ousting))
+	case ousting.Why != why.None:
+		return w.ousting(ousting)
 	case isFenced:
 		return w.say("fate.error-fenced")
-	case failed.Varies:
-		return w.say("fate.error-first", "cause", w.why(failed.Cause))
+	case e.Why == why.FailRetries:
+		retries := w.say("fate.error-retries", "setting", fmt.Sprint("retries=", failed.Retries))
+		return strings.TrimSpace(w.rejection(failed) + " " + retries)
 	case failed.Cause.Why != why.None:
-		return w.why(failed.Cause)
-	case failed.Event.Why != why.None:
-		return w.why(failed.Event)
+		return w.rejection(failed)
+	case e.Why != why.None:
+		return w.why(e)
 	}
 	return ""
+}
+
+// rejection is empty unless a leader has rejected a send.
+func (w Words) rejection(failed fate.Error) string {
+	switch {
+	case failed.Cause.Why == why.None:
+		return ""
+	case failed.Varies:
+		return w.say("fate.error-first", "cause", w.why(failed.Cause))
+	}
+	return w.why(failed.Cause)
+}
+
+// ousting is empty for a producer that has kept its epoch.
+func (w Words) ousting(o fate.Ousting) string {
+	switch {
+	case o.Why == why.None:
+		return ""
+	case o.Why == why.TxnFencing && o.By != 0:
+		return w.say("fate.ousted-by", "client", w.World.Name(o.By))
+	}
+	return w.say("fate.ousted-" + o.Why.Key())
 }

@@ -2,6 +2,7 @@ package fates
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -22,9 +23,12 @@ import (
 func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes []fateview.Note) {
 	for _, group := range harms {
 		summary, cause := damage.Worst(w.Texts, w.Lang, w.World, group)
+		if obstacle := w.copyObstacle(w.StoppedBehind(group)); obstacle != "" {
+			cause += " " + obstacle
+		}
 		notes = append(notes, fateview.Note{Text: summary, Detail: cause, Tone: fateview.Bad})
 	}
-	notes = append(notes, w.staleValues()...)
+	notes = slices.Concat(notes, w.unheard(), w.gaps(), w.staleValues())
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
 			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,
@@ -71,6 +75,27 @@ func (w Words) place(at fate.Place) string {
 		return name
 	}
 	return w.say("damage.in-cluster", "name", name, "letter", cluster.Letter(at.Cluster))
+}
+
+// copyObstacle says what was in the way of a copy at an earlier moment. It is empty if nothing was.
+func (w Words) copyObstacle(reason string) string {
+	if key := "fate.copy-" + reason; w.Texts.Has(key) {
+		return w.say(key)
+	}
+	return ""
+}
+
+func (w Words) gaps() (notes []fateview.Note) {
+	for _, gap := range w.Gaps {
+		detail := w.copyObstacle(gap.Obstacle)
+		if key := "fate.by-" + gap.Removal; w.Texts.Has(key) {
+			detail = strings.TrimSpace(w.say("fate.gap-removal", "by", w.say(key)) + " " + detail)
+		}
+		notes = append(notes, fateview.Note{Tone: fateview.Bad, Detail: detail,
+			Text: w.say("fate.gap", "records", w.named(gap.Rows), "part", w.place(gap.Source),
+				"target", cluster.Letter(gap.Target), "n", min(len(gap.Rows), 2))})
+	}
+	return notes
 }
 
 // staleValues has one note for each partition in which a key ends with its older value.
@@ -247,8 +272,8 @@ func (w Words) dirtyCopier(c fate.Conflict) string {
 	return ""
 }
 
-// why words an event's reason. A reason whose general text lists several cases, or says what may
-// follow, has another one here.
+// why words an event's reason. A reason whose general text lists several cases, says what may
+// follow, or tells a passing state in the present tense, has another one here.
 func (w Words) why(e event.Event) string {
 	key := "fate.why-" + e.Why.Key()
 	if !w.Texts.Has(key) {

@@ -308,6 +308,9 @@ var claims = map[string]func(v *evidence, text string, m []string){
 			return f.Offset >= 0 && (f.mostWrites > 1 || !isCopied)
 		})
 	},
+	`^Cluster B never got`: func(v *evidence, text string, _ []string) {
+		v.each(text, "", func(f fateOf) bool { return f.is(fate.Removed) && f.is(fate.Never) })
+	},
 	`^No consumer can read`: func(v *evidence, text string, _ []string) {
 		v.each(text, "", func(f fateOf) bool { return f.is(fate.Uncommitted) })
 	},
@@ -422,6 +425,10 @@ var causes = []struct {
 	{`unfinished transaction was committing`, commanded("txn x offsets")},
 	{`writes aborted records as ordinary`, commanded("mirrormaker")},
 	{`broker \d went silent|no broker left|no replica left|no leader`, brokerFault},
+	{`a leader recomputes`, commanded("alter t")},
+	{`had been empty`, happened(event.RebalanceStarted)},
+	{`had been given the partition`, commanded("protocol=classic")},
+	{`The cause was the same`, func(v *evidence) bool { return len(v.table.Errors) > 1 }},
 	{`waiting for followers|a follower, broker`, brokerFault},
 	{`fewer in-sync replicas`, happened(event.ISRChanged)},
 	{`a request got no response`, commanded("drop-response", "suspend", "kill", "cut")},
@@ -436,9 +443,9 @@ var causes = []struct {
 	{`within delivery.timeout.ms`, happened(event.ClientExpired)},
 	{`metadata did not arrive`, happened(event.SendDone, why.MaxBlockMetadata)},
 	{`exceeds max.message.bytes`, happened(event.Refused, why.BatchTooLarge)},
-	{`in an error state|can no longer be committed|cannot be committed|is fatal|is aborting`,
+	{`in an error state|could not be committed|cannot be committed|is fatal|was aborting`,
 		happened(event.ClientTxnState)},
-	{`itself rejects this call|call timed out|after max.block.ms`, happened(event.TxnCallDone)},
+	{`itself rejected this call|call timed out|after max.block.ms`, happened(event.TxnCallDone)},
 }
 
 var guess = regexp.MustCompile(`\b(either|may|might|would|will|perhaps|probably)\b`)
@@ -448,6 +455,7 @@ func (v *evidence) check(note fateview.Note) (used []string) {
 	text := strings.Join(strings.Fields(markup.Plain(note.Text)), " ")
 	detail := strings.Join(strings.Fields(markup.Plain(note.Detail)), " ")
 	assert.NotRegexp(v, guess, text+" "+detail)
+	assert.NotContains(v, note.Text+" "+note.Detail, "``", "an argument is missing")
 	for pattern, check := range claims {
 		if m := regexp.MustCompile(pattern).FindStringSubmatch(text); m != nil {
 			check(v, text, m)

@@ -25,6 +25,10 @@ const (
 	twoMirror = "cluster mirror.version=1; cluster mirror.version=1; topic t; producer p; " +
 		"mirror m start from=1 on=2 topics=(t); "
 	threeWritten = "cluster brokers=3; topic t replicas=3; producer p; produce p t count=1; "
+	heldByMinISR = threeWritten + "producer q acks=1; consumer c t" + fromStart + "; wait 6s; " +
+		"stop b3; alter t min.insync.replicas=3; produce q t records=(a=1); wait 10s; " +
+		"alter t min.insync.replicas=2; wait 10s"
+	static       = fromStart + " group.instance.id=one"
 	lostResponse = "drop-response p; send p t records=(k=1); wait 1s; "
 )
 
@@ -187,6 +191,76 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: oneBroker + "produce p t count=5; consumer c t" + fromStart +
 			" processing=5s; wait 7s; close c; wait 5s",
 		says: "skipped|finishes its batch first"},
+	{rule: "a wait has its whole length, and each cause its share",
+		commands: heldByMinISR + "; produce q t records=(b=1); wait 5s",
+		says:     "for about 20 s|10 s of that: fewer in-sync|10 s of that: a leader recomputes"},
+	{rule: "a lowered minimum leaves a record unreadable", commands: heldByMinISR,
+		says: "No consumer can read a=1|not when min.insync.replicas is lowered"},
+	{rule: "a wait is not rounded up",
+		commands: oneBroker + "consumer c t" + fromStart + "; wait 6s; acl c deny t; " +
+			"produce p t records=(a=1); wait 20s; acl c allow t; wait 5s",
+		says: "from poll. The client was not authorized|for about 20 s"},
+	{rule: "the minimum is named as the topic has it",
+		commands: "cluster brokers=2; topic t replicas=2 min.insync.replicas=3; " +
+			"producer p acks=1; stop b2; produce p t records=(a=1); wait 5s",
+		says: "than min.insync.replicas=3"},
+	{rule: "a static member that is closed has not gone silent",
+		commands: oneBroker + "consumer c t" + static + "; wait 6s; consumer d t" + fromStart +
+			"; wait 6s; close c; produce p t records=(a=1); wait 1min",
+		says: "c was a static member", never: "silent"},
+	{rule: "one that crashes has",
+		commands: oneBroker + "consumer c t" + static + "; wait 6s; consumer d t" + fromStart +
+			"; wait 6s; crash c; produce p t records=(a=1); wait 1min",
+		says: "c went silent", never: "static"},
+	{rule: "a rejected instance waits for no session",
+		commands: oneBroker + "consumer c t" + static + "; wait 6s; consumer d t" + static +
+			"; wait 6s; close c; produce p t records=(a=1); wait 1min",
+		says:  "d got UNRELEASED_INSTANCE_ID from poll|was in the group then|1 min|a fatal error",
+		never: "session"},
+	{rule: "the initial delay of a group is no wait",
+		commands: oneBroker + "produce p t count=1; consumer c t group.protocol=classic" +
+			fromStart + "; consumer d t group.protocol=classic" + fromStart + "; wait 20s",
+		says: "read", never: "!"},
+	{rule: "a suspended broker is not gone",
+		commands: oneBroker + "produce p t count=1; suspend b1; send p t count=1; wait 40s",
+		says:     "the controller heard from none", never: "no broker left"},
+	{rule: "a denied partition gets no marker",
+		commands: "cluster; topic t; producer x transactional.id=x; producer p; acl x deny t; " +
+			"txn x init; txn x begin; produce x t records=(a=1); txn x abort; wait 1s; " +
+			"produce p t records=(b=1)",
+		says: "b=1|offset 0", never: "offset 1"},
+	{rule: "a record can expire before it is copied",
+		commands: "cluster; cluster; topic t retention.ms=60000; producer p; " +
+			"mirrormaker m from=1 on=2 topics=(t); produce p t records=(a=1); wait 20s; close m; " +
+			"produce p t records=(b=1); wait 20min; restart m; wait 1min",
+		says:  "Cluster B never got b=1, which|by retention.ms|MirrorMaker 2 was not running",
+		never: "got a=1"},
+	{rule: "a failover names the pause before it",
+		commands: twoMirror + "wait 5s; mirror m pause topics=(t); wait 5s; " +
+			"produce p t records=(a=1); mirror m stop topics=(t); wait 5s",
+		says: "was lost|the mirror was paused"},
+	{rule: "acks=0 hides a rejection",
+		commands: "cluster; topic t max.message.bytes=500; producer p acks=0; " +
+			"produce p t key=big size=900 count=1; wait 1s",
+		says: "was lost|with MESSAGE_TOO_LARGE|max.message.bytes"},
+	{rule: "and a cut link",
+		commands: "cluster; topic t; producer p acks=0; produce p t count=1; wait 1s; cut p b1; " +
+			"produce p t records=(a=1); wait 1s",
+		says: "was lost|a=1 never reached its broker. The link to the broker was cut"},
+	{rule: "a retriable error names the retries",
+		commands: "cluster brokers=2; topic t replicas=2 min.insync.replicas=2; " +
+			"producer p retries=0; stop b2; produce p t count=1",
+		says: "The ISR had 1 replica|With retries=0"},
+	{rule: "a call after a failed send has a cause of its own",
+		commands: "cluster transactional.id.expiration.ms=15000 " +
+			"transaction.remove.expired.transaction.cleanup.interval.ms=2000; topic t; " +
+			"producer x transactional.id=x; txn x init; wait 30s; txn x begin; " +
+			"produce x t count=1; txn x commit",
+		says: "had forgotten|from commitTransaction. The producer was in an error state"},
+	{rule: "a send that has timed out is looked up in the log",
+		commands: "cluster; topic t; producer p request.timeout.ms=3000 linger.ms=0 " +
+			"delivery.timeout.ms=3000; drop-response p; produce p t records=(a=1)",
+		says: "TimeoutException|a=1 is in a log all the same"},
 }
 
 func oneLine(lines []string) string {

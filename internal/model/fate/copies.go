@@ -1,0 +1,109 @@
+package fate
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/mirror"
+	"highwater/core/world"
+)
+
+// Gap is records that their source has deleted, and that a copy of it has never got. No log can
+// show that any more, so it is noted when they go.
+type Gap struct {
+	Source Place
+	Target int
+	Rows   []*Row
+	// Removal is the Reason of their cells, and Obstacle what then kept the copy from them, if that
+	// is known.
+	Removal, Obstacle string
+}
+
+// hasReached reports whether any log of a cluster has had a record.
+func (t *Table) hasReached(cluster int, row *Row) bool {
+	return slices.ContainsFunc(t.logs,
+		func(r *replica) bool { return r.broker.Cluster() == cluster && r.of[row] != nil })
+}
+
+// noteGaps takes the writes that a replica's log start has just passed.
+func (l *Ledger) noteGaps(w *world.World, r *replica, passed []*write) {
+	leader, _ := w.ActiveLeader(r.broker.Cluster(), r.TP)
+	if len(w.Clusters) < 2 || leader != r.broker || len(passed) == 0 {
+		return
+	}
+	for _, m := range w.Mirroring() {
+		for _, p := range m.Partitions {
+			if Place(p.Source) == r.place() && p.Obstacle.Reason != "mirror-stopped" {
+				l.table.addGap(Gap{Source: r.place(), Target: m.Target,
+					Obstacle: string(p.Obstacle.Reason)}, passed)
+			}
+		}
+	}
+}
+
+func (t *Table) addGap(next Gap, passed []*write) {
+	for _, own := range passed {
+		isData := own.row.Marker == "" && own.AbortedBy == "" && own.row.Step > 0
+		if !isData || t.hasReached(next.Target, own.row) {
+			continue
+		}
+		next.Removal = own.Reason()
+		i := slices.IndexFunc(t.Gaps, func(old Gap) bool {
+			return old.Source == next.Source && old.Target == next.Target &&
+				old.Removal == next.Removal && old.Obstacle == next.Obstacle
+		})
+		if i < 0 {
+			i, t.Gaps = len(t.Gaps), append(t.Gaps, next)
+		}
+		t.Gaps[i].Rows = append(t.Gaps[i].Rows, own.row)
+	}
+}
+
+// closeGaps leaves out the records that were on their way, and counts a duplicate once.
+func (t *Table) closeGaps() {
+	for i := range t.Gaps {
+		gap, isListed := &t.Gaps[i], map[*Row]bool{}
+		gap.Rows = slices.DeleteFunc(gap.Rows, func(row *Row) bool {
+			wasListed := isListed[row]
+			isListed[row] = true
+			return wasListed || t.hasReached(gap.Target, row)
+		})
+	}
+	t.Gaps = slices.DeleteFunc(t.Gaps, func(gap Gap) bool { return len(gap.Rows) == 0 })
+}
+
+// throttledWithin is how long ago a throttle may last have held a mirror back, to count.
+const throttledWithin = 10 * api.Second
+
+// noteMirrorState keeps what was in the way of a mirror when its stop began.
+func (l *Ledger) noteMirrorState(w *world.World, e *event.Event) {
+	if mirror.State(e.To) != mirror.Stopping || e.From == e.To {
+		return
+	}
+	image := w.Clusters[e.Node.Cluster()].Image()
+	link := image.Mirror(image.Topics[e.Topic].Mirror)
+	var obstacle string
+	switch {
+	case mirror.State(e.From) == mirror.Paused:
+		obstacle = "mirror-paused"
+	case link != nil && w.Net.IsCut(e.Node, w.Clusters[link.Source].Brokers[0].ID):
+		obstacle = "clusters-cut"
+	case w.Broker(e.Node).Throttled(w.Now.Add(-throttledWithin)):
+		obstacle = "mirror-throttled"
+	}
+	l.table.stoppedBehind[Place{Cluster: e.Node.Cluster(), TP: partitionOf(e)}] = obstacle
+}
+
+// StoppedBehind is the obstacle that the mirror of all some damage had when it was stopped. It is
+// empty if there was none, or not the same one.
+func (t *Table) StoppedBehind(entries []world.Damage) (obstacle string) {
+	for i, d := range entries {
+		own := t.stoppedBehind[Place{Cluster: d.Cluster, TP: d.TP}]
+		if d.Cause.Reason != "failover" || i > 0 && own != obstacle {
+			return ""
+		}
+		obstacle = own
+	}
+	return obstacle
+}
