@@ -108,6 +108,9 @@ func (s *step) fetchRecords(m *world.Member, p *world.Position, leader api.NodeI
 	var stoppedAt int64
 	e.A, e.B, stoppedAt = s.countReads(fetch, l, m.Config.ReadCommitted, limit)
 	m.Records += e.A
+	if e.A > 0 {
+		audit.Delivered(s.w.EditAudit(), audit.Flow{Reads: true, Client: m.Group, TP: fetch.TP})
+	}
 	p.Offset = min(m.Config.End(l), stoppedAt)
 	s.beginWork(m, &fetch, l, p.Offset)
 	updateTable(m, &fetch, l, p.Offset)

@@ -79,6 +79,15 @@ func WaitsOf(a *Audit) (list []Wait) {
 	return list
 }
 
+// Delivered notes that a group has got records, which ends its wait even if no sample shows that.
+func Delivered(a *Audit, f Flow) {
+	for i := range a.flows {
+		if s := &a.flows[i]; s.Flow == f {
+			s.endWait(s.held.To)
+		}
+	}
+}
+
 // Lingered notes that linger.ms has kept the oldest batch of a flow up to a moment, which is no
 // stall.
 func Lingered(a *Audit, f Flow, until api.Time) { a.flow(f).lingeredTo = until }
