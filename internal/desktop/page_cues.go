@@ -68,7 +68,24 @@ func (c pageColumn) noteReading(b *article.Block) {
 
 // awaitsCue reports whether a figure in view has yet to hear of the paragraph that is being read.
 func (f *pageFigure) awaitsCue() bool {
-	return f.player != nil && f.share > 0 && f.reached != f.player.Cue()
+	return f.player != nil && f.share > 0 && f.reached != f.player.Cue() && !f.press.holds
+}
+
+// press is the reader's latest one in a figure. It holds the cues off until the page has scrolled
+// further than it takes to finish a paragraph.
+type press struct {
+	number int
+	offset float32
+	holds  bool
+}
+
+func (p *page) followPress(f *pageFigure) {
+	const heldShare = 0.22 // of the view, as in web/embed/reading.js
+	if number := f.player.Presses(); number != f.press.number {
+		f.press = press{number: number, offset: p.scroller.Offset, holds: true}
+	}
+	scrolled := p.scroller.Offset - f.press.offset
+	f.press.holds = f.press.holds && max(scrolled, -scrolled) < heldShare*p.scroller.Box.H
 }
 
 // followReading gives a figure its cue. It plays only for a reader who has gone on.

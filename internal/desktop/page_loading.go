@@ -31,6 +31,7 @@ type pageFigure struct {
 	// hasOpenedSteps is as of the last frame.
 	hasOpenedSteps bool
 	pin            pin
+	press          press
 	// reached is the last of its cues that the reader had come to in the last frame, or nil. With
 	// isPassed, they had gone on from that to text without a cue.
 	reached  *article.Cue
@@ -142,6 +143,7 @@ func (a *App) tickFigures(elapsed time.Duration) {
 func (a *App) tickFigure(p *page, f *pageFigure, elapsed time.Duration) {
 	defer a.guardFigure(f)
 	playing := f.player.Report.Playing
+	p.followPress(f)
 	if f.awaitsCue() && !a.isTalking() {
 		p.followReading(f)
 		a.dirty = true

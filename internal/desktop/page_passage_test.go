@@ -213,3 +213,15 @@ func TestTheContentsYieldToTheTextBesideAScene(t *testing.T) {
 	u.find("Contents")
 	assert.Equal(t, pinnedBeside, u.book.page.figures[0].pin.place)
 }
+
+func TestAPressOutlastsALittleScrolling(t *testing.T) {
+	u := openSizedPost(t, cuedSection("# Title"), laptop)
+	u.read("Late")
+	u.scrollBy(-60)
+	require.Equal(t, "back, set outage=2d", u.shown(), "the paragraph before")
+	u.click(u.say("embed.previous-stop"))
+	u.scrollBy(70)
+	assert.Equal(t, "hole, set outage=2d", u.shown())
+	u.scrollBy(90)
+	assert.Equal(t, "back, set outage=6h", u.shown())
+}

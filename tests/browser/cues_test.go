@@ -250,3 +250,33 @@ func TestAParagraphWithAMomentMovesItsFigureOnTheWayBackToo(t *testing.T) {
 		p.awaitStop("f", stop)
 	}
 }
+
+func TestAPressOutlastsALittleScrolling(t *testing.T) {
+	p := openPassage(t, laptop(), "compaction-bug", "key-returns")
+	p.do(`readTo(own[0]); scrollBy({ top: 90, behavior: "instant" })`)
+	p.await("the cue", "isShown()")
+	p.pressPart(".previous")
+	p.awaitStop("f", "hole")
+	p.do(`scrollBy({ top: 100, behavior: "instant" })`)
+	p.afterFrames(20)
+	assertValue(p, true, `own[1].getBoundingClientRect().top < innerHeight / 2`)
+	assertValue(p, "hole", `lastMoment("f").stop`)
+	p.do("readTo(own[3])")
+	p.await("a later cue", "isShown()")
+}
+
+func TestATapOnAPinnedPictureBringsItsControlsBack(t *testing.T) {
+	p := openPassage(t, phone(), "compaction-bug", "key-returns")
+	p.do("readTo(own[3])")
+	p.await("the cue", "isShown()")
+	const canPlay = `(({ x, y }) => f.shadowRoot.elementFromPoint(x + 20, y + 20)?.matches(".play"))(
+		part("f", ".play").getBoundingClientRect()) ?? false`
+	assertValue(p, false, canPlay)
+	picture := p.partBox(".live")
+	p.pressPart(".live")
+	p.await("the controls", canPlay)
+	assert.Equal(t, picture, p.partBox(".live"))
+	assertValue(p, true, "isShown()")
+	p.do(`scrollBy({ top: 5, behavior: "instant" })`)
+	p.await("the text again", "!("+canPlay+")")
+}

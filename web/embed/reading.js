@@ -3,7 +3,7 @@
 import { cueOf, cueSelector, figureCuedBy, paragraphOf } from "./cues.js";
 import { figureLedBy, pressable } from "./prose.js";
 import { views } from "./schedule.js";
-import { lightTermsOf } from "./terms.js";
+import { lightTermsOf, operatesFigure } from "./terms.js";
 
 /** @typedef {import("./element.js").Figure} Figure */
 
@@ -15,6 +15,9 @@ const underPicture = 70;
 
 /** How far above the line a paragraph with data-moment may end, as a share of the viewport. */
 const momentSlack = 0.05;
+
+/** How far a reader who has pressed a figure can scroll without going on, as a share of the viewport. */
+const pressHolds = 0.22;
 
 /** In milliseconds. A paragraph that is passed in less time is not shown. */
 const dwellTime = 90;
@@ -57,13 +60,14 @@ const blockAfter = (/** @type {Element | null} */ node) =>
   node && (node.nextElementSibling ?? blockAfter(node.parentElement));
 
 /**
- * Whether the reader has gone on from a cue to text that has none.
+ * Whether the reader has gone on from a cue to text that has none. At a heading, a figure just leaves.
  * @param {Figure} figure
  * @param {HTMLElement | null} mark the last one reached
  */
 function hasPassed(figure, mark) {
   if (!mark?.matches(cueSelector)) return false;
-  const top = blockAfter(paragraphOf(mark))?.getBoundingClientRect().top ?? Infinity;
+  const next = blockAfter(paragraphOf(mark));
+  const top = next?.matches("p, li, ul, ol") ? next.getBoundingClientRect().top : Infinity;
   return top < innerHeight && (top <= 0 || top <= readingLine(figure, paragraphOf(mark)));
 }
 
@@ -80,6 +84,28 @@ function isReached(figure, mark) {
   if (bottom <= 0) return isCue;
   const line = readingLine(figure, paragraph);
   return top <= line && (isCue || bottom >= line - momentSlack * innerHeight);
+}
+
+/** @type {WeakMap<EventTarget, number>} the top of a figure's first cue when its reader last pressed it */
+const pressedAt = new WeakMap();
+
+const topOfText = (/** @type {HTMLElement[]} */ marks) => paragraphOf(marks[0]).getBoundingClientRect().top;
+
+/** @param {Event} event */
+function notePress(event) {
+  const marks = operatesFigure(event) && marksByFigure().get(/** @type {Figure} */ (event.target));
+  if (event.target && marks && marks[0].matches(cueSelector)) pressedAt.set(event.target, topOfText(marks));
+}
+
+/**
+ * A reader who has pressed a figure may scroll a little to finish a paragraph, and keeps the figure.
+ * @param {Figure} figure
+ * @param {HTMLElement[]} marks
+ */
+function isHeldByPress(figure, marks) {
+  const isNear = Math.abs(topOfText(marks) - (pressedAt.get(figure) ?? Infinity)) < pressHolds * innerHeight;
+  if (!isNear) pressedAt.delete(figure);
+  return isNear;
 }
 
 /** @type {WeakMap<object, HTMLElement | null>} the mark that the view of each figure has been told of */
@@ -119,6 +145,7 @@ function look(figure, marks) {
     followed.set(view, null);
     view.expectCues(marks.filter((mark) => mark.matches(cueSelector)).map(cueOf));
   }
+  if (isHeldByPress(figure, marks)) return;
   const mark = marks.findLast((other) => isReached(figure, other)) ?? null;
   figure.toggleAttribute("data-passed", hasPassed(figure, mark));
   const earlier = arriving.get(figure);
@@ -145,6 +172,7 @@ export function followReader() {
 }
 
 export function listenToReading() {
+  for (const type of ["pointerup", "click", "keydown"]) addEventListener(type, notePress, true);
   for (const type of ["scroll", "resize", "toggle"]) {
     addEventListener(type, followReader, { capture: true, passive: true });
   }

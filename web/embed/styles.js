@@ -4,7 +4,7 @@
 export const litStyle = "fill: #f0a0201f; stroke: #e8930c; stroke-width: 3.5px; rx: 9px;";
 
 /** The same for the terms of the paragraph that is being read, which stay lit for longer. */
-export const cuedStyle = "stroke: #e8930c; stroke-width: 2px; rx: 9px;";
+export const cuedStyle = "stroke: #e8930ca0; stroke-width: 2px; rx: 9px;";
 
 export const styles = `
 :host { display: block; position: relative; }

@@ -95,12 +95,17 @@ function point(event) {
   else light(figure, figure && pointsAtPicture(event) ? nameAt(figure, event) : "");
 }
 
-/** @param {Event} event a press or a key, which may operate a figure */
-function noteHand(event) {
+/** Whether a press or a key operates the figure that is its target. */
+export function operatesFigure(/** @type {Event} */ event) {
   const isControl = (/** @type {EventTarget} */ node) => node instanceof Element &&
     node.matches(".overlay, .controls :is(button, .slider)");
   const passesBy = event instanceof KeyboardEvent && ["Tab", "Shift"].includes(event.key);
-  if (event.target && !passesBy && event.composedPath().some(isControl)) movedBy.set(event.target, "reader");
+  return !passesBy && event.composedPath().some(isControl);
+}
+
+/** @param {Event} event */
+function noteHand(event) {
+  if (event.target && operatesFigure(event)) movedBy.set(event.target, "reader");
 }
 
 /**

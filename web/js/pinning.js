@@ -59,8 +59,9 @@ function choosePin({ width, height, told }, room) {
 function pin(figure) {
   const passage = /** @type {HTMLElement} */ (figure.closest(".passage"));
   const picture = pictureOf(figure), image = figure.querySelector("img");
+  passage.style.setProperty("--whole", `${figure.offsetHeight}px`);
   if (!picture || !image || !figure.offsetWidth || figure.hasAttribute("data-steps")) return;
-  const rows = figure.offsetHeight - image.offsetHeight;
+  const rows = figure.clientHeight - image.offsetHeight;
   // The root's height, unlike the window's, stays the same when a phone's own bar comes and goes.
   const room = { width: figure.offsetWidth, height: document.documentElement.clientHeight, rows,
     line: parseFloat(getComputedStyle(passage).lineHeight) };
@@ -77,14 +78,42 @@ function pin(figure) {
   for (const [name, length] of Object.entries(lengths)) passage.style.setProperty(`--${name}`, `${Math.floor(length)}px`);
 }
 
-/** The keyboard must not land on a button that has slid away. */
-function uncoverFocus(/** @type {HTMLElement} */ figure) {
-  const isCovered = figure.closest(`[data-pin="above"]`) && figure.getBoundingClientRect().top < barHeight - 1;
-  if (!isCovered || !figure.shadowRoot?.querySelector(":focus-visible")) return;
-  figure.style.position = "relative";
-  figure.style.top = "0";
-  figure.scrollIntoView({ block: "start", behavior: "instant" });
-  figure.style.position = figure.style.top = "";
+/**
+ * Brings back the rows that have slid away behind a picture, over the text, or takes them away again.
+ * @param {HTMLElement} figure
+ * @param {boolean} shows
+ */
+function showRows(figure, shows) {
+  figure.style.removeProperty("--returned");
+  const hidden = figure.closest(`[data-pin="above"]`) && !figure.hasAttribute("data-steps")
+    ? barHeight - figure.getBoundingClientRect().top : 0;
+  if (!shows || hidden < 1) return;
+  figure.style.setProperty("--returned", `${hidden}px`);
+  const shownAt = scrollY;
+  const hide = () => {
+    if (scrollY === shownAt) return; // the news of an earlier scroll
+    figure.style.removeProperty("--returned");
+    removeEventListener("scroll", hide);
+  };
+  addEventListener("scroll", hide, { passive: true });
+}
+
+/**
+ * A tap on the picture asks for them, as do the keyboard and a word of the text that names the handle.
+ * @param {HTMLElement} figure
+ * @param {Element} passage
+ */
+function wireRows(figure, passage) {
+  figure.addEventListener("focusin", () => figure.shadowRoot?.querySelector(":focus-visible") && showRows(figure, true));
+  passage.addEventListener("focusin", ({ target }) => target === figure || showRows(figure, false));
+  passage.addEventListener("click", (event) => {
+    const isIn = (/** @type {string} */ selector) =>
+      event.composedPath().some((node) => node instanceof Element && node.matches(selector));
+    if (isIn(`[data-kind="handle"]`)) showRows(figure, true);
+    else if (event.target === figure && !isIn(".overlay, .controls")) {
+      showRows(figure, !figure.style.getPropertyValue("--returned"));
+    }
+  });
 }
 
 const pinAll = () => document.querySelectorAll(".passage highwater-figure")
@@ -96,9 +125,10 @@ const sizes = new ResizeObserver(() => requestAnimationFrame(pinAll));
 /** @param {HTMLElement} scene which need not be in a passage */
 export function wirePinning(scene) {
   const figure = scene.querySelector("highwater-figure");
-  if (!(figure instanceof HTMLElement) || !scene.closest(".passage")) return;
+  const passage = scene.closest(".passage");
+  if (!(figure instanceof HTMLElement) || !passage) return;
   pin(figure);
   sizes.observe(figure);
-  figure.addEventListener("focusin", () => uncoverFocus(figure));
+  wireRows(figure, passage);
   addEventListener("resize", pinAll);
 }

@@ -15,7 +15,8 @@ type reading struct {
 	// due is set from a request until the figure follows it, which opened steps put off.
 	due *request
 	// loan is set while a paragraph has the figure.
-	loan *loan
+	loan    *loan
+	presses int
 }
 
 // request asks for a cue's moment, or without a cue for the reader's own.
@@ -34,6 +35,9 @@ type loan struct {
 
 // Cue returns the last one that was given to Read.
 func (p *Player) Cue() *article.Cue { return p.reading.cue }
+
+// Presses counts how often its reader has operated it.
+func (p *Player) Presses() int { return p.reading.presses }
 
 // IsCued reports whether a paragraph has the figure, and not its reader.
 func (p *Player) IsCued() bool { return p.reading.loan != nil }

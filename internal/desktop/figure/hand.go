@@ -19,6 +19,7 @@ func (p *Player) act() {
 	p.played, p.touched = true, true
 	p.hold, p.goesThrough, p.resumes = "", false, false
 	p.reading.loan, p.reading.due = nil, nil
+	p.reading.presses++
 }
 
 // Toggle plays or pauses. From a decision or the end, it goes through, and makes the usual choices.
