@@ -93,8 +93,8 @@ func TestAParagraphMovesItsPinnedFigureAndScrollingBackRestoresIt(t *testing.T) 
 			u.scrollBy(u.paragraph("Invitation").Bottom() - toolbarHeight)
 			u.click(u.player(0).Report.Control.Label)
 			own, height := u.shown(), p.scroller.Height
-			for _, cue := range [][2]string{{"Early", "forgotten, set outage=2d"},
-				{"Middle", "back, set outage=2d"}, {"Late", "back, set outage=6h"},
+			for _, cue := range [][2]string{{"Middle", "back, set outage=2d"},
+				{"Early", "forgotten, set outage=2d"}, {"Late", "back, set outage=6h"},
 				{"Early", "forgotten, set outage=2d"}} {
 				u.read(cue[0])
 				assert.Equal(t, cue[1], u.shown(), cue[0])

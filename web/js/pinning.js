@@ -8,7 +8,7 @@ const linesLeast = 10;
 /** A smaller picture has labels that cannot be read. */
 const scaleLeast = 0.8;
 /** In pixels: the contents' bar, and the air around a picture. */
-const barHeight = 38, airAbove = 8, airBeside = 24;
+const barHeight = 38, airAbove = 9, airBeside = 24;
 const figureWidthMost = 720;
 
 /**
