@@ -24,8 +24,12 @@ func (l *Ledger) closeLogs(end *world.World) {
 				continue
 			}
 			judge(present, own.Log)
+			rollSkew := l.logOf[id].rollSkew(own.Log)
 			for _, hold := range b.Holds(end.Now, own) {
 				for _, held := range l.logOf[id].between(hold.Offsets[0], hold.Offsets[0]+1) {
+					if hold.Event.Why == why.BoundByActiveSegment {
+						held.RollSkewMS = rollSkew
+					}
 					if held.Hold = &hold; hold.Others != nil {
 						held.Successor = l.logOf[id].rowAt(hold.Others[0])
 					}
@@ -39,6 +43,18 @@ func (l *Ledger) closeLogs(end *world.World) {
 	})
 	l.commitFollowers(end)
 	l.compareLogs(end)
+}
+
+// rollSkew is how far the active segment's first timestamp lay after its call, or 0.
+func (r *replica) rollSkew(l *log.Log) int64 {
+	active := l.ActiveSegment()
+	first, hasFirst := active.FirstTimestamp()
+	for _, w := range r.between(active.BaseOffset, l.EndOffset) {
+		if hasFirst && w.row.Timestamp == first {
+			return max(w.row.SkewMS, 0)
+		}
+	}
+	return 0
 }
 
 // judge gives each record of a log the state in which a consumer would find it.

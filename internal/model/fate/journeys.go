@@ -14,12 +14,21 @@ import (
 type Journey struct {
 	// Requests have carried it, and Appends counts those that a leader has written.
 	Requests, Appends int
-	// RetriedAfter is the error after which it was last sent again, if its call has had a result.
-	RetriedAfter errcode.Code
+	// Retry is why it was last sent again.
+	Retry Retry
 	// WasRecognised says that a leader has answered a retry with the offset of an earlier write.
 	WasRecognised bool
 	// Repeats says that its producer's previous call for its key had the same value.
 	Repeats bool
+	// IsFromOutbox says that its application's outbox has repeated an earlier call with this one.
+	IsFromOutbox bool
+}
+
+// Retry is why a producer has put a record back in its queue. It is zero if it has not.
+type Retry struct {
+	After errcode.Code
+	// IsSplit says that it has cut the record's batch into smaller ones.
+	IsSplit bool
 }
 
 // retries is the part that a run of records must share. It is zero without a retry.
@@ -27,7 +36,7 @@ func (j Journey) retries() Journey {
 	if j.Requests < 2 {
 		return Journey{}
 	}
-	j.Repeats = false
+	j.Repeats, j.IsFromOutbox = false, false
 	return j
 }
 
@@ -43,6 +52,7 @@ type sender struct {
 func (l *Ledger) noteSend(h *trace.Happening, w *world.World, d *trace.Decision) {
 	row := l.row(l.walk.Sent(w, d), w.ClusterOf(d.Event.Node))
 	row.Step, row.At, row.Answer.Told = h.Step, h.At, Waiting
+	l.noteResend(h, w, row, d.Event.A)
 	// In milliseconds, because a timestamp may lie beyond the range of a Time.
 	skew := row.Timestamp - h.At.MS()
 	if row.Timestamp >= 0 && max(skew, -skew) >= skewLeast.MS() {
@@ -57,6 +67,27 @@ func (l *Ledger) noteSend(h *trace.Happening, w *world.World, d *trace.Decision)
 	l.latest[by] = row
 }
 
+// noteRetries comes before the requests of its happening, which may be those retries.
+func (l *Ledger) noteRetries(w *world.World, events []event.Event) {
+	for i := range events {
+		e := &events[i]
+		isSplit := e.Kind == event.ClientSplit
+		if !isSplit && e.Kind != event.ClientRetry || !e.Node.IsClient() {
+			continue
+		}
+		for _, b := range w.Producer(w.Name(e.Node)).Client.Batches {
+			if isSplit && int64(b.Parent) != e.From || !isSplit && int64(b.ID) != e.From {
+				continue
+			}
+			for _, r := range b.Records {
+				if row := l.table.byID[l.walk.InProducer(w, e.Node, int64(r.Send))]; row != nil {
+					row.requeued = Retry{After: e.Code, IsSplit: isSplit}
+				}
+			}
+		}
+	}
+}
+
 // noteRequest takes a message that a node has sent.
 func (l *Ledger) noteRequest(w *world.World, m *network.Message) {
 	if m.Answer || !m.From.IsClient() || m.Request == nil {
@@ -69,7 +100,7 @@ func (l *Ledger) noteRequest(w *world.World, m *network.Message) {
 		for _, id := range l.walk.InRequest(w, m, &m.Request.Parts[i]) {
 			if row := l.table.byID[id]; row != nil && id.Producer == m.From {
 				row.Journey.Requests++
-				row.request = m.ID
+				row.request, row.Journey.Retry = m.ID, row.requeued
 			}
 		}
 	}

@@ -39,13 +39,17 @@ type reader struct {
 	// isDirty says that one of its reads was with read_uncommitted.
 	isDirty  bool
 	passages []passage
+	// group and last are those of its latest read.
+	group string
+	last  visit
 	// startedAtEnd is the start of its last process that began at the end of the log, or 0.
 	startedAtEnd api.Time
 }
 
 // NewLedger begins with the records that a world has.
 func NewLedger(walk *Walker, start *world.World) *Ledger {
-	table := &Table{byID: map[ID]*Row{}, stoppedBehind: map[Place]string{}}
+	table := &Table{byID: map[ID]*Row{}, stoppedBehind: map[Place]string{},
+		idle: map[memberAt]Idle{}}
 	l := &Ledger{walk: walk, table: table, logOf: map[replicaID]*replica{},
 		rejections: map[requestPart]event.Event{}, retried: map[sentBatch]errcode.Code{},
 		latest: map[sender]*Row{}, oustings: map[api.NodeID]Ousting{},
@@ -90,6 +94,8 @@ func (l *Ledger) Note(h *trace.Happening, w *world.World) {
 			l.noteRead(w, d)
 		}
 	}
+	l.noteRetries(w, h.Events)
+	l.table.noteLateCommit(w, h.Events)
 	for i := range h.Sent {
 		l.noteRequest(w, &h.Sent[i])
 	}
@@ -138,9 +144,6 @@ func (l *Ledger) noteCall(w *world.World, e *event.Event) {
 	if row == nil {
 		return
 	}
-	if e.Kind == event.SendDone {
-		row.Journey.RetriedAfter = l.retried[sentBatch{client: e.Node, number: e.From}]
-	}
 	switch {
 	case e.Kind == event.ClientAppended:
 		row.Partition.Index = e.Part
@@ -166,20 +169,25 @@ func (l *Ledger) reader(w *world.World, client api.NodeID, at Place) *reader {
 			return r
 		}
 	}
-	l.table.readers = append(l.table.readers,
-		&reader{Place: at, client: client, got: map[*Row]int{},
-			isDirty: m != nil && !m.Config.ReadCommitted})
-	return l.table.readers[len(l.table.readers)-1]
+	r := &reader{Place: at, client: client, got: map[*Row]int{}}
+	if m != nil {
+		r.group, r.isDirty = m.Group, !m.Config.ReadCommitted
+	}
+	l.table.readers = append(l.table.readers, r)
+	return r
 }
 
 func (l *Ledger) noteRead(w *world.World, d *trace.Decision) {
 	e := &d.Event
 	by := l.reader(w, e.Node, Place{Cluster: e.Peer.Cluster(), TP: partitionOf(e)})
-	if c := w.Consumer(w.Name(e.Node)); c != nil && !c.Committed {
-		by.isDirty = true
-	} else if m := w.MemberByID(e.Node); m != nil && !m.Config.ReadCommitted { // after a restart
-		by.isDirty = true
+	by.last = visit{at: w.Now, from: e.From, stable: d.Log.LastStableOffset(), hw: d.Log.HW,
+		end: d.Log.EndOffset, isCommitted: true}
+	if c := w.Consumer(w.Name(e.Node)); c != nil {
+		by.group, by.last.isCommitted = c.Group, c.Committed
+	} else if m := w.MemberByID(e.Node); m != nil { // a restart can change both
+		by.group, by.last.isCommitted = m.Group, m.Config.ReadCommitted
 	}
+	by.isDirty = by.isDirty || !by.last.isCommitted
 	l.walk.Log(by.Place, d.Log, e.From, e.To-1, func(r Record) {
 		if _, isGiven := slices.BinarySearch(d.Offsets, r.Offset); isGiven {
 			row := l.row(r, by.Cluster)
@@ -213,6 +221,7 @@ func (l *Ledger) Close(end *world.World) *Table {
 	l.findStaleValues(end)
 	l.closeAbortedInputs(end)
 	l.findUnheard()
+	l.findUnread(end)
 	t.closeGaps()
 	t.closeShortcuts(end)
 	for _, row := range t.Rows {
@@ -225,6 +234,7 @@ func (l *Ledger) Close(end *world.World) *Table {
 			row.Partition.Index = 0 // it has no other
 		}
 	}
+	l.findResends(end)
 	return t
 }
 

@@ -163,6 +163,7 @@ func (l *Ledger) noteLog(w *world.World, step int, e *event.Event) {
 	if removal.Time = w.Now; e.Kind == event.LogStartMoved {
 		r.startMove = &removal
 	}
+	l.table.noteIdle(w, &removal)
 	for _, gone := range affected {
 		if gone.Removal == nil || yields(gone.Removal, &removal) {
 			if gone.Removal = &removal; e.Why == why.RecordSuperseded {

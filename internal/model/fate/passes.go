@@ -50,9 +50,9 @@ func (l *Ledger) noteResume(w *world.World, e *event.Event) {
 	by.passages = append(by.passages, passage{Pass: Resumed, to: e.To, at: w.Now})
 }
 
-// Passed says how a consumer first got beyond a record that it could have read, and has not. It is
+// passed says how a consumer first got beyond a record that it could have read, and has not. It is
 // empty if that has not happened.
-func (s *Section) Passed(r *Reader, row *Row) Pass {
+func (s *Section) passed(r *Reader, row *Row) Pass {
 	if r.passages == nil || r.got[row] > 0 {
 		return ""
 	}

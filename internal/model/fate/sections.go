@@ -17,6 +17,8 @@ type Section struct {
 	Logs    []Log
 	Readers []Reader
 	Lines   []Line
+
+	table *Table
 }
 
 // Log is a column: replicas that agree on all records of their section, and are all up or all down.
@@ -37,8 +39,7 @@ type Reader struct {
 	// ReadsCommitted says that all its reads were with read_committed.
 	ReadsCommitted bool
 
-	got      map[*Row]int
-	passages []passage
+	*reader
 }
 
 // Times says how often a poll has returned a record.
@@ -179,6 +180,7 @@ func (r *replica) agreesWith(other *replica, rows []*Row) bool {
 }
 
 func (t *Table) addColumns(s *Section, rows []*Row) {
+	s.table = t
 	for _, at := range t.placesOf(s, rows) {
 		first := len(s.Logs)
 		for _, r := range t.logs {
@@ -203,8 +205,8 @@ func (t *Table) addColumns(s *Section, rows []*Row) {
 		}
 		for _, r := range t.readers {
 			if r.Place == at {
-				s.Readers = append(s.Readers, Reader{Place: at, Client: r.client, got: r.got,
-					ReadsCommitted: !r.isDirty, passages: r.passages})
+				s.Readers = append(s.Readers, Reader{Place: at, Client: r.client, reader: r,
+					ReadsCommitted: !r.isDirty})
 			}
 		}
 		slices.SortStableFunc(s.Readers, func(a, b Reader) int {
@@ -234,7 +236,7 @@ func (s *Section) shareFate(a, b *Row) bool {
 	isSentAlike := a.Cluster == b.Cluster && a.Answer == b.Answer &&
 		a.Journey.retries() == b.Journey.retries() && a.SkewMS == b.SkewMS
 	isReadOtherwise := func(r Reader) bool {
-		return r.got[a] != r.got[b] || s.Passed(&r, a) != s.Passed(&r, b)
+		return r.got[a] != r.got[b] || s.Missed(&r, a) != s.Missed(&r, b)
 	}
 	return isSameKind && isSentAlike && slices.Equal(a.Harms, b.Harms) &&
 		!slices.ContainsFunc(s.Readers, isReadOtherwise) &&

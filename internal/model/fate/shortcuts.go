@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/metadata"
 	"highwater/core/why"
@@ -21,6 +22,7 @@ const (
 	FencedInstance  Shortcut = "fenced-instance"
 	UnwrittenCommit Shortcut = "unwritten-commit"
 	UnawaitedCommit Shortcut = "unawaited-commit"
+	LateAutoCommit  Shortcut = "late-auto-commit"
 	OneCoordinator  Shortcut = "one-coordinator"
 	WholeInterval   Shortcut = "whole-interval"
 	Rebootstrap     Shortcut = "rebootstrap"
@@ -52,6 +54,24 @@ func (t *Table) noteShortcut(w *world.World, e *event.Event) {
 		t.take(Coordinated)
 	case e.Node.IsBroker() && w.IsDark(e.Node.Cluster()):
 		t.wasDark = true
+	}
+}
+
+// noteLateCommit looks in one happening for the auto-commit of a KIP-848 member that has left its
+// group, and is about to give up its partitions.
+func (t *Table) noteLateCommit(w *world.World, events []event.Event) {
+	for i := range events {
+		e := &events[i]
+		if e.Kind != event.PartitionRevoked || e.Why != why.BatchTooSlow {
+			continue
+		}
+		hasCommitted := slices.ContainsFunc(events[:i], func(c event.Event) bool {
+			return c.Kind == event.OffsetCommitted && c.Node == e.Node && c.Code == errcode.None
+		})
+		if config := w.MemberByID(e.Node).Config; hasCommitted && config.AutoCommit &&
+			!config.Classic {
+			t.take(LateAutoCommit)
+		}
 	}
 }
 

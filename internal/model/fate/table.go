@@ -32,6 +32,8 @@ type Table struct {
 	StaleValues   []StaleValue
 	AbortedInputs []AbortedInput
 	Gaps          []Gap
+	Unread        []Unread
+	Resends       []Resend
 	Shortcuts     []Shortcut
 
 	wasDark bool // all brokers of a cluster have been down at once
@@ -39,6 +41,7 @@ type Table struct {
 	logs    []*replica
 	readers []*reader
 	routes  []route
+	idle    map[memberAt]Idle
 	// stoppedBehind has the obstacle of each copy when its mirror was last stopped.
 	stoppedBehind map[Place]string
 }
@@ -64,6 +67,9 @@ type Row struct {
 
 	number  int   // in Table.Rows
 	request int64 // the message that has last carried it
+	// requeued is why its producer has last put it back in the queue.
+	requeued Retry
+	resentAs *Row // the call with which an outbox has repeated it
 }
 
 // Answer is what an application was told. Only Failed has a Code and a Why.
@@ -157,6 +163,9 @@ type Cell struct {
 	AbortedBy string
 	// SkewMS is that of its row.
 	SkewMS int64
+	// RollSkewMS is set if the active segment holds it, and that segment's first timestamp, from
+	// which segment.ms counts, lay so far after its call.
+	RollSkewMS int64
 
 	firstAt api.Time // when the first replica of its cluster got it at this offset
 }

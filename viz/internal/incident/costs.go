@@ -17,16 +17,8 @@ func Costs(w Words) iter.Seq2[string, string] {
 	return func(yield func(cost, cause string) bool) {
 		o := w.World.Outcome()
 		var list []cost
-		count := func(key string, n int64) {
-			if n > 0 {
-				list = append(list, cost{text: w.sentence(key, "n", w.real(n))})
-			}
-		}
-		count("cost.deleted", o.Deleted)
-		if o.Unread > 1 && len(w.World.Groups) > 1 { // it counts a record once for each group
-			list = append(list, cost{text: w.say("cost.unread-uncounted")})
-		} else {
-			count("cost.unread", o.Unread)
+		if o.Deleted > 0 {
+			list = append(list, cost{text: w.sentence("cost.deleted", "n", w.real(o.Deleted))})
 		}
 		for i := range o.Mirroring {
 			list = append(list, w.uncopied(&o.Mirroring[i])...)
@@ -180,9 +172,14 @@ func (w Words) delayCause(d delay) string {
 		shares[part.Obstacle] += length(part.Period)
 	}
 	var sentences []string
+	rest := length(d.whole())
 	for _, o := range obstacles {
+		rest -= shares[o]
 		sentences = append(sentences,
 			w.say("cost.part", "time", w.about(shares[o]), "cause", w.obstacleName(o)))
+	}
+	if rest >= precision {
+		sentences = append(sentences, w.say("cost.rest", "time", w.about(rest)))
 	}
 	return strings.Join(sentences, " ")
 }

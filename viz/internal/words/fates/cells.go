@@ -46,20 +46,26 @@ func (w Words) retries(j fate.Journey) string {
 	if j.Appends == 1 {
 		text = w.say("fate.written-once", "sent", text)
 	}
-	if j.RetriedAfter != errcode.None {
-		text = joined(text, w.say("fate.retried", "error", j.RetriedAfter.String()))
+	if j.Retry.IsSplit {
+		text = joined(text, w.say("fate.split", "error", j.Retry.After.String()))
+	} else if j.Retry.After != errcode.None {
+		text = joined(text, w.say("fate.retried", "error", j.Retry.After.String()))
 	}
 	return text
 }
 
+// coarseMS is coarse for a length that may lie beyond the range of a Span.
+func coarseMS(length int64) int64 {
+	const longestMS = math.MaxInt64 / int64(api.Millisecond)
+	if length < longestMS {
+		return coarse(api.Span(length) * api.Millisecond)
+	}
+	return length
+}
+
 // skew is empty for a timestamp that is the time of its call.
 func (w Words) skew(ms int64) string {
-	const longestMS = math.MaxInt64 / int64(api.Millisecond)
-	length := max(ms, -ms)
-	if length < longestMS {
-		length = coarse(api.Span(length) * api.Millisecond)
-	}
-	switch {
+	switch length := coarseMS(max(ms, -ms)); {
 	case ms < 0:
 		return w.say("fate.skew-old", "time", length)
 	case ms > 0:
@@ -157,6 +163,9 @@ func (w Words) reason(prefix string, c *fate.Cell) string {
 	if slices.Contains(timedReasons, c.Reason()) {
 		text = joined(text, w.skew(c.SkewMS))
 	}
+	if c.RollSkewMS > 0 {
+		text = joined(text, w.say("fate.roll-skew", "time", coarseMS(c.RollSkewMS)))
+	}
 	return text
 }
 
@@ -188,11 +197,7 @@ func (w Words) reading(s *fate.Section, r *fate.Reader, row *fate.Row) fateview.
 	case times == 0 && row.Step == 0:
 		return fateview.Cell{Text: "?", Tone: fateview.Gone}
 	case times == 0:
-		c = fateview.Cell{Text: "–", Tone: fateview.Gone}
-		if pass := s.Passed(r, row); pass != "" {
-			c.Note = w.say("fate.passed-" + string(pass))
-		}
-		return c
+		return fateview.Cell{Text: "–", Note: w.miss(s.Missed(r, row)), Tone: fateview.Gone}
 	case times > 1:
 		c.Text, c.Tone = w.say("fate.read-times", "n", times), fateview.Warn
 	}
@@ -200,4 +205,19 @@ func (w Words) reading(s *fate.Section, r *fate.Reader, row *fate.Row) fateview.
 		c.Note, c.Tone = w.say("fate.though-aborted"), fateview.Warn
 	}
 	return c
+}
+
+// miss is empty if nothing is known.
+func (w Words) miss(m fate.Miss) string {
+	switch {
+	case m.Pass != "":
+		return w.say("fate.passed-" + string(m.Pass))
+	case m.Bar == "":
+		return ""
+	case m.Idle == "":
+		return w.say("fate.barred-" + string(m.Bar))
+	case m.Bar == fate.WasRemoved:
+		return w.say("fate.removed-while-" + string(m.Idle))
+	}
+	return w.say("fate.unreached-" + string(m.Idle))
 }

@@ -28,7 +28,7 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 		}
 		notes = append(notes, fateview.Note{Text: summary, Detail: cause, Tone: fateview.Bad})
 	}
-	notes = slices.Concat(notes, w.unheard(), w.gaps(), w.staleValues())
+	notes = slices.Concat(notes, w.unheard(), w.gaps(), w.resends(), w.staleValues())
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
 			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,
@@ -45,6 +45,7 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 		notes = append(notes,
 			fateview.Note{Text: w.say("fate.timed-out", "n", w.TimedOut), Tone: fateview.Warn})
 	}
+	notes = append(notes, w.unread()...)
 	for cost, cause := range incident.Costs(w.incident()) {
 		notes = append(notes, fateview.Note{Text: cost, Detail: cause, Tone: fateview.Warn})
 	}
@@ -94,6 +95,35 @@ func (w Words) gaps() (notes []fateview.Note) {
 		notes = append(notes, fateview.Note{Tone: fateview.Bad, Detail: detail,
 			Text: w.say("fate.gap", "records", w.named(gap.Rows), "part", w.place(gap.Source),
 				"target", cluster.Letter(gap.Target), "n", min(len(gap.Rows), 2))})
+	}
+	return notes
+}
+
+// resends names the duplicates that an outbox has made.
+func (w Words) resends() (notes []fateview.Note) {
+	for _, r := range w.Resends {
+		cause := w.say("fate.resent-ended")
+		if r.After.Told == fate.Failed {
+			cause = w.say("fate.resent-failed", "error", fate.ErrorName(r.After.Code, r.After.Why))
+		}
+		notes = append(notes, fateview.Note{Tone: fateview.Bad,
+			Text: w.say("fate.resent", "records", w.named(r.Rows), "n", min(len(r.Rows), 2),
+				"client", w.World.Name(r.Producer)),
+			Detail: cause + " " + w.say("fate.resent-rule")})
+	}
+	return notes
+}
+
+// unread names the records that were deleted ahead of a group.
+func (w Words) unread() (notes []fateview.Note) {
+	for _, u := range w.Unread {
+		note := fateview.Note{Tone: fateview.Warn,
+			Text: w.say("fate.unread", "records", w.named(u.Rows), "part", w.place(u.Place),
+				"group", u.Group, "n", min(len(u.Rows), 2))}
+		if key := "fate.by-" + u.Removal; w.Texts.Has(key) {
+			note.Detail = w.say("fate.gap-removal", "by", w.say(key))
+		}
+		notes = append(notes, note)
 	}
 	return notes
 }

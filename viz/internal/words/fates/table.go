@@ -220,7 +220,9 @@ func (w Words) records(line fate.Line) fateview.Cell {
 	if row.LacksKey {
 		c.Note = joined(c.Note, w.say("fate.no-key"))
 	}
-	if len(line) == 1 && row.Journey.Repeats {
+	if len(line) == 1 && row.Journey.IsFromOutbox {
+		c.Note = joined(c.Note, w.say("fate.from-outbox"))
+	} else if len(line) == 1 && row.Journey.Repeats {
 		c.Note = joined(c.Note, w.say("fate.repeats"))
 	}
 	for _, harm := range row.Harms {

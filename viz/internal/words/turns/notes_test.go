@@ -30,6 +30,10 @@ const (
 		"alter t min.insync.replicas=2; wait 10s"
 	static       = fromStart + " group.instance.id=one"
 	lostResponse = "drop-response p; send p t records=(k=1); wait 1s; "
+	outbox       = "cluster; topic t; producer p keep=outbox request.timeout.ms=2000 " +
+		"delivery.timeout.ms=2500; produce p t count=1; drop-response p; send p t records=(a=1); "
+	slowBatch = oneBroker + "produce p t count=3; consumer c t" + fromStart +
+		" max.poll.interval.ms=5000 processing=3s group.protocol="
 )
 
 // Each of says must be in the notes or the cells, in that order. Several are parted by a bar.
@@ -174,7 +178,14 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: "cluster; topic t retention.ms=60000; producer p; consumer c t group.id=g; " +
 			"consumer d t group.id=h; wait 5s; close c; close d; produce p t records=(a=1); " +
 			"wait 20min",
-		says: "deleted before a group", never: "2 records"},
+		says: "a=1 was deleted from t-0 before group g had read it. Deleted: by retention.ms|" +
+			"before group h|removed while it was not running", never: "1 more"},
+	{rule: "a group that has skipped a deleted record is told once",
+		commands: oneBroker + "consumer c t group.id=g; consumer d t group.id=h; wait 6s; " +
+			"close c; close d; produce p t records=(a=1, b=2); delete-records t before=1; " +
+			"restart c; restart d auto.offset.reset=none; wait 2s",
+		says: "Group g skipped|a=1 was deleted from t-0 before group h|by delete-records|" +
+			"its poll has failed", never: "before group g"},
 	{rule: "the value that a duplicate displaces can be another producer's",
 		commands: "cluster; topic t; producer p enable.idempotence=false; producer q; " +
 			lostResponse + "produce q t records=(k=2); wait 1min",
@@ -261,6 +272,54 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: "cluster; topic t; producer p request.timeout.ms=3000 linger.ms=0 " +
 			"delivery.timeout.ms=3000; drop-response p; produce p t records=(a=1)",
 		says: "TimeoutException|a=1 is in a log all the same"},
+	{rule: "a read has the high watermark of its own moment",
+		commands: "cluster brokers=2; topic t replicas=2 min.insync.replicas=2; " +
+			"producer p acks=1; stop b2; produce p t records=(a=1); consume c t; start b2; " +
+			"wait 10s; produce p t records=(b=1)",
+		says: "the high watermark had not passed it at the read|written after its last read"},
+	{rule: "and the last stable offset",
+		commands: inTransaction + "consume c t isolation.level=read_committed; txn p commit",
+		says:     "the last stable offset had not passed it at the read"},
+	{rule: "a paused consumer misses a tombstone",
+		commands: "cluster; topic t cleanup.policy=compact segment.ms=60000 " +
+			"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; consumer c t" +
+			fromStart + "; wait 6s; poll c pause; produce p t records=(a); wait 2min; " +
+			"produce p t records=(b=1); wait 5min; produce p t records=(c=1); wait 5min; " +
+			"poll c resume; wait 10s",
+		says: "removed while it was paused"},
+	{rule: "a group's members share its records",
+		commands: oneBroker + "consumer c t" + fromStart + "; wait 6s; consumer d t" + fromStart +
+			"; wait 6s; produce p t records=(a=1); wait 1s",
+		says: "another consumer of its group read it"},
+	{rule: "an outbox duplicates a send that has timed out",
+		commands: outbox + "wait 100ms; cut p b1; wait 5s; heal p b1; wait 30s",
+		says: "a=1 was written more than once: the outbox of p|got TimeoutException for it|" +
+			"resent by the outbox, as a new send; duplicated"},
+	{rule: "but not one that was never written",
+		commands: outbox + "cut p b1; wait 5s; heal p b1; wait 30s",
+		says:     "resent by the outbox", never: "more than once"},
+	{rule: "a split is the cause of a retry",
+		commands: "cluster; topic t max.message.bytes=1000; producer p linger.ms=100; " +
+			"produce p t count=4 key=k%d size=400",
+		says: "sent 3 times, written once; its batch was split after MESSAGE_TOO_LARGE"},
+	{rule: "a retry has its cause before it has a result",
+		commands: "cluster brokers=2; topic t replicas=2 min.insync.replicas=2; producer p; " +
+			"stop b2; send p t count=1; wait 5s",
+		says: "nothing yet|retried after NOT_ENOUGH_REPLICAS"},
+	{rule: "a timestamp in the future keeps a segment active",
+		commands: "cluster; topic t cleanup.policy=compact segment.ms=5000; producer p; " +
+			"produce p t records=(a=1) timestamps=(30m); produce p t records=(a=2); wait 8s; " +
+			"produce p t records=(b=1); wait 40s",
+		says: "in the active segment; segment.ms counts from|ahead"},
+	{rule: "a late auto-commit of KIP-848 is a shortcut",
+		commands: slowBatch + "consumer; wait 35s", says: "In Kafka 4.2 that is a race"},
+	{rule: "a classic member has none",
+		commands: slowBatch + "classic; wait 35s", says: "repeated reads", never: "a race"},
+	{rule: "the rest of a wait is said to have no known cause",
+		commands: oneBroker + "consumer c t group.id=g group.protocol=classic; wait 10s; " +
+			"close c; produce p t count=2; delete-records t before=1; " +
+			"restart c auto.offset.reset=none; wait 15s",
+		says: "12 s of that|No cause is known for the rest, about 3 s"},
 }
 
 func oneLine(lines []string) string {
