@@ -361,7 +361,7 @@ func timestampMS(text string) (ms int64, ok bool) {
 		return ms, true
 	}
 	length, isPast := strings.CutPrefix(text, "-")
-	span, err := api.ParseSpan(length)
+	span, err := api.ParseSpan(respellSpan(length))
 	if isPast {
 		span = -span
 	}

@@ -71,27 +71,31 @@ func joinTimeWords(v *Verb, args []Arg) []Arg {
 	return args
 }
 
-// takeTimeWords turns a duration such as 5min into the 5m that api.ParseSpan reads.
+// takeTimeWords respells an argument that is a duration.
 func (a *Arg) takeTimeWords() {
 	text := &a.Key
 	if !a.Word() {
 		text = &a.Vals[0]
 	}
-	if _, err := api.ParseSpan(*text); err == nil {
-		return
+	*text = respellSpan(*text)
+}
+
+// respellSpan turns a duration such as 5min into the 5m that api.ParseSpan reads. It leaves any
+// other text as it is.
+func respellSpan(text string) string {
+	if _, err := api.ParseSpan(text); err == nil || text == "" {
+		return text
 	}
 	var sum api.Span
-	for rest := *text; rest != ""; {
+	for rest := text; rest != ""; {
 		word := strings.TrimLeftFunc(rest, unicode.IsDigit)
 		n, err := strconv.ParseInt(rest[:len(rest)-len(word)], 10, 64)
 		rest = strings.TrimLeftFunc(word, unicode.IsLetter)
 		unit := api.Span(timeword.Milliseconds(word[:len(word)-len(rest)])) * api.Millisecond
 		if err != nil || unit == 0 || n > int64((api.SpanMax-sum)/unit) {
-			return
+			return text
 		}
 		sum += api.Span(n) * unit
 	}
-	if *text != "" {
-		*text = sum.String()
-	}
+	return sum.String()
 }

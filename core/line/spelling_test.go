@@ -35,6 +35,12 @@ func TestKafkasOwnSpellingsMeanTheSame(t *testing.T) {
 	}
 }
 
+func TestATimestampTakesTheWordsOfADuration(t *testing.T) {
+	c, err := commandOf("produce p t records=(a=1, b=2) timestamps=(30min, -2days)")
+	require.NoError(t, err)
+	require.Equal(t, []int64{1_800_000, -172_800_000}, c.Times)
+}
+
 func TestReleasedSpellingsOfRecordsKeepTheirMeaning(t *testing.T) {
 	c, err := commandOf(`produce p t records=(a=null, b="x", c=it's, d=o'clock, e=[1, f={2, g)`)
 	require.NoError(t, err)
