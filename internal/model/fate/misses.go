@@ -127,13 +127,16 @@ func (s *Section) Missed(r *Reader, row *Row) Miss {
 		return Miss{Pass: pass}
 	}
 	c, log := s.cellFor(r, row)
+	isMember, bar := s.table.World.MemberByID(r.Client) != nil, r.last.bar(&c)
 	switch {
 	case log == nil:
 		return Miss{Bar: NotInCluster}
+	case !isMember && bar != "": // an abort after its read did not decide that read
+		return Miss{Bar: bar}
 	case r.ReadsCommitted && (c.State == Aborted || c.AbortedBy != ""):
 		return Miss{Bar: HiddenAborted}
-	case s.table.World.MemberByID(r.Client) == nil:
-		return Miss{Bar: r.last.bar(&c)}
+	case !isMember:
+		return Miss{}
 	}
 	return s.table.missOfMember(r, row, &c, log)
 }

@@ -23,6 +23,7 @@ const (
 	UnwrittenCommit Shortcut = "unwritten-commit"
 	UnawaitedCommit Shortcut = "unawaited-commit"
 	LateAutoCommit  Shortcut = "late-auto-commit"
+	RecreatedInTxn  Shortcut = "recreated-in-transaction"
 	OneCoordinator  Shortcut = "one-coordinator"
 	WholeInterval   Shortcut = "whole-interval"
 	Rebootstrap     Shortcut = "rebootstrap"
@@ -85,6 +86,9 @@ func (t *Table) closeShortcuts(end *world.World) {
 			t.take(UnawaitedCommit)
 		}
 	}
+	if t.spansRecreatedTopic(end) {
+		t.take(RecreatedInTxn)
+	}
 	const brokersOfSlowRebootstrap = 3
 	for _, wait := range end.Waits() {
 		c := &end.Clusters[clusterOfClient(end, wait)]
@@ -99,6 +103,31 @@ func (t *Table) closeShortcuts(end *world.World) {
 			}
 		}
 	}
+}
+
+// spansRecreatedTopic reports whether one transaction has written to a topic, and then to a new one
+// of the same name.
+func (t *Table) spansRecreatedTopic(end *world.World) bool {
+	written := map[transactor]map[string]int32{}
+	for _, row := range t.Rows {
+		by := transactor{cluster: row.Cluster, id: row.ProducerID}
+		if row.ProducerID < 0 || row.Offset < 0 {
+			continue
+		}
+		if row.Marker != "" {
+			delete(written, by)
+			continue
+		}
+		if written[by] == nil {
+			written[by] = map[string]int32{}
+		}
+		name := end.Clusters[row.Cluster].Image().Topics[row.Partition.Topic].Name
+		if topic, isKnown := written[by][name]; isKnown && topic != row.Partition.Topic {
+			return true
+		}
+		written[by][name] = row.Partition.Topic
+	}
+	return false
 }
 
 func clusterOfClient(w *world.World, wait world.Wait) int {

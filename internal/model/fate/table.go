@@ -36,12 +36,13 @@ type Table struct {
 	Resends       []Resend
 	Shortcuts     []Shortcut
 
-	wasDark bool // all brokers of a cluster have been down at once
-	byID    map[ID]*Row
-	logs    []*replica
-	readers []*reader
-	routes  []route
-	idle    map[memberAt]Idle
+	wasDark        bool // all brokers of a cluster have been down at once
+	byID           map[ID]*Row
+	logs           []*replica
+	readers        []*reader
+	routes         []route
+	idle           map[memberAt]Idle
+	abortedCommits []abortedCommit
 	// stoppedBehind has the obstacle of each copy when its mirror was last stopped.
 	stoppedBehind map[Place]string
 }

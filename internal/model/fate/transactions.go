@@ -36,6 +36,24 @@ type stagedOffset struct {
 	offset int64
 }
 
+// abortedCommit is an offset that was not committed, because its transaction was aborted at a time.
+type abortedCommit struct {
+	stagedOffset
+	at api.Time
+}
+
+// FollowsAbortedCommit reports whether all of some damage is records that a group has read again
+// after the abort of a transaction that would have committed past them.
+func (t *Table) FollowsAbortedCommit(entries []world.Damage) bool {
+	return !slices.ContainsFunc(entries, func(d world.Damage) bool {
+		return d.Kind != "reread" || !slices.ContainsFunc(t.abortedCommits,
+			func(c abortedCommit) bool {
+				isOwn := c.group == d.Cause.Group && c.Place == Place{Cluster: d.Cluster, TP: d.TP}
+				return isOwn && c.at <= d.At && d.To <= c.offset
+			})
+	})
+}
+
 // AbortedInput is records that a group has read, and whose offset an aborted transaction was to
 // commit. The group has not read them since, and has committed past them all the same.
 type AbortedInput struct {
@@ -67,6 +85,8 @@ func (l *Ledger) noteTxnState(w *world.World, e *event.Event) {
 		l.abortedBy[by] = e.Why
 		for _, o := range l.staged[by] {
 			l.noteAbortedInput(w, o)
+			l.table.abortedCommits = append(l.table.abortedCommits,
+				abortedCommit{stagedOffset: o, at: w.Now})
 		}
 		delete(l.staged, by)
 	case txn.PrepareCommit:

@@ -26,6 +26,9 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 		if obstacle := w.copyObstacle(w.StoppedBehind(group)); obstacle != "" {
 			cause += " " + obstacle
 		}
+		if w.FollowsAbortedCommit(group) {
+			cause = w.say("fate.aborted-commit") + " " + cause
+		}
 		notes = append(notes, fateview.Note{Text: summary, Detail: cause, Tone: fateview.Bad})
 	}
 	notes = slices.Concat(notes, w.unheard(), w.gaps(), w.resends(), w.staleValues())

@@ -44,6 +44,20 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "so is a slow one",
 		commands: tiered + "store works latency=2s; consumer c t" + fromStart + "; wait 1min",
 		says:     "took longer than remote.fetch.max.wait.ms", never: "failing"},
+	{rule: "a transaction that outlives its topic rests on a shortcut",
+		commands: "cluster; topic t; producer x transactional.id=x; txn x init; txn x begin; " +
+			"produce x t records=(a=1); delete-topic t; topic t; wait 3s; " +
+			"produce x t records=(b=2); txn x commit; wait 2s",
+		says: "In Kafka 4.2 it goes on counting"},
+	{rule: "a read before an abort has stopped at the open transaction",
+		commands: "cluster; topic t; producer x transactional.id=x; txn x init; txn x begin; " +
+			"produce x t records=(a=1); consume c t isolation=read_committed; txn x abort; wait 2s",
+		says: "a transaction was open", never: "hides an aborted"},
+	{rule: "an aborted transaction has not committed its group's offset",
+		commands: oneBroker + "produce p t records=(a=1); consumer c t" + fromStart +
+			" enable.auto.commit=false; wait 2s; producer x transactional.id=x; txn x init; " +
+			"txn x begin; txn x offsets of=c; txn x abort; restart c; wait 1min",
+		says: "A transaction was to commit its offset, but was aborted"},
 	{rule: "a failed upload is told",
 		commands: tiered + "store fails; produce p t records=(b=1); wait 30min",
 		says:     "segment of t-0 at offset 1 was to be uploaded"},
