@@ -64,7 +64,7 @@ const cueProbes = `(() => {
 		const at = (x, y) => document.elementFromPoint(x, y);
 		return Object.entries({
 			"the picture is covered":
-				[picture.top + 2, bottom - 2].some((y) => at(picture.left + 2, y) !== figure),
+				[picture.top + 2, bottom - 2].some((y) => !figure.contains(at(picture.left + 2, y))),
 			"the picture is cut": bottom - picture.top < told - 2,
 			"the text is covered": !paragraph.contains(at(text.left + 4, text.top + 8)),
 			"under ten lines are left": text.right > picture.left && lines < 10,
