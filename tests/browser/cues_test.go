@@ -64,7 +64,8 @@ const cueProbes = `(() => {
 		const at = (x, y) => document.elementFromPoint(x, y);
 		return Object.entries({
 			"the picture is covered":
-				[picture.top + 2, bottom - 2].some((y) => !figure.contains(at(picture.left + 2, y))),
+				[picture.top + 2, bottom - 2]
+					.some((y) => !figure.contains(at(picture.left + 2, y))),
 			"the picture is cut": bottom - picture.top < told - 2,
 			"the text is covered": !paragraph.contains(at(text.left + 4, text.top + 8)),
 			"under ten lines are left": text.right > picture.left && lines < 10,
@@ -269,7 +270,8 @@ func TestATapOnAPinnedPictureBringsItsControlsBack(t *testing.T) {
 	p := openPassage(t, phone(), "compaction-bug", "key-returns")
 	p.do("readTo(own[3])")
 	p.await("the cue", "isShown()")
-	const canPlay = `(({ x, y }) => f.shadowRoot.elementFromPoint(x + 20, y + 20)?.matches(".play"))(
+	const canPlay = `(({ x, y }) =>
+		f.shadowRoot.elementFromPoint(x + 20, y + 20)?.matches(".play"))(
 		part("f", ".play").getBoundingClientRect()) ?? false`
 	assertValue(p, false, canPlay)
 	picture := p.partBox(".live")
