@@ -102,10 +102,7 @@ func printIncident(out io.Writer, link string, overrides []string) error {
 func showsWhatIf(s *app.Session) bool { return s.Timeline() != s.History().Timeline }
 
 // printWhatIf prints a branch to its end, because the link's own step may lie before the fault.
-func printWhatIf(out io.Writer, s *app.Session, until string) error {
-	if until != "" {
-		return errors.New(`the link's "What if" has no stops; leave -until out to print it`)
-	}
+func printWhatIf(out io.Writer, s *app.Session) error {
 	branch := &lesson.Run{Lesson: s.History().Lesson, Timeline: s.Timeline()}
 	return printTrace(out, branch, branch.Timeline.Len(), "", s.Status().Lang)
 }
@@ -116,8 +113,8 @@ func runLink(out io.Writer, link, until string, overrides []string) error {
 	if err != nil {
 		return err
 	}
-	if showsWhatIf(s) {
-		return printWhatIf(out, s, until)
+	if showsWhatIf(s) && until == "" { // only the original history has stops
+		return printWhatIf(out, s)
 	}
 	if until != "" {
 		_ = s.Do("seek stop=(" + until + ")") // opens the file that has it; printTrace reports none

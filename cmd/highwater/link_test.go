@@ -44,11 +44,13 @@ func TestRunLinkPrintsTheBranchOfAWhatIf(t *testing.T) {
 		require.Zero(t, status, errs)
 		assert.Regexp(t, `(?s)(drop-response shop|kill b1).*produce shop t.*wait 35s`, got, link)
 	}
-	for _, flags := range [][]string{{"-json"}, {"-until", "start"}} {
-		status, _, errs := runWith(append([]string{"run", "-link", atStart}, flags...)...)
-		assert.NotZero(t, status)
-		assert.Contains(t, errs, "What if")
-	}
+	status, _, errs := runWith("run", "-link", atStart, "-json")
+	assert.NotZero(t, status)
+	assert.Contains(t, errs, "What if")
+	status, got, errs := runWith("run", "-link", s.Link(), "-until", "start")
+	require.Zero(t, status, errs)
+	assert.Contains(t, got, "-- start")
+	assert.NotContains(t, got, "wait 35s")
 }
 
 func TestShotLinkDrawsTheSamePictureAsFlags(t *testing.T) {

@@ -134,7 +134,11 @@ func TestReleasedLinksToStepsShowThem(t *testing.T) {
 		released.DirA8dde53f, released.Dir3ed2c29a) {
 		if strings.Contains(link.Link, "&steps=") {
 			p.open(link.Link)
-			p.await(link.Name, "highwater.last.turn?.last > 0")
+			if strings.Contains(link.Link, "&steps=records") { // the table, which has no turns
+				p.await(link.Name, visibility("#fates tbody td"))
+			} else {
+				p.await(link.Name, "highwater.last.turn?.last > 0")
+			}
 			link.Check(t, p.wholeStatus())
 		}
 	}
