@@ -71,6 +71,13 @@ func TestReleasedDraftsAreKept(t *testing.T) {
 	assert.Len(t, u.settings.Drafts, 2)
 }
 
+func TestAReleasedDraftWithTrafficIsKept(t *testing.T) {
+	u := launchWithReleasedSettings(t, released.Dir63d0f311)
+	u.click("Открыть песочницу", "К черновику")
+	assert.Contains(t, u.history.lines.String(), "kill b1\nclock 20s")
+	assert.Contains(t, u.settings.Games["replication/machine-acks"], "moves=2s_off~b2_12s")
+}
+
 // checkSettings wants the lesson, stop, language, theme and, if given, variant behind a button.
 func checkSettings(t *testing.T, dir, button string, want ...string) *user {
 	u := launchWithReleasedSettings(t, dir)

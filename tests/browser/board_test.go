@@ -9,7 +9,7 @@ import (
 )
 
 func TestAMachinesLessonPageHasOneVerdictAndOneTimeBar(t *testing.T) {
-	const address = "ru/machine-deleted-key/#lesson=machine-deleted-key&motion=none&v=14&moves=" +
+	const address = "ru/machine-deleted-key/#lesson=machine-deleted-key&motion=none&v=15&moves=" +
 		"1s_off~b2_1500ms_delete_3s_wait_4500ms_wait_4500ms_on~b2_7s_off~b1_4s_rebuild_3s"
 	const timeline = `getComputedStyle(document.getElementById("track")).opacity`
 	for name, s := range map[string]setup{"large": {w: 1440, h: 900}, "low": {w: 1366, h: 650},

@@ -70,7 +70,7 @@ func TestBareFigureFromAttributesAlone(t *testing.T) {
 	assertValue[int](p, 1, frameCount)
 	assertValue(p, "<b>K</b> stays", `part("f", ".caption").innerText`)
 	assert.Regexp(t, `/en/deleted-comes-back/#lesson=[a-z-]+&variant=kafka&rename=alice%3DK&`+
-		`v=14&at=first-pass&lang=en&back=http[^&]+%23f$`,
+		`v=15&at=first-pass&lang=en&back=http[^&]+%23f$`,
 		eval[string](p, `part("f", "a").href`))
 	assert.Contains(t, eval[string](p, `part("f", "[role=img]").ariaLabel`), "roker")
 

@@ -11,7 +11,7 @@ import (
 
 // BenchmarkFollowInAGame follows one order after another in a game of two minutes.
 func BenchmarkFollowInAGame(b *testing.B) {
-	p := newTab(b, setup{pixels: true}).open("en/#v=14&lesson=machine-acks&moves=2m&steps=start")
+	p := newTab(b, setup{pixels: true}).open("en/#v=15&lesson=machine-acks&moves=2m&steps=start")
 	var times []float64
 	for b.Loop() {
 		times = append(times, p.timeToPicture(fmt.Sprint("steps follow=@", 2+len(times)%20)))

@@ -131,7 +131,7 @@ func TestReleasedFileMessages(t *testing.T) {
 func TestReleasedLinksToStepsShowThem(t *testing.T) {
 	p := newTab(t, setup{})
 	for _, link := range released.Read[released.Link](t, "links.json", released.Dir8a5aeb5a,
-		released.DirA8dde53f, released.Dir3ed2c29a) {
+		released.DirA8dde53f, released.Dir3ed2c29a, released.Dir63d0f311) {
 		if strings.Contains(link.Link, "&steps=") {
 			p.open(link.Link)
 			if strings.Contains(link.Link, "&steps=records") { // the table, which has no turns

@@ -19,7 +19,7 @@ import (
 const (
 	outputDir     = "dist/review"
 	renderer      = "tests/review/render"
-	latestRelease = "3ed2c29a"
+	latestRelease = "63d0f311"
 )
 
 // request is the command line.

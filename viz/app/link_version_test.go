@@ -28,7 +28,8 @@ var attemptFiles = map[int]string{1: "tasks-32ed2ce.jsonl", 2: "tasks.jsonl",
 	3: "3425614a/tasks.jsonl", 4: "bc47ebae/tasks.jsonl", 5: "0f2c8a04/tasks.jsonl",
 	6: "1ce5c472/tasks.jsonl", 7: "26caff11/tasks.jsonl", 8: "8989d5c7/tasks.jsonl",
 	9: "67625bfe/tasks.jsonl", 10: "7b9989c3/tasks.jsonl", 11: "8a5aeb5a/tasks.jsonl",
-	12: "a8dde53f/tasks.jsonl", 13: "3ed2c29a/tasks.jsonl"}
+	12: "a8dde53f/tasks.jsonl", 13: "3ed2c29a/tasks.jsonl",
+	14: "63d0f311/tasks.jsonl"}
 
 // attempt is a released link, and what it showed.
 type attempt struct {

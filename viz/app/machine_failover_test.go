@@ -53,7 +53,7 @@ func countMissing(records, from []storedRecord) (n int64) {
 
 func failoverAfter(t *testing.T, moves string) *Session {
 	s := openMachine(t, "machine-two-sites")
-	require.NoError(t, s.OpenLink("#ui=bare&lesson=machine-two-sites&v=14&world=2&moves="+moves))
+	require.NoError(t, s.OpenLink("#ui=bare&lesson=machine-two-sites&v=15&world=2&moves="+moves))
 	return s
 }
 

@@ -14,7 +14,7 @@ import (
 // bareScene opens a scene as a figure. The link may go on with a variant.
 func bareScene(t *testing.T, link string) *Session {
 	s := open(t, Options{Chrome: Canvas, Lang: "en"})
-	require.NoError(t, s.OpenLink("#ui=bare&v=14&"+link))
+	require.NoError(t, s.OpenLink("#ui=bare&v=15&"+link))
 	return s
 }
 
@@ -72,7 +72,7 @@ func TestAFigureSaysWhatItRestsOn(t *testing.T) {
 	} {
 		s := bareScene(t, "lesson="+c.link)
 		assert.Contains(t, figureText(s, wideFigure), c.words, c.link)
-		require.NoError(t, s.OpenLink("#ui=bare&v=14&lesson="+c.link+"&"+c.unless))
+		require.NoError(t, s.OpenLink("#ui=bare&v=15&lesson="+c.link+"&"+c.unless))
 		assert.NotContains(t, figureText(s, wideFigure), c.words, c.unless)
 	}
 }

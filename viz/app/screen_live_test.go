@@ -22,7 +22,7 @@ const (
 
 func machineAfter(t *testing.T, name, moves string) *Session {
 	s := openMachine(t, name)
-	require.NoError(t, s.OpenLink("#ui=bare&v=14&lesson="+name+"&moves="+moves))
+	require.NoError(t, s.OpenLink("#ui=bare&v=15&lesson="+name+"&moves="+moves))
 	return s
 }
 

@@ -91,7 +91,7 @@ func TestTheBandsOfDifferentEpochsDifferInColour(t *testing.T) {
 
 func TestAClientThatIsMovedToASitePlaysItsArrival(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Motion: "full"})
-	require.NoError(t, s.OpenLink("#ui=bare&v=14&lesson=failover&scene=blackout"))
+	require.NoError(t, s.OpenLink("#ui=bare&v=15&lesson=failover&scene=blackout"))
 	do(t, s, "seek stop=chosen")
 	require.NoError(t, s.Do("move consumer"))
 	assert.NotContains(t, sitesText(s), "twice")

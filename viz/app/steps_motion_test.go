@@ -31,7 +31,7 @@ func eachSceneOfTheBook(t *testing.T, check func(*testing.T, *Session)) {
 		text, err := fs.ReadFile(web.Chapters, chapter)
 		require.NoError(t, err)
 		for _, m := range block.FindAllStringSubmatch(string(text), -1) {
-			link := "#ui=bare&v=14&lang=ru&lesson=" + m[1] + "&scene=" + m[2]
+			link := "#ui=bare&v=15&lang=ru&lesson=" + m[1] + "&scene=" + m[2]
 			for _, pair := range key.FindAllStringSubmatch(m[0], -1) {
 				link += "&" + pair[1] + "=" + pair[2]
 			}

@@ -43,14 +43,14 @@ func TestAMachinesConsumerShowsTheFollowedRecordAsItReadsIt(t *testing.T) {
 }
 
 func TestAMachinesStepDrawsWhatItsWordsRelyOn(t *testing.T) {
-	const lostResponse = "machine-retries&v=14&moves=1s_send_1300ms_lose-response_8s"
-	const missedDelete = "machine-deleted-key&v=14&set.mode=kafka&moves=1s_off~b2_1500ms_" +
+	const lostResponse = "machine-retries&v=15&moves=1s_send_1300ms_lose-response_8s"
+	const missedDelete = "machine-deleted-key&v=15&set.mode=kafka&moves=1s_off~b2_1500ms_" +
 		"delete_3s_wait_4500ms_wait_4500ms_on~b2_8s_off~b1_5s_rebuild_3s"
 	for _, c := range []struct {
 		keys, headline, drawn string
 		times                 int
 	}{
-		{"machine-acks&v=14&moves=1500ms_slow~b2_1s_slow~b3_5500ms_off~b1_7s", "picks a new leader",
+		{"machine-acks&v=15&moves=1500ms_slow~b2_1s_slow~b3_5500ms_off~b1_7s", "picks a new leader",
 			"OK", 6},
 		{missedDelete, "started its timer", "24 h left", 1},
 		{lostResponse, "is lost", "waits 2 s more", 1},

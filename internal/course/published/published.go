@@ -9,7 +9,7 @@ import (
 )
 
 // Version is the number of the next release. Links to a reader's own history carry it.
-const Version = 14
+const Version = 15
 
 // firstWithOffsetExpiry is the first version in which committed offsets expire by default. That
 // adds steps to a history, and the links of earlier versions count steps.

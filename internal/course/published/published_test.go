@@ -26,7 +26,7 @@ var rewrite = flag.Bool("rewrite", false, "keep the released files of changed le
 
 // commits has the commit of each release, from version 1 on.
 var commits = []string{"32ed2ce", "8af55065", "3425614a", "bc47ebae", "0f2c8a04", "1ce5c472",
-	"26caff11", "8989d5c7", "67625bfe", "7b9989c3", "8a5aeb5a", "a8dde53f", "3ed2c29a"}
+	"26caff11", "8989d5c7", "67625bfe", "7b9989c3", "8a5aeb5a", "a8dde53f", "3ed2c29a", "63d0f311"}
 
 // digestsFile has the digest of each kept file, and of every lesson from version 5 on.
 const (

@@ -92,7 +92,7 @@ func TestTheStepsOfABuiltInPlanAreFolded(t *testing.T) {
 // A plan may change, but -source has copied these blocks into posts.
 func TestReleasedBlocksOfPlansBuild(t *testing.T) {
 	for _, dir := range []string{released.Dir7b9989c3, released.Dir8a5aeb5a,
-		released.DirA8dde53f} {
+		released.DirA8dde53f, released.Dir63d0f311} {
 		checkBlocksOfPlans(t, released.Read[map[string]string](t, "plans.json", "../"+dir))
 	}
 }

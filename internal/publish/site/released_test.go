@@ -79,7 +79,7 @@ func TestReleasedAnchorsOfChapters(t *testing.T) {
 	server, _ := serving(t, bundledBuilder(t, Content{})) // it records no figure for a page
 	for _, want := range released.Read[chapter](t, "anchors.json",
 		"../"+released.Dir8989d5c7, "../"+released.Dir67625bfe, "../"+released.Dir7b9989c3,
-		"../"+released.Dir8a5aeb5a, "../"+released.DirA8dde53f) {
+		"../"+released.Dir8a5aeb5a, "../"+released.DirA8dde53f, "../"+released.Dir63d0f311) {
 		_, page := fetch(t, server, want.Page+"index.html")
 		for _, anchor := range want.Anchors {
 			assert.True(t, strings.Contains(page, ` id="`+anchor+`"`), "%s#%s", want.Page, anchor)

@@ -32,11 +32,12 @@ const (
 	Dir8a5aeb5a = Dir + "/8a5aeb5a"
 	DirA8dde53f = Dir + "/a8dde53f"
 	Dir3ed2c29a = Dir + "/3ed2c29a"
+	Dir63d0f311 = Dir + "/63d0f311"
 )
 
 // Dirs has a directory for each release with names, links, commands and runs.
 var Dirs = []string{Dir, Dir3425614a, DirBc47ebae, Dir0f2c8a04, Dir1ce5c472, Dir26caff11,
-	Dir8989d5c7, Dir67625bfe, Dir7b9989c3, Dir8a5aeb5a, DirA8dde53f, Dir3ed2c29a}
+	Dir8989d5c7, Dir67625bfe, Dir7b9989c3, Dir8a5aeb5a, DirA8dde53f, Dir3ed2c29a, Dir63d0f311}
 
 // Read decodes the JSON lists of that name in the given directories.
 func Read[T any](t testing.TB, name string, dirs ...string) (all []T) {

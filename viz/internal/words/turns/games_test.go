@@ -48,7 +48,7 @@ func eachLessonsGames(t *testing.T, check func(*testing.T, *app.Session, []game)
 	}
 	for _, file := range files {
 		id := strings.TrimSuffix(file, ".lesson")
-		lesson, keys := source(t, id), "#v=14&lesson="+id
+		lesson, keys := source(t, id), "#v=15&lesson="+id
 		var games []game
 		for _, m := range accident.FindAllStringSubmatch(lesson.Text, -1) {
 			games = append(games, game{moves: items(m[3]), keys: keys + "&by=reader&round=" + m[1] +
@@ -207,7 +207,7 @@ func TestWhyFollowsTheHarmThatTheSentenceNames(t *testing.T) {
 	s, err := app.New(app.Options{Lessons: []app.Source{source(t, "machine-two-sites")},
 		Texts: assets.Texts})
 	require.NoError(t, err)
-	g := game{keys: "#v=14&lesson=machine-two-sites", moves: strings.Fields("800ms cut~a-to-b 3s " +
+	g := game{keys: "#v=15&lesson=machine-two-sites", moves: strings.Fields("800ms cut~a-to-b 3s " +
 		"heal~a-to-b 3s cut~a-to-b 3s off~cluster:1 2s fail-over~cluster:2 5s100ms")}
 	_, told := g.play(t, s)
 	assert.Equal(t, "#8", told.Followed.Value, "billing has repeated #8, #9 and #10")
@@ -223,7 +223,7 @@ func TestAGamesSentenceAppearsOnlyWhereItsFactsHold(t *testing.T) {
 		Texts: assets.Texts})
 	require.NoError(t, err)
 	lines := func(keys, moves string) string {
-		_, told := game{keys: "#v=14&lesson=machine-acks" + keys,
+		_, told := game{keys: "#v=15&lesson=machine-acks" + keys,
 			moves: strings.Fields(moves)}.play(t, s)
 		return strings.ReplaceAll(strings.Join(told.Lines(), "\n"), "\u00a0", " ")
 	}

@@ -58,7 +58,7 @@ var headline = regexp.MustCompile(`(?m)^\d\S* +(.*)$`)
 func openGame(t *testing.T, lesson app.Source, keys string) *app.Session {
 	s, err := app.New(app.Options{Lessons: []app.Source{lesson}, Texts: assets.Texts})
 	require.NoError(t, err)
-	require.NoError(t, s.OpenLink("#v=14&lang=en&lesson="+
+	require.NoError(t, s.OpenLink("#v=15&lang=en&lesson="+
 		strings.TrimSuffix(lesson.Name, ".lesson")+"&"+keys))
 	if s.History().Lesson.IsLevel() {
 		require.NoError(t, s.Do("machine next"))
