@@ -91,10 +91,16 @@ const pressedAt = new WeakMap();
 
 const topOfText = (/** @type {HTMLElement[]} */ marks) => paragraphOf(marks[0]).getBoundingClientRect().top;
 
-/** @param {Event} event */
+/**
+ * A press is newer than the scrolling before it, so a cue that has not come yet must not undo it.
+ * @param {Event} event
+ */
 function notePress(event) {
-  const marks = operatesFigure(event) && marksByFigure().get(/** @type {Figure} */ (event.target));
-  if (event.target && marks && marks[0].matches(cueSelector)) pressedAt.set(event.target, topOfText(marks));
+  const figure = /** @type {Figure} */ (event.target);
+  const marks = operatesFigure(event) && marksByFigure().get(figure);
+  if (!marks || !marks[0].matches(cueSelector)) return;
+  pressedAt.set(figure, topOfText(marks));
+  dropArriving(figure);
 }
 
 /**
@@ -113,6 +119,12 @@ const followed = new WeakMap();
 
 /** @type {Map<Figure, {mark: HTMLElement | null, timer: number}>} marks that have only just been reached */
 const arriving = new Map();
+
+/** @param {Figure} figure */
+function dropArriving(figure) {
+  clearTimeout(arriving.get(figure)?.timer);
+  arriving.delete(figure);
+}
 
 /**
  * @param {Figure} figure
@@ -150,8 +162,7 @@ function look(figure, marks) {
   figure.toggleAttribute("data-passed", hasPassed(figure, mark));
   const earlier = arriving.get(figure);
   if (earlier && earlier.mark === mark) return;
-  clearTimeout(earlier?.timer);
-  arriving.delete(figure);
+  dropArriving(figure);
   if (mark === followed.get(view)) return;
   if (!(mark ?? followed.get(view))?.matches(cueSelector)) return follow(figure, mark);
   arriving.set(figure, { mark, timer: window.setTimeout(() => {
