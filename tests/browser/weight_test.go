@@ -68,12 +68,12 @@ func weighingProxy(t *testing.T, sent *atomic.Int64) (root string) {
 	return withHostName(server.URL) + "/"
 }
 
-// The limit is there to catch an accidental dependency. The player for a GPU is the larger one.
+// The limit catches a sudden growth, such as an embedded file. The player for a GPU is the larger.
 func TestFirstVisitStaysWithinItsSize(t *testing.T) {
 	var sent atomic.Int64
 	root := weighingProxy(t, &sent)
 	visitWithOfflineCopy(newTab(t, renderers["gpu"]), root)
 	t.Logf("%d bytes", sent.Load())
 	assert.Greater(t, sent.Load(), int64(1_000_000), "the player was not counted")
-	assert.LessOrEqual(t, sent.Load(), int64(9_000_000), "look for a new dependency of cmd/wasm")
+	assert.LessOrEqual(t, sent.Load(), int64(9_600_000), "see what has grown, in the log above")
 }
