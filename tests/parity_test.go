@@ -5,7 +5,6 @@ package tests
 import (
 	"bytes"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -13,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/publish/site"
+	"highwater/internal/testutil/child"
 	"highwater/tests/parity"
 )
 
@@ -22,13 +22,13 @@ import (
 func TestNativeEqualsWASM(t *testing.T) {
 	t.Parallel()
 	wasm := filepath.Join(t.TempDir(), "parity.wasm")
-	build := exec.Command("go", slices.Concat([]string{"build", "-o", wasm}, site.BuildFlags(),
+	build := child.Command("go", slices.Concat([]string{"build", "-o", wasm}, site.BuildFlags(),
 		[]string{"./parity/run"})...)
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
 	out, err := build.CombinedOutput()
 	require.NoError(t, err, string(out))
 
-	node := exec.Command("node", "--stack-size=8192",
+	node := child.Command("node", "--stack-size=8192",
 		filepath.Join(goroot, "lib", "wasm", "wasm_exec_node.js"), wasm, root)
 	var there, complaint bytes.Buffer
 	node.Stdout, node.Stderr = &there, &complaint

@@ -43,3 +43,19 @@ func TestNoTestSkipsItselfOrDrawsItsOwnSeed(t *testing.T) {
 		}
 	}
 }
+
+func TestNoTestWaitsForABrowserForEverOrLeavesAServerBehind(t *testing.T) {
+	startsServers := regexp.MustCompile(`^(tests/browser|tests/kafka|viz/ebit)/.*_test\.go$`)
+	starts := regexp.MustCompile(`\bexec\.Command`)
+	calls := regexp.MustCompile(`\bchromedp\.(Do|Run|Call)\w*[(\[]`)
+	for _, name := range goFiles(t) {
+		if !startsServers.MatchString(name) {
+			continue
+		}
+		source := page(t, name)
+		assert.Empty(t, starts.FindString(source), "%s: use internal/testutil/child", name)
+		if name != "tests/browser/calls_test.go" {
+			assert.Empty(t, calls.FindString(source), "%s: use calls_test.go", name)
+		}
+	}
+}

@@ -4,11 +4,12 @@ package web
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 func TestThePageFollowsTheRulesOfAFigure(t *testing.T) {
@@ -26,7 +27,7 @@ func runNodeTest(t *testing.T, file string) {
 	require.NoError(t,
 		os.WriteFile(filepath.Join(dir, "package.json"), []byte(`{"type": "module"}`), 0o644))
 
-	node := exec.Command("node", "--test", "--test-reporter=tap", file)
+	node := child.Command("node", "--test", "--test-reporter=tap", file)
 	node.Dir = dir
 	output, err := node.CombinedOutput()
 	require.NoError(t, err, "%s", output)

@@ -4,12 +4,13 @@ package main
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 // setUp makes the situation: its lines in a file of this name, and broker 1 as they leave it in the
@@ -31,7 +32,7 @@ func (s *story) setUp(t *testing.T) (dir string) {
 // shell gives a command to a shell in which highwater is this program.
 func shell(t *testing.T, dir, command string) (out string, ok bool) {
 	t.Helper()
-	c := exec.Command("sh", "-c", command)
+	c := child.Command("sh", "-c", command)
 	c.Dir = dir
 	c.Env = append(os.Environ(), "PATH="+filepath.Join(dir, "bin")+":"+os.Getenv("PATH"))
 	text, err := c.CombinedOutput()

@@ -4,21 +4,22 @@ package record_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 // TestWASM runs the vectors and the list of codec bytes under js/wasm.
 func TestWASM(t *testing.T) {
-	goroot, err := exec.Command("go", "env", "GOROOT").Output()
+	goroot, err := child.Command("go", "env", "GOROOT").Output()
 	require.NoError(t, err)
 	runner := filepath.Join(strings.TrimSpace(string(goroot)), "lib", "wasm", "go_js_wasm_exec")
-	cmd := exec.Command("go", "test", "-count=1", "-exec", runner, "-v",
+	cmd := child.Command("go", "test", "-count=1", "-exec", runner, "-v",
 		"-run", "^(TestSameBytesInEveryWorld|TestWrittenLikeKafka|TestCompressedVectors)$", ".")
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOMAXPROCS=1")
 	out, err := cmd.CombinedOutput()

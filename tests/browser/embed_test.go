@@ -10,7 +10,6 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 // shiftProbe notes each layout shift: when it came, what moved, and from where to where.
@@ -185,7 +184,7 @@ func TestVisibleSlideRunsAndKeysReachTheDeck(t *testing.T) {
 	p := hostPage(t, setup{w: 900, h: 700, media: reducedMotion()}, deck)
 	p.awaitStop("a", "production")
 	assertValue(p, false, `b.ready`, "an invisible figure has started")
-	require.NoError(t, chromedp.Do(p.ctx, chromedp.MouseClickXY(880, 100)))
+	p.perform(chromedp.MouseClickXY(880, 100))
 	p.press(kb.PageDown)
 	p.awaitStop("a", "free")
 	p.press(kb.PageDown)

@@ -16,13 +16,13 @@ import (
 func assertValue[T any](p *tab, want T, script string, about ...any) {
 	p.t.Helper()
 	read := chromedp.Evaluate[T](script, chromedp.EvalAwaitPromise)
-	got, err := chromedp.Run(p.ctx, read)
+	got, err := try(p, read)
 	for end := time.Now().Add(patience); time.Now().Before(end); {
 		if err == nil && assert.ObjectsAreEqual(want, got) {
 			return
 		}
 		time.Sleep(50 * time.Millisecond)
-		got, err = chromedp.Run(p.ctx, read)
+		got, err = try(p, read)
 	}
 	require.NoError(p.t, err, script)
 	assert.Equal(p.t, want, got, about...)

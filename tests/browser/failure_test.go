@@ -5,7 +5,6 @@ package browser
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -14,6 +13,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 // noWebGL makes the browser refuse what the engine draws with.
@@ -138,11 +139,11 @@ func (p *tab) intercept(pattern string, a answer) {
 				return
 			}
 			if a.fail != "" {
-				_, _ = chromedp.Call(p.ctx, fetch.FailRequest, fetch.FailRequestParams{
+				_, _ = tryCall(p, fetch.FailRequest, fetch.FailRequestParams{
 					RequestID: e.RequestID, ErrorReason: "InternetDisconnected"})
 				continue
 			}
-			_, _ = chromedp.Call(p.ctx, fetch.FulfillRequest, fetch.FulfillRequestParams{
+			_, _ = tryCall(p, fetch.FulfillRequest, fetch.FulfillRequestParams{
 				RequestID: e.RequestID, ResponseCode: a.code,
 				ResponseHeaders: []*fetch.HeaderEntry{
 					{Name: "Content-Type", Value: "application/wasm"}},
@@ -161,7 +162,7 @@ func TestProgramEnds(t *testing.T) {
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
 	}
-	build := exec.Command("go", "build", "-o", "ends.wasm", ".")
+	build := child.Command("go", "build", "-o", "ends.wasm", ".")
 	build.Dir = dir
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off", "GOFLAGS=-trimpath")
 	out, err := build.CombinedOutput()

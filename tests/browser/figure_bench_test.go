@@ -18,10 +18,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/systeminfo"
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/course"
@@ -57,8 +55,7 @@ func compressingHost(b *testing.B, dir string, sent *atomic.Int64) string {
 // rendererMemory is the resident memory of all of the browser's renderers, in MB. A page that
 // several processes share counts in proportion.
 func rendererMemory(b *testing.B) (total float64) {
-	r, err := chromedp.CallBrowser(browser, systeminfo.GetProcessInfo, cdp.Empty{})
-	require.NoError(b, err)
+	r := callBrowser(b, systeminfo.GetProcessInfo)
 	for _, process := range r.ProcessInfo {
 		text, err := os.ReadFile(fmt.Sprintf("/proc/%d/smaps_rollup", process.ID))
 		if m := regexp.MustCompile(`Pss: +(\d+)`).FindSubmatch(text); err == nil &&

@@ -88,8 +88,7 @@ func TestClickAfterEscapeOpensTheNextMenu(t *testing.T) {
 		v.press(kb.Escape)
 		v.await("Escape", "!highwater.last.menu")
 		assert.Equal(t, stage, v.box("#stage"), object)
-		require.NoError(t, chromedp.Do(v.ctx,
-			chromedp.MouseClickXY(stage.X+float64(group.X), stage.Y+float64(group.Y))))
+		v.perform(chromedp.MouseClickXY(stage.X+float64(group.X), stage.Y+float64(group.Y)))
 		v.await("the group's menu", `highwater.last.menu?.title === "Group billing"`)
 		v.clickMenuItem("menu-close")
 	}

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/network"
@@ -22,6 +23,8 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 // siteURL and browser serve all tests.
@@ -71,12 +74,12 @@ func serve() (stop func(), err error) {
 		return func() {}, nil
 	}
 	bin := os.TempDir() + "/highwater-site-" + fmt.Sprint(os.Getpid())
-	build := exec.Command("go", "build", "-o", bin, "./cmd/wasm")
+	build := child.Command("go", "build", "-o", bin, "./cmd/wasm")
 	build.Dir = "../.."
 	if out, err := build.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("building cmd/wasm: %w\n%s", err, out)
 	}
-	cmd := exec.Command(bin, "-addr", "127.0.0.1:0")
+	cmd := child.Command(bin, "-addr", "127.0.0.1:0")
 	cmd.Dir, cmd.Stderr = "../..", os.Stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {
@@ -164,7 +167,7 @@ func launch(chromium string) (context.Context, context.CancelFunc, error) {
 		end()
 		_ = os.RemoveAll(dir)
 	}
-	if err := chromedp.Do(ctx); err != nil {
+	if err := attach(ctx, cancel); err != nil {
 		stop()
 		return nil, nil, err
 	}
@@ -176,6 +179,8 @@ type tab struct {
 	t     testing.TB
 	ctx   context.Context
 	close context.CancelFunc
+	// patience is how long one call to the browser may take.
+	patience time.Duration
 
 	mu       sync.Mutex
 	console  []string // errors and warnings
@@ -219,9 +224,9 @@ func newTab(t testing.TB, s setup) *tab {
 
 func openTab(t testing.TB, s setup) *tab {
 	t.Helper()
-	p := &tab{t: t}
+	p := &tab{t: t, patience: patience}
 	p.ctx, p.close = chromedp.NewContext(browser)
-	require.NoError(t, chromedp.Do(p.ctx))
+	require.NoError(t, attach(p.ctx, p.close), "opening a tab")
 	p.listen()
 	p.resize(s)
 	p.emulateMedia(s.media)
@@ -263,8 +268,7 @@ func (p *tab) resize(s setup) {
 
 func (p *tab) listen() {
 	requests := chromedp.Events(p.ctx, network.RequestWillBeSent)
-	_, err := chromedp.Call(p.ctx, network.Enable, network.EnableParams{})
-	require.NoError(p.t, err)
+	call(p, network.Enable, network.EnableParams{})
 	go func() {
 		for e, err := range requests {
 			if err != nil {
@@ -367,14 +371,16 @@ const loaded = `!!window.highwater?.last && ` +
 
 func (p *tab) visit(url string) {
 	p.t.Helper()
-	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.Navigate("about:blank")))
-	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.Navigate(url)))
+	for _, address := range []string{"about:blank", url} {
+		_, err := try(p, chromedp.Navigate(address))
+		require.NoError(p.t, err, "going to %s", address)
+	}
 }
 
 // eval evaluates JavaScript in the page.
 func eval[T any](p *tab, script string) T {
 	p.t.Helper()
-	v, err := chromedp.Run(p.ctx, chromedp.Evaluate[T](script, chromedp.EvalAwaitPromise))
+	v, err := try(p, chromedp.Evaluate[T](script, chromedp.EvalAwaitPromise))
 	require.NoError(p.t, err, script)
 	return v
 }
@@ -382,7 +388,8 @@ func eval[T any](p *tab, script string) T {
 // do evaluates JavaScript for what it does.
 func (p *tab) do(script string) {
 	p.t.Helper()
-	require.NoError(p.t, chromedp.Do(p.ctx, chromedp.Evaluate[chromedp.Void](script)), script)
+	_, err := try(p, chromedp.Evaluate[chromedp.Void](script))
+	require.NoError(p.t, err, script)
 }
 
 // status reads a field of the program's last status.

@@ -3,23 +3,15 @@
 package browser
 
 import (
+	"context"
 	"fmt"
 	"time"
 
-	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
-
-// call calls a command of the browser's own protocol.
-func call[P, R any](p *tab, command cdp.Command[P, R], params P) R {
-	p.t.Helper()
-	r, err := chromedp.Call(p.ctx, command, params)
-	require.NoError(p.t, err, command.Method)
-	return r
-}
 
 // box is where an element is seen.
 type box struct {
@@ -64,9 +56,10 @@ func (p *tab) click(selector string) {
 	for end := time.Now().Add(patience); time.Now().Before(end); {
 		p.await("something to click", fmt.Sprintf("%s(%q)", aimAt, selector))
 		at := eval[box](p, "aim")
-		require.NoError(p.t, chromedp.Do(p.ctx, chromedp.MouseClickXY(at.X, at.Y)))
+		p.perform(chromedp.MouseClickXY(at.X, at.Y))
 		// An error means that the click has led to another page.
-		missed, err := chromedp.Run(p.ctx, chromedp.Evaluate[bool]("aim.missed"))
+		missed, err := try(p, chromedp.Evaluate[bool]("aim.missed"))
+		require.NotErrorIs(p.t, err, context.DeadlineExceeded)
 		if err != nil || !missed {
 			return
 		}

@@ -18,6 +18,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 // releaseDir holds the unpacked archive and the installed programs. TestMain removes it.
@@ -40,7 +42,7 @@ var buildRelease = sync.OnceValue(func() (err error) {
 			"-o", "dist", "-only", runtime.GOOS + "/" + runtime.GOARCH},
 		{"tar", "-xzf", "dist/" + archiveName + ".tar.gz", "-C", ".."},
 	} {
-		cmd := exec.Command(args[0], args[1:]...)
+		cmd := child.Command(args[0], args[1:]...)
 		cmd.Dir, cmd.Env = clone, append(os.Environ(), "CGO_ENABLED=0")
 		if out, err := cmd.CombinedOutput(); err != nil {
 			return fmt.Errorf("%v: %w\n%s", args, err, out)
@@ -50,7 +52,7 @@ var buildRelease = sync.OnceValue(func() (err error) {
 })
 
 func copyWorkingTree(to string) error {
-	list, err := exec.Command("git", "-C", "../..", "ls-files", "--cached", "--others",
+	list, err := child.Command("git", "-C", "../..", "ls-files", "--cached", "--others",
 		"--exclude-standard", ":!tests").Output()
 	for name := range strings.FieldsSeq(string(list)) {
 		body, err := os.ReadFile(filepath.Join("../..", name))
@@ -86,7 +88,7 @@ func (w workspace) write(name, text string) {
 
 func (w workspace) command(line string) *exec.Cmd {
 	args := strings.Fields(line)
-	cmd := exec.CommandContext(w.t.Context(), filepath.Join(w.programs, args[0]), args[1:]...)
+	cmd := child.CommandContext(w.t.Context(), filepath.Join(w.programs, args[0]), args[1:]...)
 	cmd.Dir, cmd.Env = w.dir, append(os.Environ(), "PATH=", "XDG_CONFIG_HOME="+w.dir)
 	return cmd
 }

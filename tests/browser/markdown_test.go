@@ -5,13 +5,14 @@ package browser
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 // markedUp would be HTML, Markdown and a shortcode of Hugo if it were not escaped.
@@ -32,7 +33,7 @@ func (w workspace) generate(files map[string]string, tool string, args ...string
 		require.NoError(w.t, os.MkdirAll(filepath.Dir(w.path(name)), 0o755))
 		w.write(name, text)
 	}
-	cmd := exec.Command(tool, args...)
+	cmd := child.Command(tool, args...)
 	cmd.Dir = w.dir
 	out, err := cmd.CombinedOutput()
 	require.NoError(w.t, err, "%s", out)

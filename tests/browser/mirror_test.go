@@ -32,8 +32,8 @@ func (v visitor) drive(labels ...string) {
 		at := frame.Hits[hit].Box.Mid()
 		x, y := stage.X+float64(at.X), stage.Y+float64(at.Y)
 		// Without the hover, a mirror's start would only show its price.
-		require.NoError(v.t, chromedp.Do(v.ctx, chromedp.MouseEvent("mouseMoved", x, y),
-			chromedp.MouseClickXY(x, y)))
+		v.perform(chromedp.MouseEvent("mouseMoved", x, y),
+			chromedp.MouseClickXY(x, y))
 		v.await(label, "highwater.last.playing")
 		v.say("wait 3s")
 	}

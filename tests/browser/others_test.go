@@ -11,7 +11,6 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -20,6 +19,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 // remote is a browser that is not Chromium, driven by a few commands of WebDriver.
@@ -58,7 +59,7 @@ func (r *remote) await(what, expression string) {
 // begin starts a program that ends with the test.
 func begin(t *testing.T, env []string, name string, args ...string) {
 	t.Helper()
-	cmd := exec.Command(name, args...)
+	cmd := child.Command(name, args...)
 	cmd.Env = append(os.Environ(), env...)
 	// Its children inherit this pipe, so Wait also waits for those that may still write files.
 	cmd.Stderr, cmd.WaitDelay = io.Discard, 10*time.Second
@@ -94,7 +95,7 @@ func firefox(t *testing.T) *remote {
 		port, _ = os.ReadFile(filepath.Join(home, "MarionetteActivePort"))
 		return len(port) > 0
 	}, patience, 50*time.Millisecond, "Firefox does not listen")
-	conn, err := net.Dial("tcp", "127.0.0.1:"+strings.TrimSpace(string(port)))
+	conn, err := net.DialTimeout("tcp", "127.0.0.1:"+strings.TrimSpace(string(port)), patience)
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = conn.Close() })
 	in := bufio.NewReader(conn)
@@ -113,12 +114,16 @@ func firefox(t *testing.T) *remote {
 		}
 		return json.Unmarshal(text, to)
 	}
+	require.NoError(t, conn.SetDeadline(time.Now().Add(patience)))
 	require.NoError(t, read(&map[string]any{}), "its greeting")
 	names := map[string]string{"session": "WebDriver:NewSession", "navigate": "WebDriver:Navigate",
 		"script": "WebDriver:ExecuteScript", "actions": "WebDriver:PerformActions"}
 	r := &remote{t: t, run: func(command string, params map[string]any) (json.RawMessage, error) {
 		text, err := json.Marshal([]any{0, 1, names[command], params})
 		if err != nil {
+			return nil, err
+		}
+		if err := conn.SetDeadline(time.Now().Add(patience)); err != nil {
 			return nil, err
 		}
 		if _, err = fmt.Fprintf(conn, "%d:%s", len(text), text); err != nil {
@@ -146,6 +151,7 @@ func webkit(t *testing.T) *remote {
 	begin(t, []string{"WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS=1"}, path,
 		"--port="+fmt.Sprint(port))
 	at := fmt.Sprintf("http://127.0.0.1:%d/session", port)
+	driver := &http.Client{Timeout: patience}
 	paths := map[string]string{"session": "", "navigate": "/url", "script": "/execute/sync",
 		"actions": "/actions"}
 	r := &remote{t: t, run: func(command string, params map[string]any) (json.RawMessage, error) {
@@ -153,7 +159,7 @@ func webkit(t *testing.T) *remote {
 		if err != nil {
 			return nil, err
 		}
-		answer, err := http.Post(at+paths[command], "application/json", bytes.NewReader(text))
+		answer, err := driver.Post(at+paths[command], "application/json", bytes.NewReader(text))
 		if err != nil {
 			return nil, err
 		}
@@ -178,7 +184,7 @@ func webkit(t *testing.T) *remote {
 	at += "/" + session.SessionID
 	t.Cleanup(func() {
 		request, _ := http.NewRequest(http.MethodDelete, at, nil)
-		if answer, err := http.DefaultClient.Do(request); err == nil {
+		if answer, err := driver.Do(request); err == nil {
 			_ = answer.Body.Close()
 		}
 	})

@@ -190,7 +190,7 @@ func TestConsole(t *testing.T) {
 	p.drawer(true)
 	enter := func(line string) {
 		p.do(`document.getElementById("line").focus()`)
-		require.NoError(t, chromedp.Do(p.ctx, chromedp.KeyEvent(line+kb.Enter)))
+		p.perform(chromedp.KeyEvent(line + kb.Enter))
 		p.await("an answer", fmt.Sprintf("highwater.last.console.line === %q", line))
 	}
 	enter("help step")

@@ -7,13 +7,14 @@ import (
 	"io/fs"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 const postForPages = "---\ntitle: A <post>\n---\n\nIts *first* words.\n\n" +
@@ -23,7 +24,7 @@ func TestTheWorkflowsScriptPublishesTheBookAndAPostUnderASubPath(t *testing.T) {
 	const repository = "https://git.example.org/owner/name"
 	host, posts := newStaticHost(t, t.TempDir()), t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(posts, "one.md"), []byte(postForPages), 0o600))
-	output, err := exec.Command("bash", "../../.ci/pages", host.dir,
+	output, err := child.Command("bash", "../../.ci/pages", host.dir,
 		strings.TrimSuffix(host.root, "/"), repository, posts).CombinedOutput()
 	require.NoError(t, err, "%s", output)
 	files := 0

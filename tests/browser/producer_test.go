@@ -38,8 +38,7 @@ func (p *tab) point(s *app.Session, line string) {
 	for i := len(f.Hits) - 1; i >= 0; i-- {
 		if h := &f.Hits[i]; h.Line == line {
 			m := h.Box.Mid()
-			require.NoError(p.t, chromedp.Do(p.ctx,
-				chromedp.MouseClickXY(b.X+float64(m.X), b.Y+float64(m.Y))))
+			p.perform(chromedp.MouseClickXY(b.X+float64(m.X), b.Y+float64(m.Y)))
 			return
 		}
 	}

@@ -3,8 +3,10 @@
 package browser
 
 import (
+	"context"
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/fetch"
 	"github.com/chromedp/chromedp"
@@ -144,12 +146,14 @@ func TestSandboxTextIsNotCut(t *testing.T) {
 
 // holdSimulator keeps the simulator from loading until release is called.
 func (p *tab) holdSimulator() (release func()) {
-	events := chromedp.Events(p.ctx, fetch.RequestPaused)
+	listening, giveUp := context.WithCancel(p.ctx)
+	events := chromedp.Events(listening, fetch.RequestPaused)
 	call(p, fetch.Enable, fetch.EnableParams{
 		Patterns: []*fetch.RequestPattern{{URLPattern: "*.wasm"}}})
 	return func() {
+		defer time.AfterFunc(patience, giveUp).Stop()
 		for _, err := range events {
-			require.NoError(p.t, err)
+			require.NoError(p.t, err, "waiting for the simulator's request")
 			break
 		}
 		// This lets every held request go on. One may belong to a page that has since been left.

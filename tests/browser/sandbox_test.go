@@ -56,8 +56,7 @@ func (v visitor) tap(command string) {
 	for _, hit := range frame.Hits {
 		for x := hit.Box.X + 4; hit.Line == command && x < hit.Box.Right(); x += 4 {
 			if at := draw.P(x, hit.Box.Y+4); frame.HitAt(at).Line == command {
-				require.NoError(v.t, chromedp.Do(v.ctx,
-					chromedp.MouseClickXY(stage.X+float64(at.X), stage.Y+float64(at.Y))))
+				v.perform(chromedp.MouseClickXY(stage.X+float64(at.X), stage.Y+float64(at.Y)))
 				return
 			}
 		}

@@ -9,7 +9,6 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/systeminfo"
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
 
@@ -17,8 +16,7 @@ import (
 // one, which serves the test.
 func processorTime(t testing.TB) float64 {
 	t.Helper()
-	r, err := chromedp.CallBrowser(browser, systeminfo.GetProcessInfo, cdp.Empty{})
-	require.NoError(t, err)
+	r := callBrowser(t, systeminfo.GetProcessInfo)
 	sum := 0.0
 	for _, p := range r.ProcessInfo {
 		if p.Type != "browser" {

@@ -19,7 +19,7 @@ func (p *tab) await(what, expression string) {
 	var ok bool
 	var err error
 	for end := time.Now().Add(patience); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
-		ok, err = chromedp.Run(p.ctx, chromedp.Evaluate[bool](
+		ok, err = try(p, chromedp.Evaluate[bool](
 			"Promise.resolve("+expression+").then(Boolean)", chromedp.EvalAwaitPromise))
 		if err == nil && ok {
 			return

@@ -19,6 +19,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"highwater/internal/testutil/child"
 	"highwater/internal/testutil/testcert"
 )
 
@@ -88,7 +89,7 @@ type cluster struct {
 func installKafka(t testing.TB) *cluster {
 	c := &cluster{t: t, dir: t.TempDir(), ca: testcert.New(t, "ca", nil),
 		processes: map[int32]*exec.Cmd{}, properties: func(int32) string { return "" }}
-	c.libs = strings.TrimSpace(c.run(exec.Command("bash", "../tools/install", "kafka")))
+	c.libs = strings.TrimSpace(c.run(child.Command("bash", "../tools/install", "kafka")))
 	return c
 }
 
@@ -99,7 +100,7 @@ func startCluster(t testing.TB) *cluster {
 }
 
 func (c *cluster) boot() {
-	c.run(exec.Command("go", "build", "-o", c.dir, "highwater/cmd/highwater"))
+	c.run(child.Command("go", "build", "-o", c.dir, "highwater/cmd/highwater"))
 	c.startBrokers()
 }
 
@@ -157,8 +158,8 @@ func (c *cluster) configure() {
 
 // command makes a process that cannot outlive the test.
 func (c *cluster) command(name string, args ...string) *exec.Cmd {
-	cmd := exec.Command(name, args...)
-	cmd.Dir, cmd.SysProcAttr = c.dir, &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd := child.Command(name, args...)
+	cmd.Dir = c.dir
 	return cmd
 }
 

@@ -4,13 +4,14 @@ package kafka
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 func TestReproduceSaysWhyItCannotStart(t *testing.T) {
@@ -21,7 +22,7 @@ func TestReproduceSaysWhyItCannotStart(t *testing.T) {
 		"4.2.0 missing/a.json": "cannot write",
 		"4.2.0":                "install Java 17",
 	} {
-		cmd := exec.Command("bash", strings.Fields("reproduce "+args)...)
+		cmd := child.Command("bash", strings.Fields("reproduce "+args)...)
 		cmd.Env = []string{"PATH=" + t.TempDir()}
 		out, err := cmd.CombinedOutput()
 		assert.Error(t, err, args)
@@ -49,7 +50,7 @@ func TestReproduceCallsAVersionUnknownOnlyIfKafkaItselfIsMissing(t *testing.T) {
 		{plugin + cached, "could not download"},
 		{"Failed at " + kafka + " -> org.lz4:lz4-java:pom:1.8" + cached, "could not download"},
 	} {
-		cmd := exec.Command("bash", "reproduce", "4.2.0")
+		cmd := child.Command("bash", "reproduce", "4.2.0")
 		cmd.Env = append(os.Environ(), "PATH="+tools+":"+os.Getenv("PATH"),
 			"XDG_CACHE_HOME="+t.TempDir(), "MAVEN_SAYS="+c.maven)
 		out, err := cmd.CombinedOutput()

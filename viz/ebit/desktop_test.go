@@ -9,7 +9,6 @@ import (
 	"image"
 	"net"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -21,6 +20,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/desktop"
+	"highwater/internal/testutil/child"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/soft"
@@ -32,7 +32,7 @@ import (
 func buildDesktop(t *testing.T, tags string) string {
 	t.Helper()
 	bin := filepath.Join(t.TempDir(), "desktop")
-	build := exec.Command("go", "build", "-buildvcs=false", "-tags", tags, "-o", bin,
+	build := child.Command("go", "build", "-buildvcs=false", "-tags", tags, "-o", bin,
 		"./cmd/desktop")
 	build.Dir = "../.."
 	out, err := build.CombinedOutput()
@@ -74,7 +74,7 @@ func TestDesktopWindow(t *testing.T) {
 func inWindow(t *testing.T, flags []string, wanted func(size, pointer image.Point) *draw.Frame) {
 	t.Helper()
 	display, frame := ownDisplay(t)
-	cmd := exec.Command(buildDesktop(t, ""), flags...)
+	cmd := child.Command(buildDesktop(t, ""), flags...)
 	cmd.Env = append(os.Environ(), "DISPLAY="+display, "XDG_CONFIG_HOME="+t.TempDir())
 	var complaint strings.Builder
 	cmd.Stderr = &complaint
@@ -99,7 +99,7 @@ func inWindow(t *testing.T, flags []string, wanted func(size, pointer image.Poin
 			return
 		}
 		// A tip appears only once the pointer has moved over its word.
-		nudge := exec.Command("xdotool", strings.Fields(fmt.Sprint("mousemove 1 1 sleep 0.5 ",
+		nudge := child.Command("xdotool", strings.Fields(fmt.Sprint("mousemove 1 1 sleep 0.5 ",
 			"mousemove ", screenW/2, screenH/2, " sleep 1"))...)
 		nudge.Env = cmd.Env
 		require.NoError(t, nudge.Run())
@@ -116,7 +116,7 @@ func ownDisplay(t *testing.T) (display, file string) {
 	dir := t.TempDir()
 	r, w, err := os.Pipe()
 	require.NoError(t, err)
-	cmd := exec.Command("Xvfb", "-displayfd", "3", "-screen", "0",
+	cmd := child.Command("Xvfb", "-displayfd", "3", "-screen", "0",
 		fmt.Sprintf("%dx%dx24", screenW, screenH), "-fbdir", dir, "-nolisten", "tcp", "-noreset")
 	cmd.ExtraFiles = []*os.File{w}
 	require.NoError(t, cmd.Start(), "a display of its own (apt-get install xvfb)")
@@ -240,7 +240,7 @@ func startGuest(t *testing.T) *vmhost.GuestSession {
 	defer l.Close()
 	endpoint, err := vmhost.EndpointURLFromAddr(l.Addr())
 	require.NoError(t, err)
-	cmd := exec.Command(buildDesktop(t, "ebitenginevmguest"), desktopFlags...)
+	cmd := child.Command(buildDesktop(t, "ebitenginevmguest"), desktopFlags...)
 	cmd.Env = append(os.Environ(), "EBITENGINE_VM_ENDPOINT="+endpoint)
 	cmd.Stderr = os.Stderr
 	require.NoError(t, cmd.Start())

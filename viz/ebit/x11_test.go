@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/desktop"
+	"highwater/internal/testutil/child"
 )
 
 // x11 drives the desktop app with real X events, on a private display with a window manager.
@@ -48,7 +49,7 @@ func newX11(t *testing.T) *x11 {
 }
 
 func (x *x11) command(name string, args ...string) *exec.Cmd {
-	cmd := exec.Command(name, args...)
+	cmd := child.Command(name, args...)
 	cmd.Env = x.env
 	return cmd
 }

@@ -5,11 +5,12 @@ package site
 import (
 	"bytes"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/testutil/child"
 )
 
 // TestSlimRunsAlike compiles a program that grows stacks, collects garbage, recovers and looks at
@@ -18,7 +19,7 @@ func TestSlimRunsAlike(t *testing.T) {
 	place := theCheckout(t)
 	dir := t.TempDir()
 	whole := filepath.Join(dir, "whole.wasm")
-	build := exec.Command(place.tool, "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w",
+	build := child.Command(place.tool, "build", "-trimpath", "-buildvcs=false", "-ldflags", "-s -w",
 		"-o", whole, filepath.Join("testdata", "walk.go"))
 	build.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0")
 	said, err := build.CombinedOutput()
@@ -31,7 +32,7 @@ func TestSlimRunsAlike(t *testing.T) {
 	require.NoError(t, os.WriteFile(thin, light, 0o644))
 
 	run := func(file string) string {
-		node := exec.Command("node", "--stack-size=8192",
+		node := child.Command("node", "--stack-size=8192",
 			filepath.Join(place.goroot, "lib", "wasm", "wasm_exec_node.js"), file)
 		out, err := node.CombinedOutput()
 		require.NoError(t, err, string(out))
