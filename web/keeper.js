@@ -10,7 +10,7 @@ const root = new URL("./", self.location).href;
 const query = new URLSearchParams(self.location.search);
 
 self.addEventListener("install", (e) => e.waitUntil(install()));
-self.addEventListener("activate", (e) => e.waitUntil(deleteOldBuilds().then(() => self.clients.claim())));
+self.addEventListener("activate", (e) => e.waitUntil(activate()));
 self.addEventListener("fetch", (e) => {
   const { request } = e;
   if (!request.url.startsWith(root)) return;
@@ -152,13 +152,42 @@ async function deleteOldBuilds() {
   await Promise.all((await oldBuilds()).map((name) => caches.delete(name)));
 }
 
+/** The browser holds every request back until this ends. The next build deletes what is left. */
+async function activate() {
+  await within(longPatience, deleteOldBuilds());
+  await self.clients.claim();
+}
+
+/**
+ * Gives undefined for work that fails, or has not ended in time.
+ * @template T
+ * @param {number} limit in milliseconds
+ * @param {Promise<T>} work
+ * @returns {Promise<T | undefined>}
+ */
+function within(limit, work) {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, limit);
+    work.then(resolve, () => resolve(undefined)).finally(() => clearTimeout(timer));
+  });
+}
+
+/**
+ * A storage that fails or hangs has no copy, so the host can still answer.
+ * @param {(cache: Cache) => Promise<Response | undefined>} find
+ */
+const findCopy = (find) => within(longPatience, caches.open(prefix + version).then(find));
+
 async function asset(e) {
-  const cache = await caches.open(prefix + version);
   const { url } = e.request;
-  const cached = await cache.match(url) ?? await cache.match(url.replace(/\.gz$/, ""));
+  const cached = await findCopy(async (cache) =>
+    await cache.match(url) ?? cache.match(url.replace(/\.gz$/, "")));
   if (cached) return cached;
   const response = await fetch(e.request).catch(() => Response.error());
-  if (isAsset(response)) e.waitUntil(cache.put(url, response.clone()));
+  if (isAsset(response)) {
+    const copy = response.clone();
+    e.waitUntil(caches.open(prefix + version).then((cache) => cache.put(url, copy)));
+  }
   return response;
 }
 
@@ -167,25 +196,32 @@ async function asset(e) {
  * @param {string} url
  */
 async function assetHead(url) {
-  const cache = await caches.open(prefix + version);
-  const plain = await cache.match(url);
-  if (plain) return new Response(null, { headers: plain.headers });
-  return await cache.match(`${url}.gz`) ? new Response() : fetch(url, { method: "HEAD" });
+  const head = await findCopy(async (cache) => {
+    const plain = await cache.match(url);
+    if (plain) return new Response(null, { headers: plain.headers });
+    return await cache.match(`${url}.gz`) && new Response();
+  });
+  return head ?? fetch(url, { method: "HEAD" });
 }
 
 /** A file that has a copy must arrive whole in so many milliseconds. */
 const patience = 3000;
 
+/** A page without a copy must begin to arrive in so many milliseconds, and the storage must answer. */
+const longPatience = 30000;
+
 /** A wait has run out. The rest of that page does not wait again, but the next page does. */
 let isHostSlow = false;
 
 /**
- * Returns the host's answer, or the copy if the host fails or is slow. Without a copy it waits.
+ * Returns the host's answer, or the copy if the host fails or is slow. Without a copy, only a
+ * navigation is given up.
  * @param {Request} request
  * @param {Response | undefined} copy
  * @param {RequestInit} [options]
  */
 async function latestOr(request, copy, options) {
+  if (!copy && request.mode === "navigate") return firstAnswer(request, options);
   if (!copy) return fetch(request, options).catch(() => Response.error());
   if (isHostSlow) return copy;
   const wait = new AbortController();
@@ -204,6 +240,18 @@ async function latestOr(request, copy, options) {
   }
 }
 
+/**
+ * Returns the host's answer as soon as it begins. The rest may take as long as it needs.
+ * @param {Request} request
+ * @param {RequestInit} [options]
+ */
+async function firstAnswer(request, options) {
+  const wait = new AbortController();
+  const response = await within(longPatience, fetch(request, { ...options, signal: wait.signal }));
+  if (!response) wait.abort();
+  return response ?? Response.error();
+}
+
 /** A timeout and a rate limit are troubles of the host, and say nothing about the file. */
 const busyStatuses = [408, 429];
 
@@ -213,16 +261,15 @@ const hasFailed = (response) =>
 
 /** @param {Request} request */
 async function pagePart(request) {
-  const cache = await caches.open(prefix + version);
-  return latestOr(request, await cache.match(root + pathOf(request.url)));
+  return latestOr(request, await findCopy((cache) => cache.match(root + pathOf(request.url))));
 }
 
 /** @param {Request} request */
 async function page(request) {
-  const cache = await caches.open(prefix + version);
   const path = pathOf(request.url);
   if (request.destination === "document") isHostSlow = false;
-  const copy = await cache.match(root + path) ?? await lessonPage(cache, new URL(request.url));
+  const copy = await findCopy(async (cache) =>
+    await cache.match(root + path) ?? lessonPage(cache, new URL(request.url)));
   const response = await latestOr(request, copy, { cache: "no-cache" });
   return hasFailed(response) ? substitute(path) ?? response : response;
 }
@@ -250,6 +297,7 @@ function substitute(path) {
   const preferred = navigator.language.startsWith("ru") ? "ru/" : "en/";
   const [, lang, lesson, stop] = (path || preferred).match(pagePath) ?? [];
   if (!lang) return path.startsWith("docs/") ? Response.redirect(`${root}${preferred}contents/#offline`) : null;
+  if (lesson === "contents" && !stop) return null; // it would lead to itself
   if (lesson === "routes" && stop) return Response.redirect(`${root}${lang}/articles/${stop}/`);
   return Response.redirect(`${root}${lang}/contents/#offline`);
 }

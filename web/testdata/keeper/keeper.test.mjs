@@ -21,35 +21,72 @@ const hosts = {
   })),
 };
 
+const headers = { "Content-Encoding": "br" };
+const match = async (url) =>
+  kept.includes(url.slice(root.length)) ? new Response("copy", { headers }) : undefined;
+const put = async () => {};
+const refuse = () => Promise.reject(new Error("no storage"));
+const hang = () => new Promise(() => {});
+
+const storages = {
+  sound: { open: async () => ({ match, put }), keys: async () => [] },
+  closed: { open: refuse, keys: refuse },
+  unreadable: { open: async () => ({ match: refuse, put }), keys: refuse },
+  hung: { open: hang, keys: hang },
+};
+
+/** In milliseconds: a wait up to this is "late", and a longer one "very late". */
+const shortWait = 3000;
+
 /** Returns a function that makes one request, lets every timer run out, and tells the result. */
-function startWorker(lessons = "a/lessons.json") {
+function startWorker({ lessons = "a/lessons.json", storage = "sound" } = {}) {
   const listeners = {};
   const timers = new Set();
-  const headers = { "Content-Encoding": "br" };
-  const match = async (url) =>
-    kept.includes(url.slice(root.length)) ? new Response("copy", { headers }) : undefined;
   const scope = {
     version: "1", site: { lessons: ["index"], downloads: { lessons } }, navigator: { language: "en" },
-    self: { location: new URL(`${root}keeper.js`),
+    self: { location: new URL(`${root}keeper.js`), clients: { claim: async () => {} },
       addEventListener: (type, listener) => { listeners[type] = listener; } },
-    caches: { open: async () => ({ match }) },
-    setTimeout: (run) => timers.add(run) && run, clearTimeout: (run) => timers.delete(run),
+    caches: storages[storage],
+    setTimeout: (run, delay) => {
+      const timer = { run, delay };
+      timers.add(timer);
+      return timer;
+    },
+    clearTimeout: (timer) => timers.delete(timer),
     AbortController, Response, URL, URLSearchParams,
   };
   runInNewContext(readFileSync("keeper.js", "utf8"), scope);
-  return async (host, path, kind) => {
+  const passTime = async (isDone) => {
+    let waited = 0;
+    await settle();
+    for (const timer of timers) {
+      if (isDone()) break;
+      timers.delete(timer);
+      waited += timer.delay;
+      timer.run();
+      await settle();
+    }
+    return waited > shortWait ? "very late " : waited ? "late " : "";
+  };
+  const ask = async (host, path, kind) => {
     let response;
     scope.fetch = (_, options) => hosts[host](options?.signal);
     listeners.fetch({ request: { url: root + path, method: "GET", ...kind },
+      waitUntil: (work) => work.catch(() => {}), // a browser only logs it
       respondWith: async (answer) => { response = await answer; } });
-    await settle();
-    const when = response ? "" : "late ";
-    for (const run of timers) run();
-    await settle();
+    const when = await passTime(() => response);
     if (!response) return "waits";
+    if (response.type === "error") return `${when}error`;
     if (kind.method === "HEAD") return when + (response.headers.get("Content-Encoding") ?? ".gz");
     return when + (response.headers.get("Location")?.slice(root.length) ?? await response.text());
   };
+  const activates = async () => {
+    let isActive = false;
+    listeners.activate({ waitUntil: (work) => work.then(() => { isActive = true; }) });
+    await passTime(() => isActive);
+    return isActive;
+  };
+  return Object.assign(ask, { activates });
 }
 
 const page = { mode: "navigate", destination: "document" };
@@ -77,14 +114,41 @@ test("a page waits once, and the next page asks the host again", async () => {
   assert.equal(await ask("up", "embed.js", part), "latest");
 });
 
-test("a page without a copy is not given up on a slow link", async () => {
+test("a page without a copy gets a long wait, and then its substitute", async () => {
   const ask = startWorker();
-  assert.equal(await ask("silent", "en/glossary/", page), "waits");
+  assert.equal(await ask("silent", "en/glossary/", page), "very late en/contents/#offline");
+  assert.equal(await ask("silent", "ru/routes/basics/", page), "very late ru/articles/basics/");
   assert.equal(await ask("down", "en/glossary/", page), "en/contents/#offline");
 });
 
+test("contents without a copy do not lead to themselves", async () => {
+  assert.equal(await startWorker()("down", "en/contents/", page), "error");
+});
+
+for (const storage of Object.keys(storages)) {
+  test(`every navigation is answered when the storage is ${storage}`, async () => {
+    assert.ok(await startWorker({ storage }).activates());
+    for (const host of ["down", "silent", "broken"]) {
+      for (const path of ["", chapter, "en/index/", "ru/routes/basics/", "ru/contents/", "other.html"]) {
+        assert.notEqual(await startWorker({ storage })(host, path, page), "waits", `${host}: ${path}`);
+      }
+    }
+  });
+}
+
+for (const [storage, when] of Object.entries({ closed: "", unreadable: "", hung: "very late " })) {
+  test(`the host answers when the storage is ${storage}`, async () => {
+    const ask = startWorker({ storage });
+    for (const [path, kind] of [[chapter, page], ["embed.js", part], ["a/plain.wasm", part]]) {
+      assert.equal(await ask("up", path, kind), `${when}latest`, path);
+    }
+    assert.equal(await ask("up", "a/plain.wasm", head), `${when}.gz`);
+  });
+}
+
 test("a lesson has no copy until the lessons are kept", async () => {
-  assert.equal(await startWorker("a/other.json")("down", "en/index/", page), "en/contents/#offline");
+  assert.equal(await startWorker({ lessons: "a/other.json" })("down", "en/index/", page),
+    "en/contents/#offline");
 });
 
 test("a stop's link keeps its keys", async () => {
