@@ -116,7 +116,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
   vertical-align: -3px; background: currentColor; clip-path: path("M1 6 6 1v4h4a5 5 0 0 1 0 10H5v-2h5\
   a3 3 0 0 0 0-6H6v4z"); }
 .taught { padding: 3px 0 3px 14px; color: inherit; font-weight: 600; }
-.taught::after { content: "\u00a0→" / ""; }
+.taught::after { content: "\u00a0→"; content: "\u00a0→" / ""; }
 .row .share { flex: 0 1 auto; padding: 0 14px; text-align: left; }
 .row.game .previous:empty { margin-left: 0; }
 :is(.back, .share):hover { text-decoration: underline; }
@@ -220,7 +220,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
   .row.stepped .next { flex: 1; padding: 0 4px; line-height: 1; white-space: normal; }
   .row.stepped .counter { min-width: 52px; font-size: 12px; }
   .row.stepped .opener { width: 32px; overflow: hidden; font-size: 0; text-decoration: none; }
-  .row.stepped .opener::before { content: "×" / ""; display: block; font-size: 26px; }
+  .row.stepped .opener::before { content: "×"; content: "×" / ""; display: block; font-size: 26px; }
   /* All stays in one row: beside "Step by step", the button that takes back has only its sign. */
   .row :is(.back, .slider) { min-width: 24px; }
   :host([waits]) .row:not(.stepped) { gap: 0; }
