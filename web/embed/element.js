@@ -1,5 +1,6 @@
 // <highwater-figure> shows a lesson in an article; see docs/figures.md. The site builder joins
 // the modules of this directory into embed.js.
+import { focusOnPress } from "../js/press-focus.js";
 import { listenToAsides } from "./aside.js";
 import { Bare } from "./bare.js";
 import { setAttributes, tagName } from "./basics.js";
@@ -40,6 +41,7 @@ export class Figure extends HTMLElement {
   constructor() {
     super();
     this.#shadow.adoptedStyleSheets = [sheet, this.#cueLighting, this.#lighting];
+    focusOnPress(this.#shadow);
   }
 
   get ready() { return this.view?.ready ?? false; }

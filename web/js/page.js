@@ -12,6 +12,7 @@ import { showHistory } from "./history.js";
 import { showIncident, wireIncident } from "./incident.js";
 import { showActionBar, showMenu, wireMenu } from "./menu.js";
 import { side } from "./side.js";
+import { focusOnPress } from "./press-focus.js";
 import { say } from "./program.js";
 import { excerptOf, showRoute } from "./route.js";
 import { showForm, wireForm } from "./form.js";
@@ -31,6 +32,7 @@ const panels = [["keys", "help"]];
 // wire tells the program of a list that was opened or closed by its own button, and of a word of the
 // sentence on which the pointer rests: what it names shines in the picture.
 export function wire() {
+  focusOnPress(document);
   wireTerms();
   wireMenu();
   wireSlider();
