@@ -124,6 +124,33 @@ func TestNothingThatReplacesTheLinesLosesThem(t *testing.T) {
 	}
 }
 
+func TestTheTypedTextOfAChallengeSurvivesUndoALinkAndItsDraft(t *testing.T) {
+	const challenge = "#lesson=sandbox&variant=challenge-loss"
+	u := launch(t, Options{Lang: "en"})
+	require.NoError(t, u.openLink(challenge))
+	u.do("pause")
+	u.look()
+	start := u.lines()
+	first := start + "\n# why\nkill b2"
+	u.pasteText(first)
+	u.pasteText(start + "\nkill b3")
+	u.do("undo")
+	u.look()
+	assert.Equal(t, first, u.lines())
+
+	link := u.session.Link()
+	require.NoError(t, u.openLink(challenge))
+	u.do("pause")
+	u.look()
+	assert.Equal(t, start, u.lines())
+	assert.Contains(t, u.settings.Drafts, first)
+
+	require.NoError(t, u.openLink(link))
+	u.look()
+	assert.Equal(t, first, u.lines())
+	assert.Equal(t, "challenge-loss", u.session.Status().Variant)
+}
+
 func TestEnterBeginsALineAfterASpace(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	u.click("Open the sandbox", theLines)

@@ -48,6 +48,8 @@ func (s *snapshot) linkIn(r *player.Run, place string, more keyWriter) string {
 		add(historyKey, lines)
 	} else if h := r.Lesson.History; h != nil {
 		add(historyKey, h.Link)
+	} else if r.Typed != nil {
+		add(historyKey, s.typedLink(r))
 	}
 	hasJournal := r.Forked && r.Written == nil
 	if s.journey.cameBy != "" {
@@ -76,7 +78,7 @@ func (s *snapshot) linkIn(r *player.Run, place string, more keyWriter) string {
 		if i := r.FindStop(place); i >= 0 {
 			add("step", itoa(r.Steps[i])) // a later edit of the lesson may move the stop
 		}
-	} else if s.steps != nil || s.needsVersion(place) {
+	} else if s.steps != nil || r.Live() || s.needsVersion(place) {
 		add("v", itoa(published.VersionOf(r.Lesson)))
 	}
 	add("at", at)

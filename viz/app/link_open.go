@@ -85,6 +85,7 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 	}
 	form := s.figure.Layout
 	s.figure.Layout = "" // no range limits the way to the link's place
+	s.restoreTyped(keys[historyKey], report)
 	place := s.restoreHistory(journal, keys, report)
 	if len(journal.Lines) > 0 {
 		place = player.CorrectStep(s.run().Timeline, place, keys["after"])
@@ -97,6 +98,7 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 	if !found && s.run().Forked {
 		place, found = keys["step"], s.playhead.GoToPlace(keys["step"])
 	}
+	s.runToEndOfTyped(report)
 	s.figure.Layout = form
 	if !found {
 		notOneOf("at", s.run().StopIDs())

@@ -14,7 +14,6 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/trace"
 	"highwater/internal/base/packed"
-	"highwater/internal/course/lessonfile"
 )
 
 // atWorkbench opens the page as its link in the header does.
@@ -240,27 +239,6 @@ func TestSeededPressesOnTheWorkbenchAreTheirLines(t *testing.T) {
 			assert.Equal(t, s.playhead.World().Hash(),
 				copied.run().World(copied.Timeline().Len()).Hash(), linesOf(s))
 		})
-	}
-}
-
-func TestAnEditOfAScenarioKeepsItsTaskAndTheTypedText(t *testing.T) {
-	for _, variant := range []string{"challenge-loss", "drill"} {
-		s := atWorkbench(t)
-		require.NoError(t, s.OpenLink("#lesson=sandbox&variant="+variant))
-		require.NoError(t, s.Do("play"))
-		letRun(s, 2)
-		require.NoError(t, s.Do("pause"))
-		typed := linesOf(s) + "\n# my note\n\nstart b1\nkill b2"
-		edit(t, s, typed)
-		assert.Equal(t, variant, s.Status().Variant)
-		assert.Equal(t, typed, linesOf(s))
-		isSkipped := func(n lessonfile.Note) bool { return n.IsSkipped }
-		skipped := slices.IndexFunc(s.Status().History.Notes, isSkipped)
-		require.GreaterOrEqual(t, skipped, 0, variant)
-		assert.Equal(t, strings.Count(typed, "\n"), s.Status().History.Notes[skipped].Line)
-
-		require.NoError(t, s.Do("do kill b3"))
-		assert.Equal(t, typed+"\nkill b3", linesOf(s))
 	}
 }
 

@@ -54,7 +54,7 @@ type Editor struct {
 	// Link is Text as a link has it. Only a scenario has one, whose own link is another.
 	Link string `json:"link,omitempty"`
 	// Opened is the text that was opened, to which presses and the clock have added since. It is
-	// empty for a scenario.
+	// empty for a scenario into which nothing has been typed.
 	Opened string `json:"opened,omitempty"`
 	// Remarks are its comments after the title.
 	Remarks string `json:"remarks"`

@@ -1,6 +1,7 @@
 package workbench
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -18,56 +19,84 @@ const PressBytesMax = 1024
 // agrees with the picture. Lines holds only caches, and its zero value is ready to use.
 type Lines struct {
 	writer script.Writer
-	// typed maps each moment of the run written to the number of typed lines that lead to that
-	// moment.
-	typed   map[moment]int
+	// typed says where the lines of the run written end, in their order. Its key is the hash of the
+	// latest step that is no clock step, so it holds however the clock steps are folded or split.
+	typed   map[uint64][]typedEnd
 	written *player.Run
 }
 
-// moment names a point of a history, however its clock steps have been folded or split.
-type moment struct {
-	lastCommand uint64 // the hash of the latest step that is no clock step
-	at          api.Time
+// typedEnd says that the first count lines of a history lead to a time.
+type typedEnd struct {
+	count int
+	at    api.Time
 }
 
-func momentAfter(timeline *trace.Timeline, step int) moment {
-	command := step
-	for timeline.ClockSpan(command) > 0 {
-		command--
+// lastCommand is the latest step, up to a given one, that is no clock step.
+func lastCommand(timeline *trace.Timeline, step int) int {
+	for timeline.ClockSpan(step) > 0 {
+		step--
 	}
-	return moment{lastCommand: timeline.Step(command).Hash, at: timeline.Step(step).At}
+	return step
 }
 
-// Text returns the lines of a run up to the step end. written is the run of the typed history from
-// which r has come. If written is nil, the lines begin with the title.
-func (l *Lines) Text(r, written *player.Run, title string, end int) string {
-	typed, from := []string{"# " + title}, 0
-	if written != nil {
-		typed, from = l.typedPart(r, written, end)
+// writtenOf is the run of the typed history from which a run has come, or nil.
+func writtenOf(r *player.Run) *player.Run { return cmp.Or(r.Typed, r.Written) }
+
+// Text returns the lines of a run up to the step end. If nothing has been typed for it, they begin
+// with the title.
+func (l *Lines) Text(r *player.Run, title string, end int) string {
+	typed := typedPart{lines: []string{"# " + title}}
+	if writtenOf(r) != nil {
+		typed = l.typedPart(r, end)
 	}
-	added := l.writer.Between(r.Timeline, from, end)
-	if len(added) > 0 && len(typed) > 0 {
-		before, since := script.ClockSpan(typed[len(typed)-1]), script.ClockSpan(added[0])
+	added := l.writer.Between(r.Timeline, typed.step, end)
+	if typed.idle > 0 {
+		added = joined([]string{script.Clock(typed.idle)}, added)
+	}
+	return strings.Join(joined(typed.lines, added), "\n")
+}
+
+// joined puts lines after others. If two clock lines meet there, they become one.
+func joined(first, second []string) []string {
+	if len(first) > 0 && len(second) > 0 {
+		last := len(first) - 1
+		before, since := script.ClockSpan(first[last]), script.ClockSpan(second[0])
 		if before > 0 && since > 0 {
-			typed, added[0] = typed[:len(typed)-1], script.Clock(before+since)
+			return slices.Concat(first[:last], []string{script.Clock(before + since)}, second[1:])
 		}
 	}
-	return strings.Join(slices.Concat(typed, added), "\n")
+	return slices.Concat(first, second)
 }
 
-// typedPart returns the typed lines that a run follows up to a step, and the step where they end.
-func (l *Lines) typedPart(r, written *player.Run, end int) (lines []string, last int) {
+// Typed returns the typed lines that an edited scenario still follows.
+func (l *Lines) Typed(r *player.Run) string {
+	return strings.Join(l.typedPart(r, r.Timeline.Len()).lines, "\n")
+}
+
+// typedPart is the typed lines that a run follows. They, and then the time idle, lead to a step.
+type typedPart struct {
+	lines []string
+	idle  api.Span
+	step  int
+}
+
+// typedPart finds the most such lines for the steps up to end.
+func (l *Lines) typedPart(r *player.Run, end int) typedPart {
+	written := writtenOf(r)
 	l.index(written)
-	lines = strings.Split(written.Lesson.History.Text, "\n")
-	for last = end; last > 0; last-- {
-		if count, isTyped := l.typed[momentAfter(r.Timeline, last)]; isTyped {
-			return lines[:count], last
+	history := written.Lesson.History
+	lines := strings.Split(history.Text, "\n")
+	for step := end; step > 0; {
+		command, now := lastCommand(r.Timeline, step), r.TimeAfter(step)
+		for _, typed := range slices.Backward(l.typed[r.Timeline.Step(command).Hash]) {
+			if typed.at <= now {
+				return typedPart{lines: lines[:typed.count], idle: api.Span(now - typed.at),
+					step: step}
+			}
 		}
-		if r.Timeline.ClockSpan(last) > 0 { // no typed line ends in the ticks after the text
-			last = min(last, r.Timeline.StepAt(written.TimeAfter(written.Timeline.Len())+1))
-		}
+		step = command - 1
 	}
-	return lines[:written.Lesson.History.Line(written.Lesson.Blocks[1].At)-1], 0
+	return typedPart{lines: lines[:history.Line(written.Lesson.Blocks[1].At)-1]}
 }
 
 // index notes the moment at which each command of a history ends. A comment line counts as part of
@@ -76,7 +105,7 @@ func (l *Lines) index(written *player.Run) {
 	if l.written == written {
 		return
 	}
-	l.written, l.typed = written, map[moment]int{}
+	l.written, l.typed = written, map[uint64][]typedEnd{}
 	history, blocks := written.Lesson.History, written.Lesson.Blocks
 	for i, step := range written.Played.Ends {
 		count := strings.Count(history.Text, "\n") + 1
@@ -84,7 +113,8 @@ func (l *Lines) index(written *player.Run) {
 			count = history.Line(blocks[i+1].At) - 1
 		}
 		if step > 0 {
-			l.typed[momentAfter(written.Timeline, step)] = count
+			key := written.Timeline.Step(lastCommand(written.Timeline, step)).Hash
+			l.typed[key] = append(l.typed[key], typedEnd{count: count, at: written.TimeAfter(step)})
 		}
 	}
 }
@@ -111,7 +141,7 @@ func EndsRunning(text string) bool {
 // PressedLine is the number of the line that a run's last press has written into its text, counted
 // from 1. It is 0 if there has been no press.
 func PressedLine(text string, r *player.Run) int {
-	if !r.Live() || !r.Forked || r.Before == nil || r.Before.Written != r.Written {
+	if !r.Live() || !r.Forked || r.Before == nil || writtenOf(r.Before) != writtenOf(r) {
 		return 0
 	}
 	number := strings.Count(text, "\n") + 1

@@ -37,17 +37,19 @@ func TestTheLinesKeepWhatWasTypedAndAddWhatWasPressed(t *testing.T) {
 			want: typed + "; clock 2s; # then; clock 2s"},
 	} {
 		r := pressed(t, running(t, row.history), row.presses)
-		got := lines.Text(r, r.Written, "Unused", r.Timeline.Len()-row.undone)
+		got := lines.Text(r, "Unused", r.Timeline.Len()-row.undone)
 		assert.Equal(t, row.want, inOneLine(got), row.rule)
 	}
 }
 
 func TestLinesThatNobodyHasTypedComeFromTheTimeline(t *testing.T) {
-	r := running(t, "# Mine; cluster brokers=2; # two; topic orders")
+	r := *running(t, "# Mine; cluster brokers=2; # two; topic orders")
+	r.Written = nil
 	assert.Equal(t, "# Title; cluster brokers=2; topic orders",
-		inOneLine(new(Lines).Text(r, nil, "Title", 2)))
+		inOneLine(new(Lines).Text(&r, "Title", 2)))
+	r.Typed = played(t, oneBroker)
 	assert.Equal(t, "cluster brokers=2; topic orders",
-		inOneLine(new(Lines).Text(r, played(t, oneBroker), "Title", 2)),
+		inOneLine(new(Lines).Text(&r, "Title", 2)),
 		"the run follows no line of that text, which has no title")
 }
 
