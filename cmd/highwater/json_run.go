@@ -11,10 +11,11 @@ import (
 
 // jsonRun is what run -json prints beside the sentences of the "What happened" panel.
 type jsonRun struct {
-	Schema    int             `json:"schema"`
-	Scale     int64           `json:"scale"`
-	Totals    jsonTotals      `json:"totals"`
-	Mirroring []jsonMirroring `json:"mirroring"`
+	Schema       int             `json:"schema"`
+	Scale        int64           `json:"scale"`
+	Totals       jsonTotals      `json:"totals"`
+	Mirroring    []jsonMirroring `json:"mirroring"`
+	SkippedLines []skippedLine   `json:"skippedLines,omitempty"`
 }
 
 type jsonTotals struct {

@@ -142,12 +142,18 @@ func openUpToError(out io.Writer, name, stop string, chrome app.Chrome, err erro
 
 // newSession opens a built-in lesson or a lesson file; with no name, the default lesson.
 func newSession(name string, chrome app.Chrome) (*app.Session, error) {
+	return newSessionWith(name, app.Options{Chrome: chrome})
+}
+
+// newSessionWith adds the lessons, the texts and the display to some options.
+func newSessionWith(name string, o app.Options) (*app.Session, error) {
 	sources, err := lessonSources()
 	if err != nil {
 		return nil, err
 	}
-	s, err := app.New(app.Options{Lessons: sources, Start: cmp.Or(name, course.DefaultLesson),
-		Texts: assets.Texts, Chrome: chrome, Theme: "light", Motion: "full"})
+	o.Lessons, o.Start, o.Texts = sources, cmp.Or(name, course.DefaultLesson), assets.Texts
+	o.Theme, o.Motion = "light", "full"
+	s, err := app.New(o)
 	if err != nil || name == "" {
 		return s, err
 	}

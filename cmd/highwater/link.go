@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/inspect"
 	"highwater/core/lesson"
 	"highwater/viz/app"
 )
@@ -33,16 +34,85 @@ func linkOverrides(f *flag.FlagSet) []string {
 	return commands
 }
 
-// openLink opens a link to a built-in lesson.
-func openLink(link string, chrome app.Chrome, overrides []string) (*app.Session, error) {
-	s, err := newSession("", chrome)
+// linkRequest is a link, and what the flags beside it ask for.
+type linkRequest struct {
+	link string
+	// file is the lesson file that the link needs, if any.
+	file      string
+	chrome    app.Chrome
+	overrides []string
+	// needsStops says that a flag names stops or steps in place of the link's moment. A history has
+	// those only as it is played from the start, and not while it runs in the sandbox.
+	needsStops bool
+}
+
+// open opens the link in a session like the page's, in which a history runs. A link that does not
+// carry its history's lines means a file's, and those are played strictly.
+func (r linkRequest) open() (*app.Session, error) {
+	isHistory := strings.Contains(r.link, "lesson="+lesson.LinesID+"&")
+	hasLines := isHistory && strings.Contains(r.link, "history=")
+	options := app.Options{Chrome: r.chrome, Workbench: hasLines || !isHistory}
+	s, err := newSessionWith(r.file, options)
 	if err != nil {
 		return nil, err
 	}
-	if err := followLink(s, link, overrides); err != nil {
+	if !hasLines || !r.needsStops {
+		return s, followLink(s, r.link, r.overrides)
+	}
+	// The page's session plays the lines, so that it skips the same ones.
+	if err := followLink(s, withKeys(r.link, "&ui="), nil); err != nil {
+		return nil, err
+	}
+	played, err := newSessionWith("", app.Options{Chrome: r.chrome, SharesWith: s})
+	if err != nil {
+		return nil, err
+	}
+	return played, followLink(played, withKeys(r.link, "&again=&fix=&guess=&view="), r.overrides)
+}
+
+// withKeys appends keys to a link. Of two equal keys the later one counts, and an empty one is
+// absent.
+func withKeys(link, keys string) string { return strings.TrimSpace(link) + keys }
+
+// openToRead opens the link for run, which draws nothing and waits for nothing.
+func (r linkRequest) openToRead() (*app.Session, error) {
+	r.chrome = app.Canvas
+	s, err := r.open()
+	if err != nil {
 		return s, err
 	}
 	return s, finishAttack(s)
+}
+
+// closeReplay returns from "Replay with…" to the link's own moment.
+func closeReplay(s *app.Session) error {
+	if !s.History().Lesson.ClockRuns || s.History().Lesson.IsMachine() {
+		return nil
+	}
+	return s.Do("again")
+}
+
+// skippedLine is a line of a link's history that the sandbox leaves out, and why.
+type skippedLine struct {
+	Line int    `json:"line"`
+	Text string `json:"text"`
+}
+
+func skippedLines(s *app.Session) (skipped []skippedLine) {
+	if editor := s.Status().History; editor != nil {
+		for _, note := range editor.Notes {
+			if note.IsSkipped {
+				skipped = append(skipped, skippedLine{Line: note.Line, Text: note.Text})
+			}
+		}
+	}
+	return skipped
+}
+
+func warnOfSkippedLines(out io.Writer, s *app.Session) {
+	for _, skipped := range skippedLines(s) {
+		fmt.Fprintf(out, "warning: line %d: %s\n", skipped.Line, inspect.Visible(skipped.Text))
+	}
 }
 
 // finishAttack makes the ghost's moves at once, if a link has set them playing. One with clock=
@@ -82,21 +152,30 @@ func finishStudy(s *app.Session) {
 }
 
 // printIncident prints the "What happened" panel of a sandbox's link, and its numbers, as JSON.
-func printIncident(out io.Writer, link string, overrides []string) error {
-	s, err := openLink(link, app.Canvas, overrides)
+func printIncident(out io.Writer, r linkRequest) error {
+	s, err := r.openToRead()
 	if err != nil {
 		return err
 	}
 	if showsWhatIf(s) {
 		return errors.New(`-json cannot describe the link's "What if"; leave -json out to print it`)
 	}
+	if s.Status().Incident == nil && s.History().Lesson.History != nil {
+		if err := s.Do("steps off"); err != nil { // its table or its steps lead back to the sandbox
+			return err
+		}
+	}
 	finishStudy(s)
-	status := s.Status()
-	if status.Incident == nil {
+	incident := s.Status().Incident
+	if incident == nil {
 		return errors.New("-json needs a link to the sandbox, or to another running cluster")
 	}
-	run := runJSON(s.History().Timeline.World(status.Step))
-	return printJSON(out, joinedObjects{run, status.Incident})
+	if err := closeReplay(s); err != nil {
+		return err
+	}
+	run := runJSON(s.History().Timeline.World(s.Status().Step))
+	run.SkippedLines = skippedLines(s)
+	return printJSON(out, joinedObjects{run, incident})
 }
 
 func showsWhatIf(s *app.Session) bool { return s.Timeline() != s.History().Timeline }
@@ -108,11 +187,16 @@ func printWhatIf(out io.Writer, s *app.Session) error {
 }
 
 // runLink prints the trace of a link's history up to the moment that it names, or up to a stop.
-func runLink(out io.Writer, link, until string, overrides []string) error {
-	s, err := openLink(link, app.Canvas, overrides)
+func runLink(out io.Writer, r linkRequest, until string) error {
+	r.needsStops = until != ""
+	s, err := r.openToRead()
+	if err == nil {
+		err = closeReplay(s)
+	}
 	if err != nil {
 		return err
 	}
+	defer warnOfSkippedLines(out, s)
 	if showsWhatIf(s) && until == "" { // only the original history has stops
 		return printWhatIf(out, s)
 	}
@@ -122,8 +206,13 @@ func runLink(out io.Writer, link, until string, overrides []string) error {
 	status, history := s.Status(), s.History()
 	last := history.Timeline.Len()
 	// A link to a lesson as a whole opens at its first stop.
-	wholeLesson := status.StopIndex == 0 && status.Fork == nil && !strings.Contains(link, "at=")
-	if until == "" && !wholeLesson {
+	wholeLesson := status.StopIndex == 0 && status.Fork == nil && !strings.Contains(r.link, "at=")
+	isRunningHistory := history.Lesson.History != nil && history.Lesson.ClockRuns
+	switch {
+	case until != "" || wholeLesson:
+	case isRunningHistory: // the sandbox shows only the first of its stops
+		last = status.Step
+	default:
 		last, history.Stops = status.Step, history.Stops[:status.StopIndex+1]
 	}
 	return printTrace(out, history, last, until, status.Lang)

@@ -31,7 +31,8 @@ func TestRunLinkStopsAtItsMoment(t *testing.T) {
 
 func TestRunLinkPrintsTheBranchOfAWhatIf(t *testing.T) {
 	const history = "cluster\ntopic t\nproducer shop\nproduce shop t records=(a=1)"
-	s, err := openLink("#lesson=lines&steps=start&history="+linktext.Pack(history), app.Canvas, nil)
+	s, err := linkRequest{link: "#lesson=lines&steps=start&history=" +
+		linktext.Pack(history)}.openToRead()
 	require.NoError(t, err)
 	for step := 1; s.Do("steps if=1") != nil; step++ {
 		require.Less(t, step, 10, "no step offers a fault")

@@ -39,7 +39,7 @@ func TestReleasedLinks(t *testing.T) {
 // These keys and values are published, but no recorded link has them.
 func TestReleasedLinkKeys(t *testing.T) {
 	status := func(link string) app.Status {
-		s, err := openLink(link, app.Canvas, nil)
+		s, err := linkRequest{link: link}.openToRead()
 		require.NoError(t, err)
 		return s.Status()
 	}

@@ -206,12 +206,13 @@ func runRun(args []string, out io.Writer) (int, error) {
 		return exitUsage, errors.New("-steps with -link cannot be combined with -until")
 	}
 	if *link != "" {
+		request := linkRequest{link: *link, overrides: linkOverrides(f)}
 		if err = checkLinkArgs(rest, *variant); err == nil && *asJSON {
-			err = printIncident(out, *link, linkOverrides(f))
+			err = printIncident(out, request)
 		} else if err == nil && *inSteps {
-			err = printLinkSteps(out, *link, *follow, linkOverrides(f))
+			err = printLinkSteps(out, request, *follow)
 		} else if err == nil {
-			err = runLink(out, *link, *until, linkOverrides(f))
+			err = runLink(out, request, *until)
 		}
 		if err != nil {
 			return exitUsage, err

@@ -37,15 +37,20 @@ func checkEdits(r *lesson.Run) error {
 }
 
 // printLinkSteps prints the conversation of the scene or the accident that a link opens.
-func printLinkSteps(out io.Writer, link, follow string, overrides []string) error {
-	s, err := openLink(link, app.Canvas, overrides)
+func printLinkSteps(out io.Writer, r linkRequest, follow string) error {
+	r.needsStops = true
+	s, err := r.openToRead()
+	if err != nil {
+		return err
+	}
 	var lines []string
-	if err == nil && follow != "" {
+	if follow != "" {
 		lines, err = s.RecordLines(follow)
-	} else if err == nil {
+	} else {
 		lines = s.ConversationLines()
 	}
 	printVisible(out, lines)
+	warnOfSkippedLines(out, s)
 	return err
 }
 

@@ -108,6 +108,9 @@ func runShot(args []string, out io.Writer) (int, error) {
 	if err != nil {
 		return exitUsage, err
 	}
+	if o.link != "" {
+		warnOfSkippedLines(out, s)
+	}
 	if o.isWholeHistory {
 		return o.writeHistory(out, s, options)
 	}
@@ -166,6 +169,9 @@ func drawnMoment(s *app.Session) string {
 	status := s.Status()
 	if status.History != nil && status.Turn != nil {
 		return fmt.Sprintf("step %d of %d", status.Turn.At, status.Turn.Last)
+	}
+	if run := s.History(); run.Lesson.History != nil && run.Lesson.ClockRuns {
+		return fmt.Sprint(status.Lesson, " at ", run.Timeline.World(status.Step).Now.Since())
 	}
 	return status.Lesson + " at " + status.Stop
 }
@@ -407,22 +413,28 @@ func findClash(s *app.Session, link string) error {
 	return list.Clash
 }
 
+// openLink leaves a level's attack for a GIF to play.
+func (o *shotFlags) openLink() (*app.Session, error) {
+	if o.ui == "bare" && strings.Contains(o.link, "#") { // its stop then gives the range
+		o.link = withKeys(o.link, "&ui=bare")
+	}
+	s, err := linkRequest{link: o.link, file: o.lesson, chrome: o.chrome(), overrides: o.overrides,
+		needsStops: o.at+o.from+o.to != "" || strings.Contains(o.link, "ui=bare")}.open()
+	if err != nil || filepath.Ext(o.out) == ".gif" {
+		return s, err
+	}
+	return s, finishAttack(s)
+}
+
 func (o *shotFlags) open() (*app.Session, error) {
+	if o.link != "" {
+		return o.openLink()
+	}
 	s, err := newSession(o.lesson, o.chrome())
 	if err != nil {
 		if s = openUpToError(o.warnings, o.lesson, o.at, o.chrome(), err); s == nil {
 			return nil, err
 		}
-	}
-	if o.link != "" {
-		if o.ui == "bare" && strings.Contains(o.link, "#") { // its stop then gives the range
-			o.link = strings.TrimSpace(o.link) + "&ui=bare"
-		}
-		err := followLink(s, o.link, o.overrides)
-		if err != nil || filepath.Ext(o.out) == ".gif" { // which plays the attack
-			return s, err
-		}
-		return s, finishAttack(s)
 	}
 	l, err := published.For(s.History().Lesson, published.Request{Variants: []string{o.variant}})
 	if err == nil {

@@ -190,6 +190,9 @@ func (s *Session) History() *lesson.Run {
 		r.Variant, r.Set, r.Failed, r.Warnings = p.Variant, p.Set, p.Failed, p.Warnings
 		r.Displaced = p.Displaced
 	}
+	if s.run().Written != nil {
+		r.Stops = s.run().WrittenStops()
+	}
 	return r
 }
 

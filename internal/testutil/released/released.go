@@ -54,10 +54,11 @@ func Read[T any](t testing.TB, name string, dirs ...string) (all []T) {
 	return all
 }
 
-// Browser is browser.json: what a browser has stored, and the link of "Share my shop".
+// Browser is browser.json: what a browser has stored, the link of "Share my shop", and that of a
+// replay in the sandbox.
 type Browser struct {
 	LocalStorage map[string]string
-	Shop         string
+	Shop, Again  string
 }
 
 // ReadBrowser decodes that file of a directory.

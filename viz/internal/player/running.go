@@ -1,6 +1,7 @@
 package player
 
 import (
+	"slices"
 	"strings"
 
 	"highwater/core/api"
@@ -35,6 +36,14 @@ func (r *Run) Running() *Run {
 	head.Fork(whole, sceneEnd, "")
 	head.Run.Before = nil // Undo takes back presses and edits, and not the lines that were opened
 	return head.Run
+}
+
+// WrittenStops are those stops of the history Written through which a running one passes.
+func (r *Run) WrittenStops() []lesson.Stop {
+	return slices.DeleteFunc(slices.Clone(r.Written.Stops), func(stop lesson.Stop) bool {
+		return stop.Step > r.Timeline.Len() || stop.Step > r.Steps[0] &&
+			r.Timeline.Step(stop.Step).Hash != r.Written.Timeline.Step(stop.Step).Hash
+	})
 }
 
 // Return rests where another playhead of the same figure has been left, with its Undo and Redo.
