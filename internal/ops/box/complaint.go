@@ -30,6 +30,8 @@ type complaint struct {
 	query     string
 	// fits are the causes that those sentences single out.
 	fits []string
+	// facts are what they state, by which some causes are ruled out.
+	facts []string
 	// messages are the kinds of all pasted log messages.
 	messages []string
 	// named are the words of the pastes that point to a cause.
@@ -63,7 +65,7 @@ var assumedKinds = []Kind{Topic, Producer, Consumer, Replication, Mirror}
 
 func (b *Box) evidence() symptom.Case {
 	c := symptom.Case{Messages: b.complaint.messages, Named: b.complaint.named,
-		Fits: b.complaint.fits}
+		Fits: b.complaint.fits, Facts: b.complaint.facts}
 	var given []Kind
 	for _, kind := range append([]Kind{b.kind}, kinds...) {
 		if setup, ok := b.pasted(kind); ok && !slices.Contains(given, kind) {
@@ -112,7 +114,7 @@ func (b *Box) suggest(sentences []string) {
 	words := rank.Words(strings.Join(sentences, " "))
 	c.query = strings.Join(words[:min(len(words), questionWordsMax)], " ")
 	// The evidence includes the fits, and the fits of earlier sentences would break ties.
-	c.fits = nil
+	c.fits, c.facts = nil, symptom.FactsIn(sentences)
 	evidence := b.evidence()
 	c.suggested = evidence.Closest(symptom.Hear(sentences))
 	c.fits = evidence.Fitting(c.suggested, sentences)

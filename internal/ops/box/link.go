@@ -17,6 +17,7 @@ const (
 	messagesKey = "&messages="
 	namedKey    = "&named="
 	fitsKey     = "&fits="
+	factsKey    = "&facts="
 	askKey      = "&ask="
 	symptomKey  = "&symptom="
 	likelyKey   = "&likely=" // in older links, the cause unless they have causeKey
@@ -65,6 +66,7 @@ func (b *Box) complaintKeys() (keys string) {
 	add(messagesKey, slices.Compact(slices.Sorted(slices.Values(c.messages)))...)
 	add(namedKey, c.named...)
 	add(fitsKey, c.fits...)
+	add(factsKey, c.facts...)
 	add(askKey, c.suggested...)
 	if c.place != suggestions {
 		key, cause, _ := strings.Cut(c.place, "/")
@@ -102,6 +104,8 @@ func (b *Box) openComplaint(fragment string) error {
 	c.named = symptom.NamedIn(strings.Join(list(namedKey), " "))
 	c.fits = slices.DeleteFunc(list(fitsKey),
 		func(key string) bool { return !symptom.IsCause(key) })
+	c.facts = slices.DeleteFunc(list(factsKey),
+		func(key string) bool { return !symptom.IsFact(key) })
 	for _, key := range list(askKey) {
 		key = mergedSymptoms.Replace(key)
 		if !slices.Contains(c.suggested, key) {
@@ -143,5 +147,13 @@ func (b *Box) Open(link string) error {
 	if err := next.openComplaint(fragment); err != nil {
 		return err
 	}
-	return b.become(next)
+	if err := b.become(next); err != nil {
+		return err
+	}
+	// An earlier release may have offered a cause that the same values rule out today.
+	place := next.complaint.place
+	if key, cause, isCard := strings.Cut(place, "/"); isCard && b.evidence().HasCard(key, cause) {
+		b.complaint.place = place
+	}
+	return nil
 }

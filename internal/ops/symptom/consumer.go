@@ -151,7 +151,8 @@ func (l *list) group(s Stated) {
 	l.add("assigned", "old-commits", "commit-behind-start")
 
 	l.symptom("outage")
-	l.add("offsets-replicas", "default-replicas", "existing-topics", "quorum", "silent-wait")
+	l.add("offsets-replicas", "default-replicas", "last-in-sync", "existing-topics", "quorum",
+		"silent-wait")
 }
 
 func (l *list) processing(s Stated) {
@@ -159,7 +160,7 @@ func (l *list) processing(s Stated) {
 
 	l.symptom("slow-read")
 	l.addIf(s.isJob(), "job-rate")
-	l.add("fetch-size", "slow-consumer")
+	l.add("slow-consumer", "fetch-size")
 	l.addIf(isSpring, "spring-concurrency")
 	l.add("joining", "new-topics")
 

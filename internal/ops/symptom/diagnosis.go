@@ -41,7 +41,7 @@ func FigureOfMessage(kind string, lang amount.Lang) *Figure {
 
 // Diagnose words the card of a cause, which must be one of the symptom's. The figure may be nil.
 func (c Case) Diagnose(symptom, key string, lang amount.Lang) (*form.Answer, *Diagnosis, *Figure) {
-	ranked := c.rank(c.lists(lang), symptom)
+	ranked := c.rankAll(c.lists(lang), symptom)
 	l := ranked[slices.IndexFunc(ranked, func(r candidate) bool { return r.key == key })].list
 	cause := causes()[key]
 	a := &form.Answer{Title: l.label("seen-" + symptom), Explanation: l.say(key),

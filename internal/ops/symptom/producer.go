@@ -35,8 +35,13 @@ func (l *list) producer(s delivery.Settings) {
 	if s.Given(delivery.Client) == delivery.KafkaGo && values[delivery.Acks] == "0" {
 		delete(values, delivery.Acks) // its two constructors differ in what 0 means
 	}
-	l.excludeIf(s.Given(delivery.Acks) != "" && values[delivery.Acks] == "all",
-		"acks-leader", "minimum-bypassed")
+	if acks := values[delivery.Acks]; s.Given(delivery.Acks) != "" {
+		l.excludeIf(acks == "all", "acks-leader", "minimum-bypassed")
+		if acks == "0" || acks == "1" {
+			l.excluded = append(l.excluded, "one-copy")
+			l.sparesWrites = []string{"small-isr", "no-spare-why", "too-few-why"}
+		}
+	}
 	l.damage(values, defaults)
 	l.waiting(values, client)
 
@@ -110,6 +115,9 @@ func (l *list) waiting(values map[string]string, client string) {
 	l.add(deadline)
 	l.addIf(java, "java-metadata")
 	l.add("unreachable", "leader-down", "backlog", "idle-connection")
+
+	l.alsoExplains("outage")
+	l.add("default-replicas", "last-in-sync", "leader-down", "unreachable")
 
 	l.symptom("no-retry")
 	l.addIf(values[delivery.Retries] == "0", "no-retries")

@@ -20,6 +20,8 @@ type Case struct {
 	Named []string
 	// Fits are the causes that Fitting has found.
 	Fits []string
+	// Facts are the keys that FactsIn has found.
+	Facts []string
 }
 
 // candidate is a cause, with the list whose values it is worded with.
@@ -49,12 +51,18 @@ func (c Case) lists(lang amount.Lang) (lists []*list) {
 	return lists
 }
 
-// rank returns each cause of a symptom that no pasted value rules out.
-func (c Case) rank(lists []*list, symptom string) (ranked []candidate) {
-	var excluded []string
+// rank returns each cause of a symptom that no pasted value and no stated fact rules out.
+func (c Case) rank(lists []*list, symptom string) []candidate {
+	_, excluded := c.contradicted(lists)
 	for _, l := range lists[:len(c.Pasted)] {
 		excluded = append(excluded, l.excluded...)
 	}
+	return slices.DeleteFunc(c.rankAll(lists, symptom),
+		func(cause candidate) bool { return slices.Contains(excluded, cause.key) })
+}
+
+// rankAll returns each cause that some kind lists for a symptom.
+func (c Case) rankAll(lists []*list, symptom string) (ranked []candidate) {
 	var all []candidate
 	for _, l := range lists {
 		s := l.entryOf(symptom)
@@ -79,9 +87,9 @@ func (c Case) rank(lists []*list, symptom string) (ranked []candidate) {
 		return cmp.Or(a.grounds-b.grounds, a.place-b.place)
 	})
 	for _, cause := range all {
-		if !slices.Contains(excluded, cause.key) {
+		isSame := func(other candidate) bool { return other.key == cause.key }
+		if !slices.ContainsFunc(ranked, isSame) { // several kinds may list it
 			ranked = append(ranked, cause)
-			excluded = append(excluded, cause.key) // several kinds may list it
 		}
 	}
 	return ranked
@@ -112,13 +120,22 @@ func (c Case) Causes(symptom string) (keys []string) {
 	return keys
 }
 
+// HasCard reports whether Diagnose can word a cause of a symptom, even one that is ruled out.
+func (c Case) HasCard(symptom, key string) bool {
+	return slices.ContainsFunc(c.rankAll(c.lists(amount.EN), symptom),
+		func(cause candidate) bool { return cause.key == key })
+}
+
 // Closest returns the symptoms that fit a complaint best. Equals stand as the kinds list them.
 func (c Case) Closest(heard Complaint) (symptoms []string) {
 	const unpastedShare = 60 // percent of its score, if no pasted kind has a cause of it
 	scores := map[string]int{}
-	for _, l := range c.lists(amount.EN) {
+	lists := c.lists(amount.EN)
+	excluded, _ := c.contradicted(lists)
+	for _, l := range lists {
 		for _, s := range l.symptoms {
-			if slices.Contains(symptoms, s.key) || s.causes == nil {
+			isExcluded := s.causes == nil || slices.Contains(excluded, s.key)
+			if isExcluded || slices.Contains(symptoms, s.key) {
 				continue
 			}
 			symptoms = append(symptoms, s.key)

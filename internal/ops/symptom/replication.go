@@ -55,12 +55,14 @@ func (l *list) replication(s Stated) {
 	l.area = "area-replication"
 	replicas, needed := s.number(factor), s.number(minISR)
 
+	l.excludeIf(replicas > 1, "default-replicas")
+
 	l.symptom("outage")
 	l.addIf(replicas == 1, "single-why")
 	l.addIf(replicas == 0, "default-replicas")
 	l.addIf(replicas > 1 && needed == replicas, "no-spare-why")
 	l.addIf(replicas > 1 && needed > replicas, "too-few-why")
-	l.add("offsets-replicas", "existing-topics", "quorum")
+	l.add("offsets-replicas", "last-in-sync", "existing-topics", "quorum")
 	l.addIf(needed != 1, "small-isr")
 
 	l.symptom("rejected")

@@ -1,0 +1,32 @@
+package symptom
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"highwater/core/amount"
+	"highwater/internal/ui/form"
+)
+
+func TestFactsNameWhatExistsAndLeaveEverySymptomACause(t *testing.T) {
+	var c Case
+	for _, values := range []form.Values{form.TopicValues{}, form.Producer{}, Consumer, Replication,
+		form.MirrorValues{}} {
+		c.Assumed = append(c.Assumed, form.Setup{Values: values})
+	}
+	for _, f := range facts() {
+		c.Facts = append(c.Facts, f.key)
+		for _, cause := range f.causes {
+			assert.True(t, IsCause(cause), "%s rules out %s", f.key, cause)
+		}
+		for _, symptom := range f.symptoms {
+			assert.True(t, texts().Has("symptoms.seen-"+symptom), "%s rules out %s", f.key, symptom)
+		}
+	}
+	for _, l := range c.lists(amount.EN) {
+		for _, symptom := range l.offered() {
+			assert.NotEmpty(t, c.Causes(symptom.ID), symptom.ID)
+		}
+	}
+}
