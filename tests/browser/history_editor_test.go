@@ -136,14 +136,43 @@ func TestATabThatHasMissedAnothersChangeDoesNotOverwriteIt(t *testing.T) {
 }
 
 func TestAReleasedDraftOpens(t *testing.T) {
-	for key, value := range released.ReadBrowser(t, released.Dir3ed2c29a).LocalStorage {
-		p := openEditor(t, setup{before: "if (origin !== 'null') localStorage[" +
-			strconv.Quote(key) + "] ??= " + strconv.Quote(value)})
-		_, text, _ := strings.Cut(value, " ")
-		p.click("#history-back")
-		p.awaitLines(text)
-		p.awaitText("#title", "Отказ дважды")
+	for _, dir := range []string{released.Dir3ed2c29a, released.Dir63d0f311} {
+		for key, value := range released.ReadBrowser(t, dir).LocalStorage {
+			p := openEditor(t, setup{before: "if (origin !== 'null') localStorage[" +
+				strconv.Quote(key) + "] ??= " + strconv.Quote(value)})
+			_, text, _ := strings.Cut(value, " ")
+			title, _, _ := strings.Cut(strings.TrimPrefix(text, "# "), "\n")
+			p.click("#history-back")
+			p.awaitLines(text)
+			p.awaitText("#title", title)
+			assertValue(p, strings.TrimSpace(text), "highwater.last.history.text")
+		}
 	}
+}
+
+func TestTheTypedTextOfAChallengeSurvivesUndoAReloadAndItsDraft(t *testing.T) {
+	p := openEditor(t, setup{})
+	p.open("en/sandbox/#lesson=sandbox&variant=challenge-loss")
+	p.await("the challenge", loaded+` && highwater.last.variant === "challenge-loss"`)
+	p.click("#history textarea") // which stops the clock
+	p.await("a pause", "!highwater.last.playing")
+	start := status[string](p, "history.text")
+	first := start + "\n# why\nkill b2"
+	for _, text := range []string{first, start + "\nkill b3"} {
+		p.writeLines(text)
+		p.click("#history-run")
+		p.await("the edit", "highwater.last.history.text === "+strconv.Quote(text))
+	}
+	p.click(`#history [data-id="undo"]`)
+	p.awaitLines(first)
+	p.await("the address", "location.hash === highwater.last.link")
+	p.reloadEditor()
+	p.awaitLines(first)
+	assertValue(p, "challenge-loss", "highwater.last.variant")
+
+	p.chooseLines("option:nth-child(3)")
+	p.click("#history-back")
+	p.awaitLines(first)
 }
 
 func TestADraftSurvivesAReloadAnExampleBackAndALink(t *testing.T) {
