@@ -85,12 +85,7 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 	}
 	form := s.figure.Layout
 	s.figure.Layout = "" // no range limits the way to the link's place
-	s.restoreTyped(keys[historyKey], report)
-	place := s.restoreHistory(journal, keys, report)
-	if len(journal.Lines) > 0 {
-		place = player.CorrectStep(s.run().Timeline, place, keys["after"])
-		keys["step"] = player.CorrectStep(s.run().Timeline, keys["step"], "")
-	}
+	place := s.restoreOwn(journal, keys, report)
 	if v := keys["compare"]; v != "" && s.compare(v) != nil {
 		invalid("compare")
 	}
@@ -112,6 +107,19 @@ func (s *Session) openAt(id string, keys map[string]string, report reportFunc) e
 	s.openViews(keys, invalid, report)
 	s.menu.note = s.layoutNote(keys, report)
 	return nil
+}
+
+// restoreOwn gives the open lesson what a link's reader has typed and done. It returns the place to
+// go to.
+func (s *Session) restoreOwn(journal trace.Journal, keys map[string]string,
+	report reportFunc) string {
+	s.restoreTyped(keys[historyKey], report)
+	place := s.restoreHistory(journal, keys, report)
+	if len(journal.Lines) > 0 {
+		place = player.CorrectStep(s.run().Timeline, place, keys["after"])
+		keys["step"] = player.CorrectStep(s.run().Timeline, keys["step"], "")
+	}
+	return place
 }
 
 func isOutOfRange(err error) bool {
