@@ -104,6 +104,7 @@ func runArticle(args []string, out io.Writer) (int, error) {
 		output.Assets = cmp.Or(output.Assets, filepath.Join(dir, assetsDirFor(name)))
 	}
 	if output.IsPage {
+		play.OwnPage = true
 		output.Markdown = strings.TrimSuffix(output.Markdown, filepath.Ext(name)) + ".html"
 	}
 	return siteStatus(writeArticle(input, play, output))

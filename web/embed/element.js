@@ -4,6 +4,7 @@ import { focusOnPress } from "../js/press-focus.js";
 import { listenToAsides } from "./aside.js";
 import { Bare } from "./bare.js";
 import { setAttributes, tagName } from "./basics.js";
+import { listenToStills, prepareStills } from "./cue-stills.js";
 import { keyAttributes, keysOf } from "./place.js";
 import { listenToFrames, Player } from "./player.js";
 import { listenToProse } from "./prose.js";
@@ -115,14 +116,17 @@ function define() {
   listenToProse();
   listenToReader();
   listenToReading();
+  listenToStills();
   listenToTerms();
   watchPage(() => {
     refresh();
     followReader();
+    prepareStills();
     prepareTerms();
     followSharedGame();
   });
   customElements.define(tagName, Figure);
+  prepareStills();
   prepareTerms();
   followReader();
   followSharedGame();

@@ -22,25 +22,34 @@ const pressHolds = 0.22;
 /** In milliseconds. A paragraph that is passed in less time is not shown. */
 const dwellTime = 90;
 
+/** @returns {Element | null} an element or its holder, if that stays in view while another scrolls by */
+function pinOf(/** @type {Element} */ element, /** @type {Element} */ other) {
+  for (let /** @type {Element | null} */ e = element; e && !e.contains(other); e = e.parentElement) {
+    if (["sticky", "fixed"].includes(getComputedStyle(e).position)) return e;
+  }
+  return null;
+}
+
+/** A cue that has a still moves only a figure that stays in view. Any other figure is its reader's alone. */
+const movesFigure = (/** @type {Figure} */ figure, /** @type {HTMLElement} */ mark) =>
+  !mark.hasAttribute("data-highwater-still") || !!pinOf(figure, paragraphOf(mark));
+
 /**
  * The middle of the viewport, or a line in the part of it that a sticky figure leaves to the text.
  * @param {Element} figure
  * @param {Element} paragraph
  */
 function readingLine(figure, paragraph) {
-  const text = paragraph.getBoundingClientRect();
+  const pin = pinOf(figure, paragraph), middle = innerHeight / 2;
+  if (!pin) return middle;
+  const text = paragraph.getBoundingClientRect(), style = getComputedStyle(pin);
+  const { left, right, top, bottom, height } = pin.getBoundingClientRect();
+  if (right <= text.left || left >= text.right) return middle;
   const hasCue = !paragraph.hasAttribute("data-moment");
-  for (let /** @type {Element | null} */ e = figure; e && !e.contains(paragraph); e = e.parentElement) {
-    const style = getComputedStyle(e);
-    if (!["sticky", "fixed"].includes(style.position)) continue;
-    const { left, right, top, bottom, height } = e.getBoundingClientRect();
-    if (right <= text.left || left >= text.right) break;
-    // Until it has stuck, the figure is lower, and the paragraph after it would always be on the line.
-    if (hasCue && style.top !== "auto") return parseFloat(style.top) + height + underPicture;
-    if (bottom <= 0 || top >= innerHeight) break;
-    return top > innerHeight - bottom && text.top < bottom ? top / 2 : (bottom + innerHeight) / 2;
-  }
-  return innerHeight / 2;
+  // Until it has stuck, the figure is lower, and the paragraph after it would always be on the line.
+  if (hasCue && style.top !== "auto") return parseFloat(style.top) + height + underPicture;
+  if (bottom <= 0 || top >= innerHeight) return middle;
+  return top > innerHeight - bottom && text.top < bottom ? top / 2 : (bottom + innerHeight) / 2;
 }
 
 /** @returns {Map<Figure, HTMLElement[]>} the marks of each figure, from the top */
@@ -89,7 +98,15 @@ function isReached(figure, mark) {
 /** @type {WeakMap<EventTarget, number>} the top of a figure's first cue when its reader last pressed it */
 const pressedAt = new WeakMap();
 
-const topOfText = (/** @type {HTMLElement[]} */ marks) => paragraphOf(marks[0]).getBoundingClientRect().top;
+/**
+ * A paragraph that stays in view does not tell how far the page has scrolled, but its holder does.
+ * @param {Figure} figure
+ * @param {HTMLElement[]} marks
+ */
+function topOfText(figure, marks) {
+  const paragraph = paragraphOf(marks[0]);
+  return (pinOf(paragraph, figure)?.parentElement ?? paragraph).getBoundingClientRect().top;
+}
 
 /**
  * A press is newer than the scrolling before it, so a cue that has not come yet must not undo it.
@@ -99,7 +116,7 @@ function notePress(event) {
   const figure = /** @type {Figure} */ (event.target);
   const marks = operatesFigure(event) && marksByFigure().get(figure);
   if (!marks || !marks[0].matches(cueSelector)) return;
-  pressedAt.set(figure, topOfText(marks));
+  pressedAt.set(figure, topOfText(figure, marks));
   dropArriving(figure);
 }
 
@@ -109,7 +126,7 @@ function notePress(event) {
  * @param {HTMLElement[]} marks
  */
 function isHeldByPress(figure, marks) {
-  const isNear = Math.abs(topOfText(marks) - (pressedAt.get(figure) ?? Infinity)) < pressHolds * innerHeight;
+  const isNear = Math.abs(topOfText(figure, marks) - (pressedAt.get(figure) ?? Infinity)) < pressHolds * innerHeight;
   if (!isNear) pressedAt.delete(figure);
   return isNear;
 }
@@ -153,12 +170,17 @@ function follow(figure, mark) {
 function look(figure, marks) {
   const { view } = figure;
   if (!view) return;
-  if (!followed.has(view)) {
-    followed.set(view, null);
-    view.expectCues(marks.filter((mark) => mark.matches(cueSelector)).map(cueOf));
+  const moving = marks.filter((mark) => movesFigure(figure, mark));
+  for (const mark of marks) {
+    if (mark.hasAttribute("data-highwater-still")) mark.toggleAttribute("data-moves", moving.includes(mark));
   }
-  if (isHeldByPress(figure, marks)) return;
-  const mark = marks.findLast((other) => isReached(figure, other)) ?? null;
+  if (!followed.has(view)) {
+    if (!moving.length) return;
+    followed.set(view, null);
+    view.expectCues(moving.filter((mark) => mark.matches(cueSelector)).map(cueOf));
+  }
+  if (moving.length && isHeldByPress(figure, marks)) return;
+  const mark = moving.findLast((other) => isReached(figure, other)) ?? null;
   figure.toggleAttribute("data-passed", hasPassed(figure, mark));
   const earlier = arriving.get(figure);
   if (earlier && earlier.mark === mark) return;

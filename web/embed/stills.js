@@ -27,6 +27,19 @@ function requestIndex(page) {
 
 const darkQuery = /\(\s*prefers-color-scheme\s*:\s*dark\s*\)/;
 
+/**
+ * Makes a <picture> follow the page's theme, which may not be the system's.
+ * @param {HTMLSourceElement[]} sources
+ * @param {boolean} dark
+ */
+export function showTheme(sources, dark) {
+  for (const source of sources) {
+    const media = source.dataset.media ??= source.media;
+    if (!darkQuery.test(media)) continue;
+    setAttributes(source, { media: dark ? media.replace(darkQuery, "(min-width: 0)") : "not all" });
+  }
+}
+
 export class Still {
   /** @type {Index | undefined} */ index;
   /** @type {Entry[]} the site's stills of this variant */ entries = [];
@@ -52,7 +65,6 @@ export class Still {
       ? new URL(".", /^https?:/.test(this.own.src) ? this.own.src : `${root}figures/`) : null;
     this.ownDisplay = this.own?.style.display ?? "";
     this.sources = [...this.own?.closest("picture")?.querySelectorAll("source") ?? []];
-    for (const source of this.sources) source.dataset.media ??= source.media;
     this.own?.addEventListener("load", changed);
     /** The light, wide still, which only paper shows. */
     this.printed = create("img", { className: "printed", loading: "lazy", alt: "" });
@@ -90,11 +102,7 @@ export class Still {
   /** @param {boolean} dark */
   showOwn(dark) {
     if (!this.own) return;
-    for (const source of this.sources) {
-      const media = source.dataset.media ?? "";
-      if (!darkQuery.test(media)) continue;
-      setAttributes(source, { media: dark ? media.replace(darkQuery, "(min-width: 0)") : "not all" });
-    }
+    showTheme(this.sources, dark);
     const climax = this.folder && this.figure.getAttribute("printed");
     this.#show(this.own, climax && this.folder ? new URL(climax, this.folder).href : this.own.src);
   }

@@ -6,6 +6,17 @@ export const litStyle = "fill: #f0a0201f; stroke: #e8930c; stroke-width: 3.5px; 
 /** The same for the terms of the paragraph that is being read, which stay lit for longer. */
 export const cuedStyle = "stroke: #e8930ca0; stroke-width: 2px; rx: 9px;";
 
+/** Those of a picture that js/shapes.js draws. */
+export const shapeStyles = `
+:is(.live, .carried) > svg { display: block; width: 100%; height: 100%; }
+:is(.live, .carried) text { direction: ltr; white-space: pre; font-style: normal; font-weight: 400;
+  font-variant: none; font-feature-settings: "tnum", "calt" 0; font-kerning: none;
+  letter-spacing: 0; word-spacing: 0; text-transform: none; text-shadow: none;
+  text-rendering: geometricPrecision; }
+:is(.live, .carried) :is(.s, .sb) { font-family: "Highwater Sans", system-ui, sans-serif; }
+:is(.live, .carried) :is(.m, .mb) { font-family: "Highwater Mono", monospace; }
+:is(.live, .carried) :is(.sb, .mb) { font-weight: 600; }`;
+
 export const styles = `
 :host { display: block; position: relative; }
 :host([hidden]), [hidden] { display: none !important; }
@@ -35,14 +46,7 @@ export const styles = `
 .drawn slot { visibility: hidden; }
 .live[data-ground="light"] { background: #fff; }
 .live[data-ground="dark"] { background: #1b1c1f; }
-:is(.live, .carried) > svg { display: block; width: 100%; height: 100%; }
-:is(.live, .carried) text { direction: ltr; white-space: pre; font-style: normal; font-weight: 400;
-  font-variant: none; font-feature-settings: "tnum", "calt" 0; font-kerning: none;
-  letter-spacing: 0; word-spacing: 0; text-transform: none; text-shadow: none;
-  text-rendering: geometricPrecision; }
-:is(.live, .carried) :is(.s, .sb) { font-family: "Highwater Sans", system-ui, sans-serif; }
-:is(.live, .carried) :is(.m, .mb) { font-family: "Highwater Mono", monospace; }
-:is(.live, .carried) :is(.sb, .mb) { font-weight: 600; }
+${shapeStyles}
 
 /* figure.css reserves the heights of these rows. */
 .line { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden;

@@ -2,6 +2,7 @@
 // internal/publish/article writes the words' elements, and internal/ui/vector the parts' places.
 import { figuresAround, unfold } from "./aside.js";
 import { figureByID, setAttributes, tagName } from "./basics.js";
+import { playStillAround } from "./cue-stills.js";
 import { askCueAround } from "./cues.js";
 import { bringIntoView } from "./prose.js";
 
@@ -124,7 +125,7 @@ function press(term) {
   const figure = figureOf(term);
   const { object = "", at, drawnAt } = term.dataset;
   light(figure, object);
-  if (!figure) return;
+  if (!figure || playStillAround(term)) return;
   unfold(figure);
   const isDrawn = figure.shadowRoot?.querySelector(`.live [data-names~="${CSS.escape(object)}"]`);
   const stays = !at && isDrawn && isInUse(figure);

@@ -25,8 +25,11 @@ async function fetchShown(wireScene) {
       place.textContent = text;
       continue;
     }
-    const scene = new DOMParser().parseFromString(text, "text/html").body.children[0];
+    const { body } = new DOMParser().parseFromString(text, "text/html");
+    const scene = body.children[0], stills = body.querySelectorAll("template");
     keepTarget(() => {
+      document.querySelectorAll(`[data-still-from="${place.getAttribute("data-src")}"]`)
+        .forEach((spot, i) => spot.replaceWith(stills[i].content));
       place.replaceWith(scene);
       wireScene(/** @type {HTMLElement} */ (scene));
     });

@@ -16,21 +16,25 @@ const root = document.documentElement;
 
 const blocks = ":is(h1, h2, h3, p, li, tr, pre, fieldset, highwater-figure):not(highwater-figure *)";
 
-/** A pinned figure marks no place once its text has begun to move past it. */
-function isStuck(/** @type {Element} */ block) {
-  const cue = block.matches("[data-pin] highwater-figure") && block.closest(".pinned")?.querySelector(":scope > p");
-  return !!cue && cue.getBoundingClientRect().top < Math.max(lineOf(cue), root.clientHeight / 2);
-}
+/** A figure beside the text marks no place once a cue has it. */
+const isCued = (/** @type {Element} */ block) =>
+  block.matches("highwater-figure") && !!block.closest(".passage")?.querySelector("[data-cued]");
 
 /** A browser may lay out the text of a closed fold. */
 const isShown = (/** @type {Element} */ block) =>
-  block.getClientRects().length > 0 && !block.closest("details:not([open]) > :not(summary)") && !isStuck(block);
+  block.getClientRects().length > 0 && !block.closest("details:not([open]) > :not(summary)") && !isCued(block);
 
-/** The line on which a block is read, in pixels. Text that passes behind a picture is read under that. */
-function lineOf(/** @type {Element} */ block) {
-  const underBarAndPicture = 100;
-  const cover = parseFloat(getComputedStyle(block).scrollMarginTop);
-  return block.closest(`[data-pin="above"]`) && cover ? cover + underBarAndPicture : readingLine * root.clientHeight;
+/** The line on which a block is read, in pixels. */
+const lineOfReading = () => readingLine * root.clientHeight;
+
+/** Text that stays beside its picture is read wherever it stands. */
+const isBeingRead = (/** @type {Element} */ block) => block.hasAttribute("data-cued");
+
+/** How far the text of a passage has been held back, to stay in view. */
+function heldBack(/** @type {Element} */ block) {
+  const text = block.closest(":is(.moment, .invitation) > div"), holder = text?.parentElement;
+  const isSticky = text && holder && getComputedStyle(text).position === "sticky";
+  return isSticky ? text.getBoundingClientRect().top - holder.getBoundingClientRect().top : 0;
 }
 
 /** @param {Element} block */
@@ -47,10 +51,11 @@ function isMostlyInView(block) {
 function findPlace(text) {
   const shown = [...text.querySelectorAll(blocks)].filter(isShown);
   const block = shown.find((other) => other.hasAttribute("machine") && isMostlyInView(other)) ??
-    shown.find((other) => other.getBoundingClientRect().bottom > lineOf(other)) ?? shown.at(-1);
+    shown.find((other) => isBeingRead(other) && isMostlyInView(other)) ??
+    shown.find((other) => other.getBoundingClientRect().bottom > lineOfReading()) ?? shown.at(-1);
   if (!block || scrollY <= 0) return undefined;
   const { top, height } = block.getBoundingClientRect();
-  return { block, top, share: Math.min(Math.max((lineOf(block) - top) / Math.max(height, 1), 0), 1) };
+  return { block, top, share: Math.min(Math.max((lineOfReading() - top) / Math.max(height, 1), 0), 1) };
 }
 
 /**
@@ -60,9 +65,9 @@ function findPlace(text) {
 function returnTo(place) {
   const { top, height } = place.block.getBoundingClientRect();
   const spare = root.clientHeight - height;
-  const onLine = lineOf(place.block) - place.share * height;
+  const onLine = lineOfReading() - place.share * height;
   const wanted = Math.min(Math.max(onLine, Math.min(spare, 0)), Math.max(spare, 0));
-  scrollBy({ top: top - wanted, behavior: "instant" });
+  scrollBy({ top: top - heldBack(place.block) - wanted, behavior: "instant" });
   place.top = place.block.getBoundingClientRect().top;
 }
 

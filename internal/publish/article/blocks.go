@@ -31,10 +31,11 @@ var choices = map[string][]string{
 type Figure struct {
 	Source string // the block, with its fences
 	Aside  string // the id of the aside that it stands in, if any
-	// CuedChoices has the Choice of each of its cues, as far as it is known without playing.
-	CuedChoices []string
-	Lesson      string // the lesson's id
-	Still       string // the stop that the stills show
+	// Moments are what its cues show, as far as that is known without playing. A page that plays
+	// each block by itself sets them before Play.
+	Moments []Moment
+	Lesson  string // the lesson's id
+	Still   string // the stop that the stills show
 
 	contradicts bool // the post still makes a claim that the caption corrects
 

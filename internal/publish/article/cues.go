@@ -22,6 +22,10 @@ type Cue struct {
 	// Choice is the command that sets the control, or empty for the block's own value. That of a
 	// cue with a move is known only once its figure has been checked or opened.
 	Choice string
+	// Moment is an index of the figure's Moments. SharesStill is set if the paragraph right above
+	// shows that moment too, and has its still.
+	Moment      int
+	SharesStill bool
 }
 
 // cueLink is a cue as its author has written it, in a link to #cue=STOP.
@@ -110,15 +114,12 @@ func (d *Document) cueIn(paragraph ast.Node) *Cue {
 	return nil
 }
 
-// holdsCue reports whether a block has a cue, however deep.
-func (d *Document) holdsCue(block ast.Node) bool {
-	return slices.ContainsFunc(d.cues, func(c *cueLink) bool {
-		n := c.paragraph
-		for n != nil && n != block {
-			n = n.Parent()
-		}
-		return n != nil
-	})
+// isInside reports whether a block is a node or has it, however deep.
+func isInside(n, block ast.Node) bool {
+	for n != nil && n != block {
+		n = n.Parent()
+	}
+	return n != nil
 }
 
 func (d *Document) isCue(link ast.Node) bool {
@@ -141,8 +142,6 @@ func (d *Document) findFiguresOfCues() {
 		}
 		switch {
 		case c.Figure >= 0:
-			f := d.Figures[c.Figure]
-			f.CuedChoices = append(f.CuedChoices, c.Choice)
 		case id != "":
 			c.refuse("no figure has the id %.40q", id)
 		default:
@@ -181,42 +180,4 @@ func (d *Document) checkCue(c *cueLink, f *Figure, s *app.Session) {
 	case from > to:
 		c.refuse("%s comes after %s; %s has %s", c.From, c.Stop, figure, listed(stops))
 	}
-}
-
-// startTag opens the element that web/embed/cues.js follows.
-func (c *cueLink) startTag() string {
-	tag := "<span"
-	for _, a := range []struct{ name, value string }{{"highwater-cue", c.Stop}, {"from", c.From},
-		{"choice", c.Choice}, {"figure", c.query().Get("figure")}} {
-		if a.value != "" {
-			tag += fmt.Sprintf(` data-%s="%s"`, a.name, escape(a.value))
-		}
-	}
-	return tag + ">"
-}
-
-// replaceCues puts their elements into the document's tree.
-func (d *Document) replaceCues() error {
-	isPlayed := d.texts != nil
-	for _, c := range d.cues {
-		if c.move != "" && !isPlayed {
-			return fmt.Errorf("%s", d.at(c.line, "cue %.80q: a page that plays its figures "+
-				"later cannot look a move up; name its value with set.NAME=VALUE", c.fragment))
-		}
-		c.becomeSpan(c.startTag())
-	}
-	return nil
-}
-
-// cueEdits is replaceCues for a site generator. With plain images, anchorEdits removes the cues.
-func (d *Document) cueEdits() (edits []edit) {
-	if d.images != "" {
-		return nil
-	}
-	for _, c := range d.cues {
-		for i, tag := range []string{c.startTag(), termEnd} {
-			edits = append(edits, edit{start: c.markup[i].Start, stop: c.markup[i].Stop, text: tag})
-		}
-	}
-	return edits
 }

@@ -60,41 +60,6 @@ func TestACueThatNamesNothingIsAnErrorWithItsLine(t *testing.T) {
 	assert.ErrorContains(t, err, `post.md:1: cue "#cue=sent": there is no figure above it`)
 }
 
-func TestACueBecomesAMarkThatTheScriptFollows(t *testing.T) {
-	const prose = "[](#cue=written&from=sent&move=ship)It is *sent*.\n\n" +
-		"- [It is paid](#cue=sent&figure=orders), too.\n"
-	const first = `<span data-highwater-cue="written" data-from="sent" ` +
-		`data-choice="set state=sent"></span>`
-	const second = `<span data-highwater-cue="sent" data-figure="orders">It is paid</span>, too.`
-	d, err := checked(t, choosable+prose, "")
-	require.NoError(t, err)
-	assert.Contains(t, string(d.Markdown("/")), first+"It is *sent*.\n\n- "+second)
-	html, err := d.HTML(func(*Figure) (string, error) { return "", nil })
-	require.NoError(t, err)
-	assert.Contains(t, html, "<p>"+first+"It is <em>sent</em>.</p>")
-	assert.Contains(t, html, "<li>"+second)
-
-	d, err = checked(t, choosable+prose, "png")
-	require.NoError(t, err)
-	assert.Contains(t, string(d.Markdown("/")), "\nIt is *sent*.\n\n- It is paid, too.")
-}
-
-func TestAPassagePinsItsSceneUpToItsLastCue(t *testing.T) {
-	d, err := checked(t, "## One\n\nTry it.\n\n"+choosable+
-		"[](#cue=sent)Sent.\n\n- [](#cue=written)Written.\n\n"+
-		"Something else.\n\n## Two\n\nNo figure.\n", "")
-	require.NoError(t, err)
-	drawAll(d)
-	d.PinsScenes = true
-	html, err := d.HTML(func(*Figure) (string, error) { return "FIGURE", nil })
-	require.NoError(t, err)
-	assert.Regexp(t, `^<div class="passage"[^>]*><div class="invitation"><h2.*One</h2>\s*`+
-		`<p>Try it.</p>\s*`+
-		`</div><div class="pinned">FIGURE\s*<p>.*Sent.</p>\s*`+
-		`<ul>\s*<li>.*Written.</li>\s*</ul>\s*</div>\s*`+
-		`<p>Something else.</p>\s*</div>\s*<h2.*Two</h2>\s*<p>No figure.</p>\s*$`, html)
-}
-
 func TestAStillCanShowAnotherValueThanTheFigureOpensWith(t *testing.T) {
 	stillOf := func(keys string) (string, error) {
 		d, err := checked(t, strings.Replace(choosable, "id: orders", keys, 1), "")

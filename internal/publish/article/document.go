@@ -43,6 +43,8 @@ type Document struct {
 	Habr bool
 	// PinsScenes makes HTML mark the passages, for a page that keeps their scenes in view.
 	PinsScenes bool
+	// StillsOf gives HTML the markup of a figure's Moments. Without it, cues have no stills.
+	StillsOf func(*Figure) ([]string, error)
 
 	questions, declarations []*Figure // the blocks that have no lesson
 	names                   option    // the rename for all figures
@@ -205,6 +207,7 @@ func parse(d *Document) (*Document, error) {
 		f.contradicts = slices.ContainsFunc(listItems(f.value("corrects")), d.makesClaim)
 	}
 	d.findFiguresOfCues()
+	d.gatherMoments()
 	d.warnOfSkippedBlocks()
 	return d, nil
 }

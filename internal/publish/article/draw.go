@@ -25,8 +25,6 @@ type still struct {
 	name          string // relative to the root of the assets
 	media         string // when a browser chooses it; empty for the last one
 	width, height float32
-	// controlsFrom is where only buttons and strips follow, which a page may cover; 0 if none do.
-	controlsFrom float32
 }
 
 // drawing is the slow part of a figure. Figures may share one, so it is never changed.
@@ -38,6 +36,7 @@ type drawing struct {
 	recording  string            // the element's attribute
 	stepTakes  []string          // the base names of those files that hold steps
 	unrecorded error             // why the figure needs the simulator
+	moments    []drawnMoment     // one for each of the figure's Moments
 
 	image      []byte // instead of all these, for Options.Images
 	format     string
@@ -49,8 +48,8 @@ type drawing struct {
 
 // drawingKey holds everything that a drawing depends on.
 type drawingKey struct {
-	lesson, texts, attributes, lines, theme, images, still string
-	wide, hasLines                                         bool
+	lesson, texts, attributes, lines, theme, images, still, moments string
+	wide, hasLines, ownPage                                         bool
 }
 
 // Cache keeps the drawings of a document for its next version. It serves one Play at a time.
@@ -63,7 +62,8 @@ func (f *Figure) drawingKey(o Options) drawingKey {
 	return drawingKey{lesson: cmp.Or(f.source.published, f.source.builtin.Text), texts: o.Texts,
 		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
 		lines: fmt.Sprintf("%q", f.changingLines(o.Images)), images: o.Images, wide: o.Wide,
-		hasLines: f.hasLines(), still: f.value("still")}
+		ownPage:  o.OwnPage,
+		hasLines: f.hasLines(), still: f.value("still"), moments: fmt.Sprintf("%q", f.Moments)}
 }
 
 func (f *Figure) forcedTheme() string { return strings.TrimPrefix(f.value("theme"), "auto") }
@@ -116,7 +116,11 @@ func (f *Figure) draw(o Options) error {
 		return err
 	}
 	defer o.Sessions.retire(f.source, s)
-	link := f.link + "&lang=" + f.lang + "&theme=" + cmp.Or(f.forcedTheme(), "light")
+	f.files = map[string][]byte{}
+	if err := f.drawMoments(s, o); err != nil {
+		return err
+	}
+	link := f.drawnLink()
 	if o.Images != "" && !f.machine {
 		link = f.withoutMoves(link)
 	}
@@ -125,7 +129,6 @@ func (f *Figure) draw(o Options) error {
 	}
 	for !s.History().Lesson.ClockRuns && s.Study(1) { // the thresholds of its slider
 	}
-	f.files = map[string][]byte{}
 	if o.Images == "" {
 		if err := f.showStill(s); err != nil {
 			return err
@@ -144,18 +147,31 @@ func (f *Figure) draw(o Options) error {
 	return f.record(s, link+f.paceKey(), o)
 }
 
+// drawnLink opens the figure in its language and its first theme.
+func (f *Figure) drawnLink() string {
+	return f.link + "&lang=" + f.lang + "&theme=" + cmp.Or(f.forcedTheme(), "light")
+}
+
+// themes are in the order of a <picture>. The last stands for a forced theme too.
+func (f *Figure) themes() []string {
+	if f.forcedTheme() != "" {
+		return []string{"light"}
+	}
+	return []string{"dark", "light"}
+}
+
 var showKey = regexp.MustCompile(`&show=[^&]*`)
 
-// withoutMoves hides the moves in a figure's link, even if its block shows them.
-func (f *Figure) withoutMoves(link string) string {
-	const moves = "moves"
+// withoutMoves hides the moves and any other parts in a figure's link, even if its block shows them.
+func (f *Figure) withoutMoves(link string, others ...string) string {
+	parts := append([]string{"moves"}, others...)
 	link = showKey.ReplaceAllString(hideKey.ReplaceAllString(link, ""), "")
 	shown := slices.DeleteFunc(listItems(f.published("show")),
-		func(part string) bool { return part == moves })
+		func(part string) bool { return slices.Contains(parts, part) })
 	if len(shown) > 0 {
 		link += linkPart{key: "show", value: strings.Join(shown, ",")}.String()
 	}
-	hidden := strings.TrimPrefix(f.published("hide")+","+moves, ",")
+	hidden := strings.TrimPrefix(f.published("hide")+","+strings.Join(parts, ","), ",")
 	return link + linkPart{key: "hide", value: hidden}.String()
 }
 
@@ -165,12 +181,8 @@ func (f *Figure) drawStills(s *app.Session, o Options) error {
 			return err
 		}
 	}
-	themes := []string{"dark", "light"}
-	if f.forcedTheme() != "" {
-		themes = themes[1:]
-	}
 	for _, layout := range f.layouts(o) {
-		for _, theme := range themes {
+		for _, theme := range f.themes() {
 			drawn, err := f.drawStill(s, layout.width, theme, o.LightStills)
 			if err != nil {
 				return err
@@ -196,8 +208,7 @@ func (f *Figure) drawStill(s *app.Session, width float32, theme string, light bo
 	}
 	name := hashedName("figures", f.Lesson, ".svg", out.Bytes())
 	f.files[name] = out.Bytes()
-	return still{name: name, width: o.Width, height: o.Height,
-		controlsFrom: s.FigureReport().ControlsFrom}, nil
+	return still{name: name, width: o.Width, height: o.Height}, nil
 }
 
 func figureHeight(s *app.Session, width float32) float32 {

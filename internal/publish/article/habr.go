@@ -79,11 +79,11 @@ func habrAnchors(heading ast.Node) (text string) {
 	return text
 }
 
-// sizedImage states the width for which an image is laid out. It has twice as many pixels, and at
+// sized states the width for which an image is laid out. It has twice as many pixels, and at
 // that size would be taller than a laptop's window.
-func (f *Figure) sizedImage(root, address string) string {
+func (i plainImage) sized(address string) string {
 	image := fmt.Sprintf(`<img src="%s" alt="%s" width="%.0f">`,
-		escapeAttribute(root+f.imageName()), escapeAttribute(f.Alt), f.imageWidth)
+		escapeAttribute(i.source), escapeAttribute(i.alt), i.width)
 	if address == "" {
 		return image
 	}

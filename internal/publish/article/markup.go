@@ -64,7 +64,7 @@ func (d *Document) Markdown(root string) []byte {
 			}
 		}
 	}
-	edits = append(edits, d.cueEdits()...)
+	edits = append(edits, d.cueEdits(root)...)
 	slices.SortStableFunc(edits, func(a, b edit) int { return a.start - b.start })
 	var out []byte
 	copied := 0
@@ -120,18 +120,32 @@ func (d *Document) replaceBlock(f *Figure, paragraphs []string) edit {
 		stop: d.lineStarts[f.last-1] + len(bytes.TrimRight(last, "\r\n")), text: text}
 }
 
-// plainImage returns the image, its line unless that is drawn in it, and the caption.
-func (d *Document) plainImage(f *Figure, root string) []string {
-	image := fmt.Sprintf("![%s](%s)", escapeAlt(f.Alt), root+f.imageName())
+// plainImage is a picture for a page without scripts. Its width is in points.
+type plainImage struct {
+	source, alt string
+	width       float32
+}
+
+// imageMarkup leads to the figure on a site, if one can open it.
+func (d *Document) imageMarkup(f *Figure, image plainImage) string {
 	address := ""
 	if d.Site != "" && !f.needsItsFile() {
 		address = f.lessonAddress(d.Site, d.wayBack())
-		image = fmt.Sprintf("[%s](%s)", image, address)
 	}
 	if d.Habr {
-		image = f.sizedImage(root, address)
+		return image.sized(address)
 	}
-	paragraphs, line := []string{image}, ""
+	markup := fmt.Sprintf("![%s](%s)", escapeAlt(image.alt), image.source)
+	if address == "" {
+		return markup
+	}
+	return fmt.Sprintf("[%s](%s)", markup, address)
+}
+
+// plainImage returns the image, its line unless that is drawn in it, and the caption.
+func (d *Document) plainImage(f *Figure, root string) []string {
+	image := plainImage{source: root + f.imageName(), alt: f.Alt, width: f.imageWidth}
+	paragraphs, line := []string{d.imageMarkup(f, image)}, ""
 	if f.hasLines() && !f.drawsLines {
 		line = f.stillLine
 	}
@@ -217,14 +231,13 @@ func (f *Figure) Element(root string) string { return f.HostedElement(root, "") 
 
 // HostedElement is Element for a page whose lessons and simulator are on another site.
 func (f *Figure) HostedElement(root, site string) string {
-	return f.figure(page{root: root, site: site, pins: true})
+	return f.figure(page{root: root, site: site})
 }
 
 // page is what a figure's markup depends on.
 type page struct {
 	root, site string
 	jsx        bool
-	pins       bool // the page may keep the picture in view without its controls
 	first      bool // the figure brings the style sheet and the script
 }
 
@@ -240,17 +253,40 @@ func (p page) styleSheet() string {
 	return `<link rel="stylesheet" href="` + escapeAttribute(p.root) + `figure.css"` + p.voidEnd()
 }
 
+// attributeMarkup is empty for an empty value, and otherwise begins with a space.
+func attributeMarkup(name, value string) string {
+	if value == "" {
+		return ""
+	}
+	return fmt.Sprintf(` %s="%s"`, name, escapeAttribute(value))
+}
+
+// sources is the content of a <picture>.
+func (p page) sources(stills []still, alt string) (markup string) {
+	srcset := "srcset"
+	if p.jsx {
+		srcset = "srcSet"
+	}
+	for _, s := range stills {
+		if s.media != "" {
+			markup += "<source" + attributeMarkup("media", s.media) +
+				attributeMarkup(srcset, p.root+s.name)
+		} else {
+			markup += `<img loading="lazy"` + attributeMarkup("src", p.root+s.name) +
+				attributeMarkup("alt", alt)
+		}
+		markup += fmt.Sprintf(` width="%.0f" height="%.0f"%s`, s.width, s.height, p.voidEnd())
+	}
+	return markup
+}
+
 // figure is one line of HTML. It has no inline style or script, which a page's policy may forbid.
 func (f *Figure) figure(p page) string {
 	var b strings.Builder
-	attribute := func(name, value string) {
-		if value != "" {
-			fmt.Fprintf(&b, ` %s="%s"`, name, escapeAttribute(value))
-		}
-	}
-	root, class, srcset := p.root, "class", "srcset"
+	attribute := func(name, value string) { b.WriteString(attributeMarkup(name, value)) }
+	root, class := p.root, "class"
 	if p.jsx {
-		class, srcset = "className", "srcSet"
+		class = "className"
 	}
 	fmt.Fprintf(&b, `<figure %s="highwater">`, class)
 	if p.first {
@@ -287,23 +323,7 @@ func (f *Figure) figure(p page) string {
 			attribute("line-"+stop, f.value(key))
 		}
 	}
-	b.WriteString("><picture>")
-	for _, s := range f.stills {
-		if s.media != "" {
-			b.WriteString("<source")
-			attribute("media", s.media)
-			attribute(srcset, root+s.name)
-		} else {
-			b.WriteString(`<img loading="lazy"`)
-			attribute("src", root+s.name)
-			attribute("alt", f.Alt)
-		}
-		if p.pins && s.controlsFrom > 0 {
-			fmt.Fprintf(&b, ` data-controls-from="%.0f"`, s.controlsFrom)
-		}
-		fmt.Fprintf(&b, ` width="%.0f" height="%.0f"%s`, s.width, s.height, p.voidEnd())
-	}
-	b.WriteString("</picture>")
+	b.WriteString("><picture>" + p.sources(f.stills, f.Alt) + "</picture>")
 	if f.hasLines() && f.stillLine != "" {
 		b.WriteString("<noscript>" + escape(f.stillLine) + "</noscript>")
 	}

@@ -5,7 +5,6 @@ package article
 import (
 	"io/fs"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -13,33 +12,32 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/internal/publish/picture"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )
 
-func TestAPhoneCanPinEveryCuedSceneOfTheBook(t *testing.T) {
-	// Above ten lines of text, a phone of 390×750 has 456 points, and web/js/pinning.js shrinks a
-	// picture by at most a fifth. That allows 570, of which a little is kept in reserve.
-	const width, toldMost = 360, 560
-	measured := map[string]int{}
+func TestEveryStillOfTheBookFitsAPhonesScreen(t *testing.T) {
+	const heightMost = 664 // what Safari leaves of an iPhone's screen
+	stills := map[string]int{}
 	forEachChapter(t, func(d *Document, o Options) {
-		for i := range d.Figures {
-			if !slices.ContainsFunc(d.cues, func(c *cueLink) bool { return c.Figure == i }) {
+		for i, f := range d.Figures {
+			if f.Moments == nil {
 				continue
 			}
 			live, err := d.Open(i, o)
 			require.NoError(t, err)
-			live.Session.Frame(width, live.Session.FigureHeight(width))
-			report := live.Session.FigureReport()
-			name := live.Scene + " in " + o.Lang
-			assert.Positive(t, report.ControlsFrom, name)
-			assert.LessOrEqual(t, report.ControlsFrom, float32(toldMost), name)
-			measured[report.Lang]++
+			for _, m := range f.Moments {
+				require.NoError(t, f.openMoment(live.Session, m))
+				assert.LessOrEqual(t, picture.Illustrate(live.Session, narrowWidth).Height,
+					float32(heightMost), "%s at %s in %s", live.Scene, m.Stop, o.Lang)
+				stills[o.Lang]++
+			}
 		}
 	})
-	assert.Positive(t, measured["ru"])
-	assert.Equal(t, measured["en"], measured["ru"])
+	assert.Positive(t, stills["ru"])
+	assert.Equal(t, stills["en"], stills["ru"])
 }
 
 func TestEveryStepOfTheBookHasTheUsualType(t *testing.T) {

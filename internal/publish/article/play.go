@@ -39,6 +39,8 @@ type Options struct {
 	TrustsTerms bool
 	// LightStills is for a page on which the recordings at once replace the stills.
 	LightStills bool
+	// OwnPage is for a page in Highwater's own colours, which the stills of cues then take.
+	OwnPage bool
 	// RoomyGames is for a page that lets machines and levels leave its column.
 	RoomyGames bool
 	// NoRecordings leaves the figures' motion to the simulator.
@@ -107,6 +109,7 @@ func (d *Document) Check(o Options) error {
 	if err := group.Wait(); err != nil {
 		return err
 	}
+	d.gatherMoments()
 	if o.Lang == "" {
 		d.warnOfLanguage()
 	}
@@ -123,6 +126,11 @@ func (d *Document) Files() map[string][]byte {
 		}
 		if f.image != nil {
 			files[f.imageName()] = f.image
+		}
+		for i, m := range f.moments {
+			if m.image != nil {
+				files[f.momentImageName(i)] = m.image
+			}
 		}
 	}
 	return files

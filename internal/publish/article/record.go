@@ -59,6 +59,9 @@ func (f *Figure) record(s *app.Session, link string, o Options) error {
 		}
 		takes = append(takes, fmt.Sprintf("%s %.0fw", name, width))
 	}
+	if err := f.recordClips(s, recording.Options{Store: store, Colours: colours}); err != nil {
+		return err
+	}
 	maps.Copy(f.files, scripts)
 	f.recording = strings.Join(takes, ", ")
 	return nil

@@ -78,18 +78,18 @@ func (d *Document) replaceTerms() {
 		if !l.isTerm() {
 			continue
 		}
-		l.becomeSpan(d.termStart(l))
+		l.unwrap(d.termStart(l), termEnd)
 	}
 }
 
-// becomeSpan replaces the link in the document's tree, and keeps its words.
-func (l stopLink) becomeSpan(startTag string) {
+// unwrap replaces the link in the document's tree with its words between two tags.
+func (l stopLink) unwrap(startTag, endTag string) {
 	parent := l.node.Parent()
 	parent.InsertBefore(parent, l.node, rawHTML(startTag))
 	for l.node.HasChildren() {
 		parent.InsertBefore(parent, l.node, l.node.FirstChild())
 	}
-	parent.ReplaceChild(parent, l.node, rawHTML(termEnd))
+	parent.ReplaceChild(parent, l.node, rawHTML(endTag))
 }
 
 // figureOf returns the figure that a term points into, or nil: the one that it names, or else the

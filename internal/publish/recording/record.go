@@ -50,6 +50,8 @@ type recorder struct {
 	last    draw.Frame         // a picture often stands still while its line is read
 	frames  int                // of all takes
 	takes   int                // that have begun
+	// drawFrame, if set, replaces the session's own frame.
+	drawFrame func() *draw.Frame
 }
 
 // Record plays the bare figure that a session has open, once for each value of its control. It
@@ -150,7 +152,12 @@ func (r *recorder) keepStops(t *Take) error {
 	return nil
 }
 
-func (r *recorder) frame() *draw.Frame { return r.session.Frame(r.Width, r.Height) }
+func (r *recorder) frame() *draw.Frame {
+	if r.drawFrame != nil {
+		return r.drawFrame()
+	}
+	return r.session.Frame(r.Width, r.Height)
+}
 
 func newTake(report bare.Report) *Take {
 	return &Take{Version: Version, Rate: FrameRate, Lesson: report.Lesson, Pages: usualPages(),

@@ -15,7 +15,6 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	"highwater/internal/publish/article"
-	"highwater/viz/i18n"
 	"highwater/viz/soft"
 	"highwater/web"
 )
@@ -27,9 +26,8 @@ type postPage struct {
 	Generator string
 	// Root is the address of the assets, and StyleSheet a path in them.
 	Root, StyleSheet string
-	// Script keeps the scenes in view. It is a path too, or empty for a post without cues. Unpin
-	// names the button that lets them go.
-	Script, Unpin string
+	// Script keeps the scenes in view. It is a path too, or empty for a post without cues.
+	Script string
 	// Preview is absolute, as other sites need it, or empty.
 	Preview    string
 	HasFigures bool
@@ -59,12 +57,13 @@ func (s site) addPage(doc *article.Document, o ArticleOutput, root string) ([]by
 			"whole address of the assets, such as https://example.org/post/highwater/")
 	}
 	doc.PinsScenes = slices.ContainsFunc(doc.Figures,
-		func(f *article.Figure) bool { return len(f.CuedChoices) > 0 })
+		func(f *article.Figure) bool { return len(f.Moments) > 0 })
 	if doc.PinsScenes {
-		if err := s.addPinning(&p, o.Figures.Texts); err != nil {
+		if err := s.addPinning(&p); err != nil {
 			return nil, err
 		}
 	}
+	doc.StillsOf = func(f *article.Figure) ([]string, error) { return f.MomentStills(root), nil }
 	body, err := doc.HTML(func(f *article.Figure) (string, error) {
 		return `<div class="scene">` + f.HostedElement(root, doc.Site) + "</div>", nil
 	})
@@ -111,11 +110,7 @@ func (s site) addPageStyles() (string, error) {
 }
 
 // addPinning adds the script with which a chapter keeps its scenes in view.
-func (s site) addPinning(p *postPage, allTexts string) error {
-	words, err := i18n.Parse(allTexts)
-	if err != nil {
-		return err
-	}
+func (s site) addPinning(p *postPage) error {
 	r, files := fileReader{FS: web.Scripts}, webFiles{}
 	files.add("js", texts(r.glob("js/*.js")))
 	if r.err != nil {
@@ -123,7 +118,6 @@ func (s site) addPinning(p *postPage, allTexts string) error {
 	}
 	script, err := files.join("js/post-page.js", nil, api.CharsetASCII)
 	p.Script = path.Join(assetDir, s.asset("post-page.js", script))
-	p.Unpin = words.Say(i18n.Lang(p.Lang), "route.unpin")
 	return err
 }
 

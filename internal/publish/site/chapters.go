@@ -128,9 +128,14 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 	if err := doc.FillEnding(func() (string, error) { return s.addEnding(t, p) }); err != nil {
 		return err
 	}
+	fileOf := func(f *article.Figure) string {
+		return fmt.Sprintf("%sfigure-%d.html", p.Chapter.Href, slices.Index(doc.Figures, f)+1)
+	}
+	doc.StillsOf = func(f *article.Figure) ([]string, error) {
+		return s.addCueStillsOrPlaces(p.sheet, f, fileOf(f))
+	}
 	body, err := doc.HTML(func(f *article.Figure) (string, error) {
-		return s.addSceneOrPlace(t, p.sheet, chapterBlock(p.Lang, f),
-			fmt.Sprintf("%sfigure-%d.html", p.Chapter.Href, slices.Index(doc.Figures, f)+1))
+		return s.addSceneOrPlace(t, p.sheet, chapterBlock(p.Lang, f), fileOf(f))
 	})
 	if err != nil {
 		return err
@@ -142,36 +147,6 @@ func (s site) addChapter(t *template.Template, p chapterPage) error {
 	}
 	p.Body = template.HTML(anchorLessonLinks(colourCustomers(body))) // no raw HTML of the source
 	return s.render(t, p, p.Chapter.Href+"index.html")
-}
-
-// addSceneOrPlace returns the markup of a figure. The server sends a placeholder at once instead,
-// and records the figure when web/js/awaited.js asks for the file beside the page.
-func (s site) addSceneOrPlace(t *template.Template, base sheet, block blockKey,
-	file string) (string, error) {
-	if !base.schedule.onRequest {
-		return s.addScene(t, base, block)
-	}
-	build := func(s site) error {
-		markup, err := s.addScene(t, base, block)
-		s.page(file, []byte(colourCustomers(markup)))
-		return err
-	}
-	if err := base.schedule.add(s, build, file); err != nil {
-		return "", err
-	}
-	return execute(t, "awaited", map[string]any{"Page": base, "Name": path.Base(file)})
-}
-
-func (s site) addScene(t *template.Template, base sheet, block blockKey) (string, error) {
-	f, err := s.addFigure(base, block)
-	if err != nil {
-		return "", err
-	}
-	figure, err := base.figureWithSource(t, f, block.source)
-	if err != nil {
-		return "", err
-	}
-	return execute(t, "scene", map[string]any{"Scene": f.Scene(), "Figure": template.HTML(figure)})
 }
 
 // withDefinitions gives each link to the glossary its definition, which web/js/chapter.js shows.

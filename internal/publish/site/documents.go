@@ -80,6 +80,7 @@ func (s site) addDocuments(t *template.Template, base sheet) error {
 func (s site) addDocument(t *template.Template, p documentPage, doc *article.Document,
 	target string) error {
 	p.Up = strings.Repeat("../", strings.Count(target, "/"))
+	doc.StillsOf = func(f *article.Figure) ([]string, error) { return f.MomentStills(p.Up), nil }
 	body, err := doc.HTML(func(f *article.Figure) (string, error) {
 		return p.figureWithSource(t, f, doc.Alone(f))
 	})

@@ -15,10 +15,10 @@ type blockKey struct {
 	lang, source string
 	// isGame marks a chapter's machine or level, which is drawn wider than in a post.
 	isGame bool
-	// hasSteps marks a scene whose steps are recorded: with its own value, and with those in cued,
-	// which has a line for each command.
+	// hasSteps marks a scene whose steps are recorded: with its own value, and with those of its cues.
 	hasSteps bool
-	cued     string
+	// moments spells out what its cues show.
+	moments string
 	// isPlanned marks a figure of a plan, which the page for authors shows.
 	isPlanned bool
 }
@@ -33,11 +33,9 @@ func hookBlock(lang string) blockKey {
 }
 
 func chapterBlock(lang string, f *article.Figure) blockKey {
-	key := blockKey{lang: lang, source: f.Source, isGame: f.Scene() == ""}
-	if isMainScene := !key.isGame && f.Aside == ""; isMainScene {
-		key.hasSteps, key.cued = true, strings.Join(f.CuedChoices, "\n")
-	}
-	return key
+	isGame := f.Scene() == ""
+	return blockKey{lang: lang, source: f.Source, isGame: isGame,
+		hasSteps: !isGame && f.Aside == "", moments: fmt.Sprintf("%q", f.Moments)}
 }
 
 // hookSource stands for the block of the front page, which is written when it is first needed.
@@ -48,9 +46,9 @@ const hookSource = "hook"
 func planFigures(src sources) (map[blockKey]func() (*article.Document, error), error) {
 	planned := map[blockKey]func() (*article.Document, error){}
 	sessions := &article.Sessions{}
-	plan := func(name string, key blockKey) {
+	plan := func(name string, key blockKey, moments ...article.Moment) {
 		planned[key] = sync.OnceValues(func() (*article.Document, error) {
-			return playBlock(src, sessions, name, key)
+			return playBlock(src, sessions, name, key, moments)
 		})
 	}
 	for _, lang := range languages {
@@ -68,7 +66,8 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 			}
 			for i, f := range doc.Figures {
 				if src.hasStills(lang) {
-					plan(fmt.Sprintf("%s, figure %d", doc.Name, i+1), chapterBlock(lang, f))
+					plan(fmt.Sprintf("%s, figure %d", doc.Name, i+1), chapterBlock(lang, f),
+						f.Moments...)
 				}
 			}
 		}
@@ -89,13 +88,16 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 }
 
 func playBlock(src sources, sessions *article.Sessions, name string,
-	key blockKey) (doc *article.Document, err error) {
+	key blockKey, moments []article.Moment) (doc *article.Document, err error) {
 	isHook := key.source == hookSource
 	o := article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang, NoWarnings: true,
-		LightStills: !isHook, RoomyGames: key.isGame, Sessions: sessions,
+		LightStills: !isHook, OwnPage: true, RoomyGames: key.isGame, Sessions: sessions,
 		NoRecordings: src.Lean && key.isPlanned}
 	if key.hasSteps {
-		o.StepsWith = append(strings.Split(key.cued, "\n"), "")
+		o.StepsWith = []string{""}
+		for _, m := range moments {
+			o.StepsWith = append(o.StepsWith, m.Choice)
+		}
 	}
 	if isHook {
 		key.source = article.HookBlock()
@@ -104,6 +106,7 @@ func playBlock(src sources, sessions *article.Sessions, name string,
 	if err != nil {
 		return nil, err
 	}
+	doc.Figures[0].Moments = moments
 	return doc, doc.Play(o)
 }
 

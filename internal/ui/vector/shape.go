@@ -51,6 +51,9 @@ func Round(points float32) Tenths {
 	return tenths
 }
 
+// Points is the inverse of Round.
+func (t Tenths) Points() float32 { return float32(t) / 10 }
+
 // Append writes the length in points.
 func (t Tenths) Append(out []byte) []byte {
 	if t < 0 {

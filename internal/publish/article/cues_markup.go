@@ -1,0 +1,176 @@
+package article
+
+import (
+	"bytes"
+	"fmt"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+)
+
+// A cue becomes an element at the end of its paragraph, which web/embed/cues.js follows. Its still
+// is inside that element, so that the paragraph's neighbours stay what the author has written.
+
+// element holds a still. A cue that shares one is marked too, and stays empty.
+func (c *cueLink) element(still string) string {
+	tag := "<span"
+	for _, a := range []struct{ name, value string }{{"highwater-cue", c.Stop}, {"from", c.From},
+		{"choice", c.Choice}, {"figure", c.query().Get("figure")}} {
+		if a.value != "" {
+			tag += fmt.Sprintf(` data-%s="%s"`, a.name, escape(a.value))
+		}
+	}
+	switch {
+	case still == "":
+		return tag + "></span>"
+	case c.SharesStill:
+		return tag + ` data-highwater-still="shared"></span>`
+	}
+	return tag + ` data-highwater-still="own">` + still + "</span>"
+}
+
+// MomentStills returns the markup of each of the figure's Moments, for Document.StillsOf.
+func (f *Figure) MomentStills(root string) (list []string) {
+	for i := range f.moments {
+		list = append(list, f.momentStill(i, page{root: root}))
+	}
+	return list
+}
+
+func (f *Figure) momentStill(index int, p page) (markup string) {
+	m, line := f.moments[index], f.lineOfMoment(index)
+	if m.value != "" {
+		markup = "<b>" + escape(m.value) + "</b>"
+	}
+	clip := ""
+	if m.clip != "" {
+		clip = attributeMarkup("data-clip", p.root+m.clip)
+	}
+	return markup + "<picture" + clip + ">" + p.sources(m.stills, momentAlt(m.value, line)) +
+		"</picture><small>" + escape(line) + "</small>"
+}
+
+// lineOfMoment prefers a fixed line of the author, which no drawing holds.
+func (f *Figure) lineOfMoment(index int) string {
+	key := linePrefix + f.Moments[index].Stop
+	if f.value(key) != "" && f.isFixed(key) {
+		return f.value(key)
+	}
+	return f.moments[index].line
+}
+
+func momentAlt(value, line string) string {
+	if value == "" {
+		return line
+	}
+	return value + ". " + line
+}
+
+// momentImageName sorts right after the name of the figure's own image.
+func (f *Figure) momentImageName(index int) string {
+	return fmt.Sprintf("%02d-%s_%02d.png", f.number, fileName(f.Lesson), index+1)
+}
+
+// replaceCues puts their elements into the document's tree.
+func (d *Document) replaceCues() error {
+	isPlayed := d.texts != nil
+	for _, c := range d.cues {
+		if c.move != "" && !isPlayed {
+			return fmt.Errorf("%s", d.at(c.line, "cue %.80q: a page that plays its figures "+
+				"later cannot look a move up; name its value with set.NAME=VALUE", c.fragment))
+		}
+		still, err := d.stillInPage(c)
+		if err != nil {
+			return err
+		}
+		c.unwrap("", "")
+		c.paragraph.AppendChild(c.paragraph, rawHTML(c.element(still)))
+	}
+	return nil
+}
+
+// stillInPage is empty if the page has none, or the figure has mistakes.
+func (d *Document) stillInPage(c *cueLink) (string, error) {
+	if d.StillsOf == nil || c.Figure < 0 {
+		return "", nil
+	}
+	stills, err := d.StillsOf(d.Figures[c.Figure])
+	if err != nil || c.Moment >= len(stills) {
+		return "", err
+	}
+	return stills[c.Moment], nil
+}
+
+// cueEdits is replaceCues for a site generator. With plain images, anchorEdits removes the links,
+// and each still is a paragraph of its own.
+func (d *Document) cueEdits(root string) (edits []edit) {
+	for _, c := range d.cues {
+		f, end := d.Figures[c.Figure], d.endOfParagraph(c.paragraph)
+		isDrawn := c.Moment < len(f.moments)
+		if d.images != "" {
+			if isDrawn && !c.SharesStill {
+				text := d.paragraphsAfter(c.paragraph, d.plainMoment(f, c.Moment, root))
+				edits = append(edits, edit{start: end, stop: end, text: text})
+			}
+			continue
+		}
+		still := ""
+		if isDrawn {
+			still = f.momentStill(c.Moment, page{root: root, jsx: d.MDX})
+		}
+		for _, part := range c.markup {
+			edits = append(edits, edit{start: part.Start, stop: part.Stop})
+		}
+		edits = append(edits, edit{start: end, stop: end, text: c.element(still)})
+	}
+	return edits
+}
+
+// plainMoment returns the image, and its value and line under it.
+func (d *Document) plainMoment(f *Figure, index int, root string) []string {
+	m := f.moments[index]
+	image := plainImage{source: root + f.momentImageName(index), width: m.width,
+		alt: momentAlt(m.value, m.line)}
+	words := "*" + escape(m.line) + "*"
+	if m.value != "" {
+		words = "**" + escape(m.value) + ".** " + words
+	}
+	return []string{d.imageMarkup(f, image), words}
+}
+
+// endOfParagraph is the offset after its last word.
+func (d *Document) endOfParagraph(paragraph ast.Node) int {
+	lines := paragraph.Lines()
+	last := lines.At(lines.Len() - 1)
+	return last.Start + len(bytes.TrimRight(d.body[last.Start:last.Stop], " \t\r\n"))
+}
+
+// paragraphsAfter is the text that adds some at the end of a paragraph, in its quotes and lists.
+func (d *Document) paragraphsAfter(paragraph ast.Node, added []string) string {
+	start := paragraph.Lines().At(0).Start
+	first := d.lineAt(start)
+	marks := strings.TrimPrefix(string(d.source[d.lineStarts[first-1]:start]), byteOrderMark)
+	indent := strings.Map(func(r rune) rune {
+		if r == '>' || r == '\t' {
+			return r
+		}
+		return ' ' // a list's bullet or number
+	}, marks)
+	newline := d.lineEnding()
+	gap := newline + strings.TrimRight(indent, " \t") + newline + indent
+	text := gap + strings.Join(added, gap)
+	next := d.lineAt(d.endOfParagraph(paragraph)) + 1
+	if !isBlank(d.line(next)) && !precedesListItem(paragraph) {
+		text += newline + strings.TrimRight(indent, " \t")
+	}
+	return text
+}
+
+// lineEnding is that of the document's first line.
+func (d *Document) lineEnding() string {
+	first := d.line(1)
+	if ending := first[len(bytes.TrimRight(first, "\r\n")):]; len(ending) > 0 {
+		return string(ending)
+	}
+	return "\n"
+}

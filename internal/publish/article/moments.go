@@ -1,0 +1,81 @@
+package article
+
+import (
+	"slices"
+
+	"highwater/viz/app"
+)
+
+// Moment is what a cue shows, or several cues in a row. Where the figure does not stay in view, a
+// still of it stands under the first of their paragraphs. Its stops and its value are the figure's.
+type Moment struct {
+	// Stop and Choice are those of the cues.
+	Stop, Choice string
+	// From is where the motion into it begins. If it is empty, that is where the moment before
+	// has ended, or else the stop before.
+	From string
+	// Terms name the objects that the paragraphs speak of.
+	Terms []string
+}
+
+// gatherMoments lists those of each figure that has cues. Playing a figure completes its cues and
+// its terms, so this is done again afterwards.
+func (d *Document) gatherMoments() {
+	lists := map[*Figure][]Moment{}
+	var before *cueLink
+	for _, c := range d.cues {
+		if c.Figure < 0 {
+			continue
+		}
+		f := d.Figures[c.Figure]
+		c.SharesStill = c.repeats(before)
+		if !c.SharesStill {
+			lists[f] = append(lists[f], Moment{Stop: c.Stop, Choice: c.Choice, From: c.From})
+		}
+		c.Moment = len(lists[f]) - 1
+		m := &lists[f][c.Moment]
+		m.Terms = append(m.Terms, d.termsBeside(c, f)...)
+		before = c
+	}
+	for f, list := range lists {
+		f.Moments = list
+	}
+}
+
+// repeats reports whether the cue of the paragraph right above shows the same.
+func (c *cueLink) repeats(before *cueLink) bool {
+	if before == nil || c.paragraph.PreviousSibling() != before.paragraph {
+		return false
+	}
+	return c.Figure == before.Figure && c.Stop == before.Stop && c.Choice == before.Choice
+}
+
+// termsBeside names the objects of a figure to which a cue's paragraph points.
+func (d *Document) termsBeside(c *cueLink, f *Figure) (names []string) {
+	for _, l := range d.links {
+		if l.isTerm() && isInside(l.node, c.paragraph) && d.figureOf(l) == f {
+			names = append(names, f.object(l.query().Get("object")).Name)
+		}
+	}
+	return names
+}
+
+// startOfMoment is the stop at which the motion into one of the figure's moments begins. It is the
+// moment's own stop if nothing moves. The session is at that moment.
+func (f *Figure) startOfMoment(index int, s *app.Session) string {
+	m, stops := f.Moments[index], s.FigureReport().StopIDs()
+	if m.From != "" {
+		return m.From
+	}
+	earlier := stops[:max(slices.Index(stops, m.Stop), 0)]
+	if len(earlier) == 0 {
+		return m.Stop
+	}
+	if index > 0 {
+		last := f.Moments[index-1]
+		if last.Choice == m.Choice && slices.Contains(earlier, last.Stop) {
+			return last.Stop
+		}
+	}
+	return earlier[len(earlier)-1]
+}
