@@ -27,18 +27,20 @@ const pathOf = (url) => url.slice(root.length).replace(/(index\.html)?([?#].*)?$
 const ownPath = /^((a|en|ru|figures)\/.*|embed\.js|figure(\.css|-fonts\.js)|)$/;
 const isHashed = (path) => /^(a|figures)\//.test(path);
 const simulatorFrame = "picture.html";
+/** It is kept only with the stills that it lists, which tells the next build to keep its own. */
+const chapterList = "offline-files.json";
 
 /** So many files are fetched at once, which leaves room for the scene that the reader comes to. */
 const lanes = 3;
 
 /**
  * Keeps what a page has loaded, and all of a chapter; see web/js/keep-page.js.
- * @param {{keep: string[], chapter?: string}} request
+ * @param {{keep: string[], chapter?: string, stills?: boolean}} request
  */
-async function keepRead({ keep: urls, chapter = "" }) {
+async function keepRead({ keep: urls, chapter = "", stills = false }) {
   const paths = urls.filter((url) => url.startsWith(root)).map(pathOf).filter((path) => ownPath.test(path));
   await Promise.allSettled(paths.map(keep));
-  if (site.chapters.includes(pathOf(chapter))) await keepChapter(pathOf(chapter), true);
+  if (site.chapters.includes(pathOf(chapter))) await keepChapter(pathOf(chapter), { withSimulator: true, withStills: stills });
 }
 
 /** @param {string} path */
@@ -59,10 +61,10 @@ function keepAll(paths) {
 /**
  * Keeps the files that internal/publish/site/chapter_files.go lists. A page is stored after them.
  * @param {string} path
- * @param {boolean} withSimulator
+ * @param {{withSimulator: boolean, withStills: boolean}} parts a wide screen shows no stills of cues
  */
-async function keepChapter(path, withSimulator) {
-  const list = await (await downloadLatest(`${path}offline-files.json`)).json();
+async function keepChapter(path, { withSimulator, withStills }) {
+  const list = await (await downloadLatest(path + chapterList)).json();
   const program = withSimulator && await programOf(list);
   if (program) {
     await keepAll([program, ...list.simulator]);
@@ -70,7 +72,7 @@ async function keepChapter(path, withSimulator) {
     // This is all that "Step by step" needs besides, so it does not wait for the figures.
     await keep(copyOf(site.downloads.lessons, program.endsWith(".gz")));
   }
-  await keepAll(list.page);
+  await keepAll([...list.page, ...withStills ? [...list.stills, path + chapterList] : []]);
   await keep(path);
 }
 
@@ -92,7 +94,8 @@ async function carryChapters() {
   for (const cacheName of await oldBuilds()) {
     const had = async (path) => !!await caches.match(root + path, { cacheName });
     for (const path of site.chapters) {
-      if (await had(path)) await keepChapter(path, await had(simulatorFrame));
+      if (!await had(path)) continue;
+      await keepChapter(path, { withSimulator: await had(simulatorFrame), withStills: await had(path + chapterList) });
     }
   }
 }

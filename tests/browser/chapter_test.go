@@ -166,8 +166,8 @@ func TestATurnedPhoneKeepsItsParagraphOrItsGame(t *testing.T) {
 	const shareInView = `(({ top, bottom, height }) =>
 		(Math.min(bottom, innerHeight) - Math.max(top, 0)) / Math.min(height, innerHeight)
 	)(kept.getBoundingClientRect())`
-	for _, selector := range []string{"[machine]", ".passage:nth-of-type(4) h2 + p",
-		".passage:nth-of-type(3) .pinned > p:last-child"} {
+	for _, selector := range []string{"[machine]", ".passage:nth-of-type(4) .invitation p",
+		".passage:nth-of-type(3) .moment p:not(:has(img))"} {
 		p.do(fmt.Sprintf(`window.kept = document.querySelector(%q);
 			scrollBy({ top: kept.getBoundingClientRect().top - 300, behavior: "instant" })`,
 			selector))

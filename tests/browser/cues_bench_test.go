@@ -37,7 +37,7 @@ const timeScrolling = `{
 // figure moves.
 func BenchmarkScrolling(b *testing.B) {
 	eachSite(b, func(b *testing.B, site string) {
-		for _, s := range []setup{laptop(), phone()} {
+		for _, s := range []setup{laptop(), {w: 1440, h: 850}} {
 			b.Run(fmt.Sprint(s.w), func(b *testing.B) {
 				s.pixels, s.before = true, savingData
 				p := newTab(b, s)

@@ -24,20 +24,18 @@ const holdDwelling = `{
 }`
 
 func TestACueThatWasReachedJustBeforeAPressDoesNotUndoIt(t *testing.T) {
-	for _, s := range []setup{laptop(), phone()} {
-		p := openPassage(t, s, "compaction-bug", "key-returns")
-		p.do(`part("f", ".row .slider").focus({ preventScroll: true }); readTo(own[0])`)
-		p.await("the first cue", "isShown()")
-		p.do(holdDwelling + "readTo(own[1])")
-		p.await("the next cue to be reached", "dwelling.size")
-		p.press(kb.Home)
-		start := eval[string](p, `f.getAttribute("stops").match(/[^\s,]+/)[0]`)
-		p.awaitStop("f", start)
-		p.do("endDwelling()")
-		p.afterFrames(10)
-		assertValue(p, start, `lastMoment("f").stop`)
+	p := openPassage(t, laptop(), "compaction-bug", "key-returns")
+	p.do(`part("f", ".row .slider").focus({ preventScroll: true }); readTo(own[0])`)
+	p.await("the first cue", "isShown()")
+	p.do(holdDwelling + "readTo(own[1])")
+	p.await("the next cue to be reached", "dwelling.size")
+	p.press(kb.Home)
+	start := eval[string](p, `f.getAttribute("stops").match(/[^\s,]+/)[0]`)
+	p.awaitStop("f", start)
+	p.do("endDwelling()")
+	p.afterFrames(10)
+	assertValue(p, start, `lastMoment("f").stop`)
 
-		p.do("readTo(own[3])")
-		p.await("a later cue", "isShown()")
-	}
+	p.do("readTo(own[3])")
+	p.await("a later cue", "isShown()")
 }

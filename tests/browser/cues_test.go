@@ -4,21 +4,19 @@ package browser
 
 import (
 	"fmt"
+	"os"
 	"testing"
 
-	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course"
-	"highwater/internal/testutil/suite"
+	"highwater/internal/testutil/released"
 )
 
-// cueProbes is an expression that defines a reader who only scrolls. readTo brings a paragraph to
-// where one reads it, isShown tells whether its figure rests at its moment, and faults lists what
-// else is wrong then.
+// cueProbes is an expression that defines a reader of a wide screen. readTo scrolls in small steps
+// until a cue's text is well past the middle, isShown tells whether a cue's figure rests at its
+// moment, and faults lists what else is wrong then.
 const cueProbes = `(() => {
 	const moments = new Map();
 	const values = (moment) => [...new URLSearchParams(moment?.link)]
@@ -28,17 +26,23 @@ const cueProbes = `(() => {
 		if (detail.type === "moment") moments.set(target, [...moments.get(target) ?? [], detail]);
 	});
 	window.cues = () => [...document.querySelectorAll("[data-highwater-cue]")];
+	window.nameOf = (mark) => [mark.closest(".passage").querySelector(".scene").dataset.scene, "at",
+		mark.dataset.highwaterCue, mark.dataset.choice ?? ""].join(" ");
+	window.attendTo = (mark) => {
+		const paragraph = mark.closest("p");
+		window.reading = { mark, paragraph, top: paragraph.getBoundingClientRect().top,
+			figure: mark.closest(".passage").querySelector("highwater-figure") };
+	};
 	window.readTo = (mark) => {
-		const paragraph = mark.closest("p"), passage = mark.closest(".passage");
-		const underPicture = 38 + parseFloat(passage.style.getPropertyValue("--kept")) + 24;
-		const top = passage.dataset.pin === "above" ? underPicture : 0.45 * innerHeight;
-		scrollBy({ top: paragraph.getBoundingClientRect().top - top, behavior: "instant" });
-		window.reading = { mark, paragraph, passage, top: paragraph.getBoundingClientRect().top,
-			figure: passage.querySelector("highwater-figure") };
-		return passage.querySelector(".scene").dataset.scene + " at " + mark.dataset.highwaterCue;
+		const step = 20;
+		const way = () => mark.closest(".moment").getBoundingClientRect().top - 0.4 * innerHeight;
+		for (let left = Math.abs(way()); left > step; left -= step) {
+			scrollBy({ top: Math.sign(way()) * step, behavior: "instant" });
+		}
+		attendTo(mark);
 	};
 	window.isShown = () => {
-		const { mark, figure, paragraph } = reading, heard = moments.get(figure) ?? [];
+		const { mark, figure } = reading, heard = moments.get(figure) ?? [];
 		const [name, value] = mark.dataset.choice?.slice("set ".length).split("=") ?? [];
 		const own = (figure.getAttribute("set") ?? "").split(" ").filter(Boolean);
 		const shown = values(heard.at(-1));
@@ -48,30 +52,21 @@ const cueProbes = `(() => {
 			: shown.every((pair) => own.includes(pair));
 		const rests = !figure.shadowRoot.querySelector(".play[data-state=playing]");
 		const isAtStop = heard.at(-1)?.stop === mark.dataset.highwaterCue;
-		return paragraph.hasAttribute("data-cued") && isAtStop && hasValue && rests &&
-			getComputedStyle(figure, "::after").opacity === "0";
+		return !!mark.closest(".moment").querySelector("[data-cued]") && isAtStop && hasValue && rests;
+	};
+	window.isWhole = (element) => {
+		const bar = document.getElementById("contents") && innerWidth < 1800 ? 38 : 0;
+		const { top, bottom } = element.getBoundingClientRect();
+		return top >= bar - 1 && bottom <= innerHeight + 1;
 	};
 	window.faults = () => {
-		const { paragraph, passage, figure, top } = reading;
-		const text = paragraph.getBoundingClientRect();
-		const picture = figure.shadowRoot.querySelector(".live").getBoundingClientRect();
-		const bottom = Math.min(picture.bottom, figure.getBoundingClientRect().bottom);
-		const still = [...figure.querySelectorAll("source")]
-			.find((source) => matchMedia(source.media).matches) ?? figure.querySelector("img");
-		const told = picture.height *
-			(still.dataset.controlsFrom / still.getAttribute("height") || 1);
-		const lines = (innerHeight - bottom) / parseFloat(getComputedStyle(paragraph).lineHeight);
-		const at = (x, y) => document.elementFromPoint(x, y);
+		const { paragraph, figure, top } = reading, text = paragraph.getBoundingClientRect();
 		return Object.entries({
-			"the picture is covered":
-				[picture.top + 2, bottom - 2]
-					.some((y) => !figure.contains(at(picture.left + 2, y))),
-			"the picture is cut": bottom - picture.top < told - 2,
-			"the text is covered": !paragraph.contains(at(text.left + 4, text.top + 8)),
-			"under ten lines are left": text.right > picture.left && lines < 10,
+			"the figure is cut": !isWhole(figure),
+			"the text is cut": !isWhole(paragraph),
+			"the text is not beside the figure": text.right > figure.getBoundingClientRect().left,
 			"the text has jumped": Math.abs(text.top - top) > 1,
 			"the page scrolls sideways": document.documentElement.scrollWidth > innerWidth,
-			"nothing is pinned": !passage.dataset.pin,
 		}).filter(([, isWrong]) => isWrong).map(([fault]) => fault);
 	};
 	return true;
@@ -80,52 +75,7 @@ const cueProbes = `(() => {
 const allFigures = `!document.querySelector(".awaited")`
 
 func laptop() setup { return setup{w: 1366, h: 650} }
-func phone() setup  { return setup{w: 390, h: 750, touch: true} }
-
-func TestAReaderWhoOnlyScrollsSeesWhatEachParagraphSays(t *testing.T) {
-	for i, chapter := range course.Builtin().Chapters() {
-		for j, s := range []setup{laptop(), phone()} {
-			for k, lang := range []string{"en", "ru"} {
-				if !suite.InSample(i+j+k, 2) {
-					continue
-				}
-				t.Run(fmt.Sprintf("%s/%d/%s", chapter.ID, s.w, lang), func(t *testing.T) {
-					s.before = savingData + cueProbes + openAsides
-					if chapter.ID != "basics" {
-						s.media = reducedMotion() // its cues arrive at once
-					}
-					scrollThrough(newTab(t, s), lang+"/articles/"+chapter.ID+"/")
-				})
-			}
-		}
-	}
-}
-
-func scrollThrough(p *tab, page string) {
-	p.visit(siteURL + page)
-	p.await("all figures", allFigures)
-	count := eval[int](p, "cues().length")
-	require.Positive(p.t, count)
-	for i := range count {
-		cue := eval[string](p, fmt.Sprintf("readTo(cues()[%d])", i))
-		p.await(cue, "isShown()")
-		assert.Empty(p.t, eval[[]string](p, "faults()"), cue)
-	}
-	p.assertNoSimulator()
-}
-
-// scrollThrough reads the first chapter without a press.
-func (r *remote) scrollThrough() {
-	r.visit(siteURL + "en/articles/basics/")
-	r.await("all figures", allFigures)
-	r.ask(cueProbes)
-	require.NotEqual(r.t, "0", r.ask("cues().length"))
-	for i := 0; r.ask(fmt.Sprintf("%d < cues().length", i)) == "true"; i++ {
-		cue := r.ask(fmt.Sprintf("readTo(cues()[%d])", i))
-		r.await(cue, "isShown()")
-		assert.Empty(r.t, r.ask("faults()"), cue)
-	}
-}
+func phone() setup  { return setup{w: 390, h: 664, touch: true} }
 
 // openPassage opens a chapter at a scene, whose figure gets the id f.
 func openPassage(t *testing.T, s setup, chapter, scene string) *tab {
@@ -136,34 +86,40 @@ func openPassage(t *testing.T, s setup, chapter, scene string) *tab {
 }
 
 const (
-	backAtFigure = `f.closest(".passage").scrollIntoView({ behavior: "instant" });
-		if (f.getBoundingClientRect().bottom > innerHeight) {
-			f.scrollIntoView({ block: "end", behavior: "instant" });
-		}`
-	hasNoCue = `!f.closest(".passage").querySelector("[data-cued]")`
+	backAtFigure = `f.closest(".passage").scrollIntoView({ behavior: "instant" })`
+	hasNoCue     = `!f.closest(".passage").querySelector("[data-cued]")`
 )
 
 func TestScrollingBackGivesTheFigureBackToItsReader(t *testing.T) {
-	for _, s := range []setup{laptop(), phone()} {
-		p := openPassage(t, s, "compaction-bug", "key-returns")
-		p.do(backAtFigure)
-		p.do(`part("f", ".overlay [role=slider]").focus({ preventScroll: true })`)
-		p.press(kb.End)
-		const readersOwn = `lastMoment("f").link.includes("set.outage=4d") && ` + hasNoCue
-		p.await("the reader's value", readersOwn)
+	p := openPassage(t, laptop(), "compaction-bug", "key-returns")
+	p.do(backAtFigure)
+	p.do(`part("f", ".overlay [role=slider]").focus({ preventScroll: true })`)
+	p.press(kb.End)
+	const readersOwn = `lastMoment("f").link.includes("set.outage=4d") && ` + hasNoCue
+	p.await("the reader's value", readersOwn)
 
-		p.do("readTo(own[0])")
-		p.await("the paragraph's value", "isShown()")
-		p.awaitInPicture("alice stays deleted")
+	p.do("readTo(own[0])")
+	p.await("the paragraph's value", "isShown()")
+	p.awaitInPicture("alice stays deleted")
 
-		p.do(backAtFigure)
-		p.await("the reader's value again", readersOwn)
-		p.awaitInPicture("The deleted key is back")
-	}
+	p.do(backAtFigure)
+	p.await("the reader's value again", readersOwn)
+	p.awaitInPicture("The deleted key is back")
+}
+
+func TestANarrowedWindowKeepsItsParagraphAndGivesTheFigureBack(t *testing.T) {
+	p := openPassage(t, laptop(), "compaction-bug", "key-returns")
+	p.do(`readTo(own[1]); scrollBy({ top: 400, behavior: "instant" }); attendTo(own[1])`)
+	p.await("the cue", "isShown()")
+	p.resize(setup{w: 500, h: 800})
+	p.await("the paragraph above its still", hasNoCue+` && isWhole(own[1].querySelector("b")) &&
+		reading.paragraph.getBoundingClientRect().top >= 0`)
+	p.resize(laptop())
+	p.await("the cue again", "isShown()")
 }
 
 func TestNoCueComesWhileAQuestionIsRead(t *testing.T) {
-	for _, s := range []setup{laptop(), phone(), {w: 1920, h: 1300}} {
+	for _, s := range []setup{laptop(), {w: 1920, h: 1300}} {
 		p := openPassage(t, s, "compaction-bug", "on-call")
 		for _, place := range []string{
 			`f.closest(".passage").scrollIntoView({ behavior: "instant" })`,
@@ -175,71 +131,15 @@ func TestNoCueComesWhileAQuestionIsRead(t *testing.T) {
 	}
 }
 
-func TestAPictureFadesBesideTextAboutSomethingElse(t *testing.T) {
-	for _, s := range []setup{laptop(), phone()} {
-		p := openPassage(t, s, "compaction-bug", "on-call")
-		p.do(`readTo(f.closest(".pinned").nextElementSibling)`)
-		p.await("the faded picture", `getComputedStyle(f, "::after").opacity > 0.7`)
-	}
-}
-
-func TestAPhoneNeverLeavesTheFocusUnderItsPicture(t *testing.T) {
-	p := openPassage(t, phone(), "compaction-bug", "key-returns")
-	const isUncovered = `((e) => { const { x, y, width, height } = e.getBoundingClientRect();
-		return e.contains(e.getRootNode().elementFromPoint(x + width / 2, y + height / 2)); })(
-		f.shadowRoot.activeElement ?? document.activeElement)`
-	p.do(`readTo(own[3]); own[3].closest("p").querySelector("[data-object]").focus()`)
-	p.await("the cue", "isShown()")
-	for range 5 { // back through the terms, and into the figure's buttons
-		p.press(kb.Tab, chromedp.ModifierShift)
-		p.await("the focus in view", isUncovered)
-	}
-	assertValue(p, true, "document.activeElement === f")
-}
-
-func TestAPhonesReaderCanHaveTheWholeScreenForTheText(t *testing.T) {
-	p := openPassage(t, phone(), "compaction-bug", "key-returns")
-	p.do("readTo(own[1])")
-	p.await("the cue", "isShown()")
-	p.click(`.passage:has(#f) .unpin`)
-	p.await("the figure to leave", `f.getBoundingClientRect().top < -200 && `+hasNoCue)
-	assertValue(p, true, "Math.abs(reading.paragraph.getBoundingClientRect().top - reading.top) < 1")
-}
-
-func TestWithoutRoomOrOnPaperAChapterIsOneColumn(t *testing.T) {
-	const isInColumn = `getComputedStyle(f).position !== "sticky" &&
-		own[0].closest("p").getBoundingClientRect().top >= f.getBoundingClientRect().bottom`
-	zoomed := setup{w: 683, h: 325, scale: 2} // a laptop at 200 %
-	p := openPassage(t, zoomed, "compaction-bug", "key-returns")
-	p.do(`own[1].scrollIntoView({ behavior: "instant" })`)
-	p.afterFrames(10)
-	assertValue(p, true, isInColumn+" && "+hasNoCue)
-
-	p.resize(laptop())
-	p.await("the pin", "!("+isInColumn+")")
-	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
-	assertValue(p, true, isInColumn)
-	assert.Contains(t, eval[string](p, `f.querySelector("img").alt`), "alice = 100", "its outcome")
-}
-
 func TestAQuestionThatAPressUncoversDoesNotPushTheText(t *testing.T) {
 	p := openPassage(t, laptop(), "mirroring", "blackout")
-	p.do(`document.documentElement.style.overflowAnchor = "none"; readTo(own[2])`) // as in Safari
+	p.do(`document.documentElement.style.overflowAnchor = "none"; readTo(own[1])`) // as in Safari
 	p.await("the cue", "isShown()")
 	p.pressPart(".previous")
 	p.await("the question", `f.nextElementSibling.checkVisibility()`)
 	p.afterFrames(10)
 	assert.Empty(t, eval[[]string](p, "faults()"))
 	assertValue(p, "billed", `lastMoment("f").stop`)
-}
-
-func TestANarrowedWindowKeepsItsCue(t *testing.T) {
-	p := openPassage(t, laptop(), "compaction-bug", "key-returns")
-	p.do("readTo(own[1])")
-	p.await("the cue", "isShown()")
-	p.resize(setup{w: 500, h: 800})
-	p.afterFrames(20)
-	assertValue(p, true, `own[1].closest("p").hasAttribute("data-cued")`)
 }
 
 func TestAParagraphWithAMomentMovesItsFigureOnTheWayBackToo(t *testing.T) {
@@ -264,31 +164,45 @@ func TestAParagraphWithAMomentMovesItsFigureOnTheWayBackToo(t *testing.T) {
 
 func TestAPressOutlastsALittleScrolling(t *testing.T) {
 	p := openPassage(t, laptop(), "compaction-bug", "key-returns")
-	p.do(`readTo(own[0]); scrollBy({ top: 90, behavior: "instant" })`)
+	p.do(`readTo(own[0]); scrollBy({ top: 500, behavior: "instant" })`)
 	p.await("the cue", "isShown()")
 	p.pressPart(".previous")
 	p.awaitStop("f", "hole")
 	p.do(`scrollBy({ top: 100, behavior: "instant" })`)
 	p.afterFrames(20)
-	assertValue(p, true, `own[1].getBoundingClientRect().top < innerHeight / 2`)
+	assertValue(p, true, `own[1].closest("p").getBoundingClientRect().top < innerHeight / 2`)
 	assertValue(p, "hole", `lastMoment("f").stop`)
 	p.do("readTo(own[3])")
 	p.await("a later cue", "isShown()")
 }
 
-func TestATapOnAPinnedPictureBringsItsControlsBack(t *testing.T) {
-	p := openPassage(t, phone(), "compaction-bug", "key-returns")
-	p.do("readTo(own[3])")
-	p.await("the cue", "isShown()")
-	const canPlay = `(({ x, y }) =>
-		f.shadowRoot.elementFromPoint(x + 20, y + 20)?.matches(".play"))(
-		part("f", ".play").getBoundingClientRect()) ?? false`
-	assertValue(p, false, canPlay)
-	picture := p.partBox(".live")
-	p.pressPart(".live")
-	p.await("the controls", canPlay)
-	assert.Equal(t, picture, p.partBox(".live"))
-	assertValue(p, true, "isShown()")
-	p.do(`scrollBy({ top: 5, behavior: "instant" })`)
-	p.await("the text again", "!("+canPlay+")")
+// A page that a release has built has no stills, and an author's own layout may pin its figure.
+func TestACueMovesAFigureThatHasNoStillOrStaysInView(t *testing.T) {
+	// The posts are served without a generator, so their paragraphs are made here.
+	const spaced = `document.querySelectorAll("[data-highwater-cue]").forEach((mark, i) => {
+		const paragraph = document.body.appendChild(document.createElement("p"));
+		paragraph.style.margin = (i ? 150 : 10) + "vh 0 150vh 420px";
+		paragraph.append("Its words.", mark);
+	});`
+	const pinned = `document.querySelector("figure").style.cssText =
+		"position: fixed; top: 0; width: 400px !important";`
+	const nextCue = `(scrollBy(0, 100), lastMoment("f")?.stop === %q &&
+		document.querySelector("[data-cued]"))`
+	post, err := os.ReadFile(released.Dir63d0f311 + "/data/post.md")
+	require.NoError(t, err)
+	w := newWorkspace(t)
+	w.write("post.md", string(post))
+	w.run("highwater article post.md -o out -url /kafka/ -assets out/kafka -site " + siteURL)
+	for address, layout := range map[string]string{
+		serveRecordedPost(t, released.Dir63d0f311+"/data/recorded"): spaced,
+		serveRecordedPost(t, w.path("out")):                         spaced + pinned,
+	} {
+		p := newTab(t, setup{before: figureProbes, media: reducedMotion()})
+		p.visit(address)
+		p.await("the figure", "f.ready")
+		p.do(layout)
+		p.await("the first cue", fmt.Sprintf(nextCue, "record"))
+		assertValue(p, false, `[...document.querySelectorAll("[data-highwater-still]")]
+			.some((still) => still.checkVisibility())`)
+	}
 }

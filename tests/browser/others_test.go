@@ -117,7 +117,8 @@ func firefox(t *testing.T) *remote {
 	require.NoError(t, conn.SetDeadline(time.Now().Add(patience)))
 	require.NoError(t, read(&map[string]any{}), "its greeting")
 	names := map[string]string{"session": "WebDriver:NewSession", "navigate": "WebDriver:Navigate",
-		"script": "WebDriver:ExecuteScript", "actions": "WebDriver:PerformActions"}
+		"script": "WebDriver:ExecuteScript", "actions": "WebDriver:PerformActions",
+		"resize": "WebDriver:SetWindowRect"}
 	r := &remote{t: t, run: func(command string, params map[string]any) (json.RawMessage, error) {
 		text, err := json.Marshal([]any{0, 1, names[command], params})
 		if err != nil {
@@ -153,7 +154,7 @@ func webkit(t *testing.T) *remote {
 	at := fmt.Sprintf("http://127.0.0.1:%d/session", port)
 	driver := &http.Client{Timeout: patience}
 	paths := map[string]string{"session": "", "navigate": "/url", "script": "/execute/sync",
-		"actions": "/actions"}
+		"actions": "/actions", "resize": "/window/rect"}
 	r := &remote{t: t, run: func(command string, params map[string]any) (json.RawMessage, error) {
 		text, err := json.Marshal(params)
 		if err != nil {
@@ -211,7 +212,7 @@ func TestOtherBrowsers(t *testing.T) {
 				`.shadowRoot.querySelector(".row .slider").getAttribute("aria-valuenow") > 1`)
 			assert.Regexp(t, `^rgb\(\d`, r.ask(`getComputedStyle(`+firstFigure+
 				`.shadowRoot.querySelector("text")).fill`), "a colour from a CSS variable")
-			r.scrollThrough()
+			r.pageThrough()
 			r.visit(siteURL + "en/compaction/#at=before")
 			r.await("first picture", loaded)
 			assert.Equal(t, "before", r.ask("highwater.last.stop"))
@@ -224,6 +225,7 @@ func TestOtherBrowsers(t *testing.T) {
 			r.playCards()
 			r.playHandle()
 			r.playMachine()
+			r.flickThrough()
 		})
 	}
 }

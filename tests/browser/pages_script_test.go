@@ -83,16 +83,19 @@ func TestAFinishedPageKeepsItsSceneInViewAtTheLastCue(t *testing.T) {
 	w.write("post.md", postWithCues)
 	w.run("highwater article post.md -page -o out -site " + siteURL)
 	address := newStaticHost(t, w.path("out")).root
-	for _, size := range []setup{{w: 1366, h: 650}, {w: 390, h: 750}, {w: 1920, h: 1080}} {
+	for _, size := range []setup{{w: 1366, h: 650}, {w: 1920, h: 1080}} {
 		size.before, size.media = figureProbes, reducedMotion()
 		p := newTab(t, size)
 		p.visit(address)
 		p.do(`void (window.f = document.querySelector("highwater-figure"))`)
-		p.await("the figure", `f.ready && !!f.closest(".passage").dataset.pin`)
+		p.await("the figure", `f.ready && f.closest(".passage").style.getPropertyValue("--whole")`)
 		p.await("the last cue", `(scrollBy(0, 20), document.querySelector("[data-cued]")
 			?.textContent.includes("comes last"))`)
 		assertValue(p, true, `(({ top, bottom }) => top >= -1 && bottom <= innerHeight)(
 			f.shadowRoot.querySelector(".live").getBoundingClientRect())`, "%d wide", size.w)
 		p.look(fmt.Sprint("post-", size.w))
 	}
+	p := newTab(t, setup{w: 390, h: 664, touch: true, before: stillProbes})
+	p.visit(address)
+	p.flickThrough(1)
 }

@@ -21,7 +21,8 @@ async function ownRegistration() {
  * @param {{keep?: string[], chapter?: string}} request
  */
 async function tellWorker(request) {
-  (await ownRegistration())?.active?.postMessage({ keep: [], ...request });
+  const stills = [...document.querySelectorAll("[data-highwater-still]")].some((still) => still.getClientRects().length);
+  (await ownRegistration())?.active?.postMessage({ keep: [], stills, ...request });
 }
 
 /** @param {MessageEvent} event from web/js/picture.js */
@@ -36,7 +37,7 @@ function noteSimulator({ origin, data }) {
  * @param {Element} aside
  */
 async function loadStills(aside) {
-  const images = [...aside.querySelectorAll("img")];
+  const images = /** @type {HTMLImageElement[]} */ ([...aside.querySelectorAll("highwater-figure img")]);
   for (const place of aside.querySelectorAll(".awaited")) { // see awaited.js
     const response = await fetch(place.getAttribute("data-src") ?? "").catch(() => null);
     if (!response?.ok) continue;

@@ -15,8 +15,10 @@ const chapterList = "offline-files.json"
 
 // chapterFiles is what a chapter needs offline, by paths from the root. web/keeper.js reads it.
 type chapterFiles struct {
-	// Page has its scripts, style sheets, stills and recordings.
+	// Page has its scripts and style sheets, and the stills and recordings of its figures.
 	Page []string `json:"page"`
+	// Stills has those of its cues, with their motion.
+	Stills []string `json:"stills"`
 	// Simulator has what its figures need to run live, besides the Program and its frame.
 	Simulator []string `json:"simulator"`
 	Program   string   `json:"program"`
@@ -37,7 +39,7 @@ func (s site) addChapterList(p chapterPage) error {
 	page, frame := s[p.Chapter.Href+"index.html"], s[simulatorFrame]
 	asset := func(name string) string { return path.Join(assetDir, p.names[name]) }
 	build := func(to site) error {
-		list := chapterFiles{Program: asset(svgProgram), Delivery: p.Delivery,
+		list := chapterFiles{Program: asset(svgProgram), Delivery: p.Delivery, Stills: []string{},
 			Page:      append(scriptsAndStyles(page), embedScript, figureStyles),
 			Simulator: append(scriptsAndStyles(frame), asset(languageFile(p.Lang)))}
 		figures, recorded := site{}, []*article.Figure{}
@@ -55,7 +57,11 @@ func (s site) addChapterList(p chapterPage) error {
 		for _, name := range sorted(figures) {
 			// Steps are fetched when they are asked for. Offline, the simulator plays them.
 			holds := func(f *article.Figure) bool { return f.HoldsSteps(name) }
-			if !slices.ContainsFunc(recorded, holds) {
+			isOfCue := func(f *article.Figure) bool { return f.HoldsMoment(name) }
+			switch {
+			case slices.ContainsFunc(recorded, isOfCue):
+				list.Stills = append(list.Stills, name)
+			case !slices.ContainsFunc(recorded, holds):
 				list.Page = append(list.Page, name)
 			}
 		}

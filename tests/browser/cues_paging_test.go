@@ -1,0 +1,114 @@
+//go:build full
+
+package browser
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
+	"highwater/internal/testutil/suite"
+)
+
+// pagingProbes follows cueProbes. After a scroll, hasSettled tells whether the figure has arrived at
+// the moment whose text crosses the middle of the window. pause then notes what is whole on screen,
+// and tells whether the page goes on. unseen names the moments that no pause has shown.
+const pagingProbes = `(() => {
+	const seen = new Set();
+	const moments = () => cues().filter((mark) => mark.dataset.highwaterStill === "own" &&
+		!mark.closest("details:not([open])"));
+	const current = () => moments().find((mark) => {
+		const { top, bottom } = mark.closest(".moment").getBoundingClientRect();
+		const isLast = !mark.closest(".moment").nextElementSibling;
+		return top <= innerHeight / 2 && bottom > (isLast ? 0 : innerHeight / 2);
+	});
+	window.hasSettled = () => !current() || (attendTo(current()), isShown());
+	window.pause = () => {
+		if (current() && !faults().length) seen.add(current());
+		return scrollY + innerHeight < document.documentElement.scrollHeight - 1;
+	};
+	window.unseen = () => moments().filter((mark) => !seen.delete(mark)).map(nameOf);
+	return true;
+})()`
+
+// scrollsAsAMac is the longest step of any browser's PageDown.
+const scrollsAsAMac = `scrollBy({ top: innerHeight - 40, behavior: "instant" })`
+
+func TestPageDownShowsEveryMomentWholeBesideItsParagraph(t *testing.T) {
+	for i, chapter := range course.Builtin().Chapters() {
+		for j, s := range []setup{laptop(), {w: 1440, h: 850}} {
+			for k, lang := range []string{"en", "ru"} {
+				if !suite.InSample(i+j+k, 2) {
+					continue
+				}
+				t.Run(fmt.Sprintf("%s/%d/%s", chapter.ID, s.w, lang), func(t *testing.T) {
+					s.before = savingData + cueProbes + ";" + pagingProbes
+					if j == 0 {
+						s.before += openAsides
+					}
+					if chapter.ID != "basics" {
+						s.media = reducedMotion() // its cues arrive at once
+					}
+					pageThrough(newTab(t, s), lang+"/articles/"+chapter.ID+"/")
+				})
+			}
+		}
+	}
+}
+
+// pageThrough reads a chapter three times, from different starting points.
+func pageThrough(p *tab, page string) {
+	p.visit(siteURL + page)
+	p.await("all figures", `!document.querySelector(".awaited:not(details:not([open]) *)")`)
+	require.NotEmpty(p.t, eval[[]string](p, "unseen()"))
+	asAMac := func() { p.do(scrollsAsAMac) }
+	for third, pageDown := range []func(){p.pageDown, asAMac, asAMac} {
+		p.do(fmt.Sprintf(`scrollTo({ top: %d * innerHeight / 3, behavior: "instant" })`, third))
+		for goesOn := true; goesOn; goesOn = eval[bool](p, "pause()") {
+			pageDown()
+			p.await("the figure to follow", "hasSettled()")
+		}
+		assert.Empty(p.t, eval[[]string](p, "unseen()"), "from %d thirds of a screen", third)
+	}
+	p.assertNoSimulator()
+	assert.Empty(p.t, eval[[]string](p, `[...document.querySelectorAll("[data-highwater-still] img")]
+		.filter(({ src }) => performance.getEntriesByName(src).length).map(({ alt }) => alt)`),
+		"a wide screen downloads no still")
+}
+
+// pageDown presses the key, and waits until the page has moved and come to rest.
+func (p *tab) pageDown() {
+	p.do(`window.scrolled = new Promise((resolve) =>
+		addEventListener("scrollend", () => resolve(true), { once: true })); 0`)
+	p.press(kb.PageDown)
+	p.await("the end of the scroll", "scrolled")
+}
+
+// pageThrough reads the first chapter without a press.
+func (r *remote) pageThrough() {
+	r.visit(siteURL + "en/articles/basics/")
+	r.await("all figures", allFigures)
+	r.ask(cueProbes)
+	r.ask(pagingProbes)
+	require.NotEmpty(r.t, r.ask("unseen()"))
+	r.ask(`scrollTo({ top: 0, behavior: "instant" })`)
+	for goesOn := true; goesOn; goesOn = r.ask("pause()") == "true" {
+		r.ask(scrollsAsAMac)
+		r.await("the figure to follow", "hasSettled()")
+	}
+	assert.Empty(r.t, r.ask("unseen()"))
+}
+
+func TestThePictureStaysWholeUntilItsLastParagraphHasGone(t *testing.T) {
+	p := openPassage(t, laptop(), "replication", "slow-follower")
+	p.do(`readTo(own.at(-1)); window.last = own.at(-1).closest(".moment > div").lastElementChild`)
+	p.await("the last cue", "isShown()")
+	for eval[bool](p, "last.getBoundingClientRect().bottom > 38") {
+		require.True(t, eval[bool](p, "isWhole(f)"))
+		p.do(`scrollBy({ top: 15, behavior: "instant" })`)
+	}
+}
