@@ -105,12 +105,13 @@ func TestTheStartScreenHasTheBookAndTheBoxAndOneButtonForTheRest(t *testing.T) {
 	for _, r := range course.Builtin().Chapters() {
 		assert.Less(t, u.find(u.say(r.TitleKey())).Bottom(), u.find(u.say("desktop.box")).Y)
 	}
-	others := []string{"front.cause", "front.read", "front.real", "route.start",
-		"front.sandbox-open", "page.contents", "desktop.more"}
+	others := []string{u.say("front.cause"), "Читать главу 5", u.say("front.real"),
+		u.say("route.start"), u.say("front.sandbox-open"), u.say("page.contents"),
+		u.say("desktop.more")}
 	assert.Len(t, u.controls.choices, len(course.Builtin().Chapters())+len(others))
-	for _, key := range others {
-		u.scrollTo(u.say(key))
-		assert.Contains(t, u.text(), u.say(key))
+	for _, label := range others {
+		u.scrollTo(label)
+		assert.Contains(t, u.text(), label)
 	}
 	for _, u.size = range []draw.Pt{{X: 1440, Y: 900}, {X: 1366, Y: 650}, {X: 760, Y: 460},
 		{X: 390, Y: 844}} {

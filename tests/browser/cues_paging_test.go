@@ -68,9 +68,12 @@ func pageThrough(p *tab, page string) {
 	asAMac := func() { p.do(scrollsAsAMac) }
 	for third, pageDown := range []func(){p.pageDown, asAMac, asAMac} {
 		p.do(fmt.Sprintf(`scrollTo({ top: %d * innerHeight / 3, behavior: "instant" })`, third))
-		for goesOn := true; goesOn; goesOn = eval[bool](p, "pause()") {
-			pageDown()
+		for {
 			p.await("the figure to follow", "hasSettled()")
+			if !eval[bool](p, "pause()") {
+				break
+			}
+			pageDown()
 		}
 		assert.Empty(p.t, eval[[]string](p, "unseen()"), "from %d thirds of a screen", third)
 	}
