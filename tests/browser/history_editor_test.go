@@ -138,14 +138,16 @@ func TestATabThatHasMissedAnothersChangeDoesNotOverwriteIt(t *testing.T) {
 func TestAReleasedDraftOpens(t *testing.T) {
 	for _, dir := range []string{released.Dir3ed2c29a, released.Dir63d0f311} {
 		for key, value := range released.ReadBrowser(t, dir).LocalStorage {
-			p := openEditor(t, setup{before: "if (origin !== 'null') localStorage[" +
-				strconv.Quote(key) + "] ??= " + strconv.Quote(value)})
-			_, text, _ := strings.Cut(value, " ")
-			title, _, _ := strings.Cut(strings.TrimPrefix(text, "# "), "\n")
-			p.click("#history-back")
-			p.awaitLines(text)
-			p.awaitText("#title", title)
-			assertValue(p, strings.TrimSpace(text), "highwater.last.history.text")
+			t.Run(key, func(t *testing.T) { // an open tab would save its own draft again
+				p := openEditor(t, setup{before: "if (origin !== 'null') localStorage[" +
+					strconv.Quote(key) + "] ??= " + strconv.Quote(value)})
+				_, text, _ := strings.Cut(value, " ")
+				title, _, _ := strings.Cut(strings.TrimPrefix(text, "# "), "\n")
+				p.click("#history-back")
+				p.awaitLines(text)
+				p.awaitText("#title", title)
+				assertValue(p, strings.TrimSpace(text), "highwater.last.history.text")
+			})
 		}
 	}
 }
