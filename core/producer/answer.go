@@ -101,8 +101,8 @@ func (c *Client) answer(
 	how why.Why,
 	e *Effects,
 ) {
-	p := c.partition(part.TP)
 	b := c.Batch(part.Batch)
+	p := c.partition(b.TP) // its topic may have been created again since the request
 	b.Request = 0
 	p.Net = removeID(p.Net, b.ID)
 	d := Decide(a.Code, c.belief(now, p, b, a))
@@ -196,17 +196,17 @@ func (c *Client) complete(p *Partition, b *Batch, a api.ResponsePart, how why.Wh
 		p.Tracked = removeID(p.Tracked, b.ID)
 	}
 	if b.Final != Pending {
-		e.note(Note{Kind: NoteLate, TP: p.TP, Batch: b.ID, A: a.BaseOffset, Why: why.LateAnswer})
+		e.note(Note{Kind: NoteLate, TP: a.TP, Batch: b.ID, A: a.BaseOffset, Why: why.LateAnswer})
 		return
 	}
 	b.Final = Succeeded
-	e.note(Note{Kind: NoteCompleted, TP: p.TP, Batch: b.ID, A: a.BaseOffset, B: int64(b.BaseSeq),
+	e.note(Note{Kind: NoteCompleted, TP: a.TP, Batch: b.ID, A: a.BaseOffset, B: int64(b.BaseSeq),
 		C: int64(b.Count()), Why: how, Code: a.Code, CreatedAt: b.CreatedAt})
 	for i, s := range b.Records {
 		if s.refused {
 			continue
 		}
-		o := Outcome{Send: s.Send, Batch: b.ID, TP: p.TP, Offset: api.NoOffset, Why: how}
+		o := Outcome{Send: s.Send, Batch: b.ID, TP: a.TP, Offset: api.NoOffset, Why: how}
 		if a.BaseOffset != api.NoOffset {
 			o.Offset = a.BaseOffset + int64(i)
 		}

@@ -90,10 +90,10 @@ func (s *step) apply(id api.NodeID, e producer.Effects) {
 	}
 	for i := range e.TxnOutcomes {
 		o := &e.TxnOutcomes[i]
-		s.makerCalled(id, o)
 		x := plain(event.TxnCallDone, id)
 		x.A, x.Code, x.Why = int64(o.Op), o.Code, o.Why
 		s.emit(x)
+		s.makerCalled(id, o)
 	}
 }
 
@@ -195,11 +195,11 @@ func (s *step) outcome(id api.NodeID, o *producer.Outcome) {
 		p.Failed++
 	}
 	p.Sends.Settle(s.w.Now, o)
-	s.makerWrote(id, o)
 	e := plain(event.SendDone, id)
 	e.Topic, e.Part, e.From = o.TP.Topic, max(o.TP.Partition, 0), int64(o.Batch)
 	e.A, e.B, e.Code, e.Why = int64(o.Send), o.Offset, o.Code, o.Why
 	s.emit(e)
+	s.makerWrote(id, o)
 }
 
 // warm gives a client its metadata, connections and producer id, as if it had been at work for
@@ -209,9 +209,15 @@ func (s *step) warm(id api.NodeID, topic int32) {
 	p := s.client(id)
 	isNew := len(p.Client.Nodes) == 0
 	bootstrapping := !isNew && p.Client.Meta.UpdatedAt == 0
+	s.followRecreated(p, topic)
 	s.refreshIdle(p, topic)
 	// A topic with partitions that is not known was forgotten in a rebootstrap.
 	if t, ok := p.Client.Topic(topic); ok && t.Partitions > 0 || bootstrapping {
+		return
+	}
+	// Batches that have followed a recreated topic go first, so the client asks for it by itself.
+	hasFollowed := func(b producer.Batch) bool { return b.TP.Topic == topic }
+	if slices.ContainsFunc(p.Client.Batches, hasFollowed) {
 		return
 	}
 	topics, leaders, active := s.metadata(p.Cluster)
@@ -236,6 +242,16 @@ func (s *step) warm(id api.NodeID, topic int32) {
 	if e := p.Client.Identify(c.NextProducerID); !e.None() {
 		c.NextProducerID++
 		s.apply(id, e)
+	}
+}
+
+// followRecreated lets a producer's unfinished sends go to a topic that has their topic's name now.
+func (s *step) followRecreated(p *world.Producer, topic int32) {
+	isReplaced := s.replacedBy(p.Cluster, topic)
+	for old := range topic {
+		if isReplaced(old) {
+			p.Client.Follow(old, topic)
+		}
 	}
 }
 

@@ -137,6 +137,9 @@ func (s *step) deliver(id int64) event.Cause {
 	case produces(m.To):
 		p, answer := s.client(m.To), *m.Response
 		answer.Node = m.Request.Node
+		for _, t := range answer.Topics {
+			s.followRecreated(p, t.Topic)
+		}
 		s.apply(m.To, p.Client.OnResponse(s.w.Now, answer))
 		s.clientActs(m.To)
 	default:

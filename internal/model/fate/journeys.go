@@ -104,6 +104,7 @@ func (l *Ledger) noteRequest(w *world.World, m *network.Message) {
 	for i := range m.Request.Parts {
 		for _, id := range l.walk.InRequest(w, m, &m.Request.Parts[i]) {
 			if row := l.table.byID[id]; row != nil && id.Producer == m.From {
+				row.Partition.Topic = m.Request.Parts[i].TP.Topic // it may have been created again
 				row.Journey.Requests++
 				row.request, row.Journey.Retry = m.ID, row.requeued
 			}
