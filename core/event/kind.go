@@ -356,6 +356,12 @@ const (
 	// NothingCommitted: commitSync of member Node has returned normally, and stored no offset.
 	NothingCommitted
 
+	// TaskFailed: a task of MirrorMaker Node has got Code for the reason Why, and has stopped. The
+	// refused record was for a partition, and has the offset From in the source. Topic and From
+	// are -1 for a refused transaction. A is 1 for the checkpoint task, and B if the topic lacks
+	// the configs of its source, the topic C.
+	TaskFailed
+
 	kindEnd
 )
 
@@ -392,7 +398,7 @@ var kindKeys = [kindEnd]string{
 	"position-reset", "poll-failed", "poll-changed", "traffic-set", "traffic-stopped",
 	"group-blocked", "rebalance-started", "member-behind", "offset-expired",
 	"maintenance", "quorum", "quorum-missed",
-	"nothing-committed",
+	"nothing-committed", "task-failed",
 }
 
 // traits lists the kinds that the simulator treats specially.
@@ -423,6 +429,7 @@ var traits = [kindEnd]trait.Set{
 	MemberBehind:       trait.Change,
 	OffsetExpired:      trait.Change,
 	QuorumMissed:       trait.Recurring,
+	TaskFailed:         trait.Change,
 }
 
 // Has reports whether the kind has a trait. It is for the simulator's own use.

@@ -15,6 +15,8 @@ type checkpointTask struct {
 	known  []Checkpoint
 	syncs  syncStore
 	loaded bool
+	// hasFailed is set once a checkpoint has been refused. Then only its connector goes on.
+	hasFailed bool
 	// turn is the group that is looked at, fresh the checkpoints of this round.
 	turn  int
 	fresh []Checkpoint
@@ -57,6 +59,9 @@ func (w *Worker) checkpointsDue(now api.Time) {
 // checkpointsAnswered goes on with the checkpoint task.
 func (w *Worker) checkpointsAnswered(now api.Time, c *call, body Body) {
 	t := &w.groups
+	if t.hasFailed && c.what != sawGroups {
+		return
+	}
 	switch c.what {
 	case sawGroups:
 		w.assign(now, body.(*Groups))
@@ -130,7 +135,7 @@ func (w *Worker) learn(now api.Time, got *Fetched) {
 			t.sync = later(now, w.Config.SyncGroupsEvery)
 		}
 	}
-	w.follow(Source, sawSyncs, w.Config.SyncsTopic(), got.Next[0].Offset)
+	w.follow(Source, sawSyncs, got)
 }
 
 // look asks for what the next group has committed, or writes the checkpoints of the round.

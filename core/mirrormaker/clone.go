@@ -40,6 +40,8 @@ func (w *Worker) Mix(k *key.Key, owner int) {
 		w.known[i].mix(k)
 	}
 	w.looks.mix(k)
+	k.Bool(w.hasLooked)
+	w.upkeep.mix(k)
 	w.source.mix(k)
 	w.groups.mix(k)
 }
@@ -60,7 +62,8 @@ func (c *Config) mix(k *key.Key) {
 		key.Flag(c.SyncGroups)<<2|key.Flag(c.identity)<<3|int64(c.Compression)<<4)
 	k.Two(int64(c.FlushEvery), int64(c.CheckpointEvery))
 	k.Two(int64(c.RefreshEvery), int64(c.SyncGroupsEvery))
-	k.Int(int64(c.RefreshTopicsEvery))
+	k.Two(int64(c.RefreshTopicsEvery), int64(c.syncConfigsEvery))
+	k.Two(c.MaxRequestSize, key.Flag(c.syncsConfigs))
 }
 
 func (r *round) mix(k *key.Key) {
@@ -68,12 +71,29 @@ func (r *round) mix(k *key.Key) {
 	k.Bool(r.idle)
 }
 
+func (u *upkeep) mix(k *key.Key) {
+	k.Bool(u.lacksCopy)
+	for _, names := range [][]string{u.missing, u.unseen} {
+		k.Int(int64(len(names)))
+		for _, name := range names {
+			k.Text(name)
+		}
+	}
+	(&Topics{Topics: u.stale}).Mix(k)
+	u.configs.mix(k)
+	k.Time(int64(u.syncsAt))
+	k.Time(int64(u.seenAt))
+}
+
 func (s *sourceTask) mix(k *key.Key) {
-	for _, list := range [][]Position{s.next, s.done, s.stored} {
+	for _, list := range [][]Position{s.next, s.done, s.stored, s.refused} {
 		mixPositions(k, list)
 	}
 	s.store.mix(k)
-	k.Int(key.Flag(s.finished) | key.Flag(s.stopping)<<1)
+	mixMarks(k, s.marks)
+	k.Text(s.failure)
+	k.Int(key.Flag(s.finished) | key.Flag(s.stopping)<<1 | key.Flag(s.isReplaced)<<2 |
+		key.Flag(s.isCancelled)<<3)
 	k.Two(s.syncs.lagMax, int64(s.syncs.out))
 	k.Int(int64(len(s.syncs.parts)))
 	for i := range s.syncs.parts {
@@ -114,6 +134,7 @@ func (t *checkpointTask) mix(k *key.Key) {
 			k.Int(l[j].at)
 		}
 	}
+	k.Bool(t.hasFailed)
 	t.poll.mix(k)
 	t.sync.mix(k)
 	t.refresh.mix(k)
@@ -134,6 +155,13 @@ func mixPositions(k *key.Key, list []Position) {
 	for i := range list {
 		list[i].Partition.mix(k)
 		k.Int(list[i].Offset)
+	}
+}
+
+func mixMarks(k *key.Key, list []Mark) {
+	k.Int(int64(len(list)))
+	for _, m := range list {
+		k.Two(int64(m.Topic)<<1|key.Flag(m.HasRead), int64(m.LeaderEpoch))
 	}
 }
 

@@ -20,7 +20,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 		Interface: func() any { return &Fetched{} },
 		IDs:       map[string]string{"calls.id": "call", "out.ID": "call"},
 		Micros: []string{"looks.at", "source.store.at", "groups.poll.at", "groups.sync.at",
-			"groups.refresh.at"},
+			"groups.refresh.at", "upkeep.configs.at", "upkeep.syncsAt", "upkeep.seenAt"},
 		Millis: []string{"calls.copied.Timestamp", "out.Body.Records.Timestamp"},
 		Except: map[string]string{
 			"nextID":              "only numbers what comes",

@@ -2,6 +2,7 @@ package mirrormaker
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 
@@ -36,6 +37,11 @@ type Config struct {
 	SyncGroupsEvery api.Span
 	// Compression is the codec of the producer that writes the copies.
 	Compression record.Codec
+	// MaxRequestSize is its max.request.size, and so the limit of a record.
+	MaxRequestSize int64
+	// syncsConfigs gives the copies their sources' configs, every syncConfigsEvery.
+	syncsConfigs     bool
+	syncConfigsEvery api.Span
 	// identity keeps the names of topics (IdentityReplicationPolicy).
 	identity bool
 }
@@ -86,9 +92,13 @@ func (p *properties) config(source, target string) Config {
 		RefreshEvery:       seconds("refresh.groups.interval.seconds", 600),
 		RefreshTopicsEvery: seconds("refresh.topics.interval.seconds", 600),
 		Compression:        p.codec(target + ".producer.compression.type"),
-		identity:           p.isIdentity(connector(keyPolicy, defaultPolicy)),
-		SyncGroups:         connector("sync.group.offsets.enabled", "false") == "true",
-		SyncGroupsEvery:    seconds("sync.group.offsets.interval.seconds", 60)}
+		MaxRequestSize: p.size("max.request.size", p.get(flow+"producer.override.max.request.size",
+			p.get(target+".producer.max.request.size", "1048576"))),
+		syncsConfigs:     connector("sync.topic.configs.enabled", "true") == "true",
+		syncConfigsEvery: seconds("sync.topic.configs.interval.seconds", 600),
+		identity:         p.isIdentity(connector(keyPolicy, defaultPolicy)),
+		SyncGroups:       connector("sync.group.offsets.enabled", "false") == "true",
+		SyncGroupsEvery:  seconds("sync.group.offsets.interval.seconds", 60)}
 }
 
 const (
@@ -127,6 +137,15 @@ func (p *properties) get(key, otherwise string) string {
 func (p *properties) number(key, value string) int64 {
 	n, err := strconv.ParseInt(value, 10, 64)
 	if err != nil && p.wrong == nil {
+		p.wrong = &ConfigError{Key: key, Value: value}
+	}
+	return n
+}
+
+// size reads a number of bytes that fits Java's int.
+func (p *properties) size(key, value string) int64 {
+	n := p.number(key, value)
+	if (n < 0 || n > math.MaxInt32) && p.wrong == nil {
 		p.wrong = &ConfigError{Key: key, Value: value}
 	}
 	return n

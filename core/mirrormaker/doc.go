@@ -14,6 +14,7 @@
 //
 // Invariants:
 //   - A record that was copied and whose offset was not flushed is copied again after a kill.
+//   - The stored offset never passes a record that was refused, so a new task meets it again.
 //   - A translated offset never lies behind a record that the group has not read.
 //   - A worker holds no clock: equal ones given equal calls end equal.
 //

@@ -28,7 +28,9 @@ type Body interface{ Mix(k *key.Key) }
 // Fetch reads on in partitions. It is answered by Fetched as soon as there is something, or after
 // fetch.max.wait.ms with nothing; with AtOnce it does not wait.
 type Fetch struct {
-	From          []Position
+	From []Position
+	// Marks has one for each position, or none if the consumer has only sought them.
+	Marks         []Mark
 	Most          int // records; 0: any number
 	ReadCommitted bool
 	AtOnce        bool
@@ -40,23 +42,34 @@ type Position struct {
 	Offset int64
 }
 
+// Mark is what a consumer remembers of the log in which it has come to a position, so that it can
+// tell a truncated log from a new one (KIP-320). The zero value says that it has read nothing.
+type Mark struct {
+	HasRead            bool
+	Topic, LeaderEpoch int32
+}
+
 // Fetched holds records in the order of each partition, and where to read on. AtEnd says that there
 // was nothing more.
 type Fetched struct {
 	Records []Record
 	Next    []Position
+	Marks   []Mark
 	AtEnd   bool
 }
 
 // Produce appends records, in one transaction if TransactionalID is given. It is answered by
-// Produced when all of them are in the log.
+// Produced when each of them is in the log, or never will be.
 type Produce struct {
 	Records         []Record
 	TransactionalID string
 }
 
-// Produced holds the offset of each record.
+// Produced holds the offset of each record, or NotWritten.
 type Produced struct{ Offsets []int64 }
+
+// NotWritten stands for the offset of a record that was refused, aborted or never sent.
+const NotWritten = -2
 
 // InitTransactions begins a new life of a transactional producer and fences the one before. It is
 // answered without a body.
@@ -77,6 +90,9 @@ type Topic struct {
 
 // CreateTopic makes a topic unless there is one of that name. Nobody waits for it.
 type CreateTopic struct{ Topic }
+
+// AlterTopic changes the configs of a topic, if there is one of that name. Nobody waits for it.
+type AlterTopic struct{ Topic }
 
 // ListGroups is answered by Groups.
 type ListGroups struct{}
@@ -99,6 +115,7 @@ type CommitOffsets struct{ Group }
 // Mix hands what is said to a key.
 func (b *Fetch) Mix(k *key.Key) {
 	mixPositions(k, b.From)
+	mixMarks(k, b.Marks)
 	k.Two(int64(b.Most), key.Flag(b.ReadCommitted)|key.Flag(b.AtOnce)<<1)
 }
 
@@ -106,6 +123,7 @@ func (b *Fetch) Mix(k *key.Key) {
 func (b *Fetched) Mix(k *key.Key) {
 	mixRecords(k, b.Records)
 	mixPositions(k, b.Next)
+	mixMarks(k, b.Marks)
 	k.Bool(b.AtEnd)
 }
 
@@ -144,6 +162,7 @@ func (t *Topic) Mix(k *key.Key) {
 	for _, s := range t.Settings {
 		k.Text(s.Key)
 		k.Text(s.Value)
+		k.Bool(s.Gone)
 	}
 }
 

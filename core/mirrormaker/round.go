@@ -33,8 +33,13 @@ func (r *round) begin(now api.Time) bool {
 
 // wanted says that the next turn will find something new. Those that were left out are over.
 func (r *round) wanted(now api.Time, every api.Span) {
+	r.catchUp(now, every)
+	r.idle = false
+}
+
+// catchUp moves an idle round past the turns that it has left out.
+func (r *round) catchUp(now api.Time, every api.Span) {
 	if r.idle && r.at != api.Never && r.at <= now {
 		r.at += api.Time(every) * ((now-r.at)/api.Time(every) + 1)
 	}
-	r.idle = false
 }

@@ -17,7 +17,8 @@ var compacted = []metadata.Setting{{Key: "cleanup.policy", Value: "compact"}}
 // syncs behind, and stores now and then how far it is.
 type sourceTask struct {
 	// next is where the consumer reads on.
-	next []Position
+	next  []Position
+	marks []Mark
 	// done are the newest records that have arrived, stored those of them that a restart knows of.
 	done, stored []Position
 	syncs        syncWriter
@@ -25,6 +26,12 @@ type sourceTask struct {
 	store round
 	// stopping says that it ends when all that it has sent has arrived, finished that it has.
 	stopping, finished bool
+	// isReplaced says that another task begins then. One that isCancelled hands its producer no
+	// more records.
+	isReplaced, isCancelled bool
+	// failure is the exception that has ended it, and refused the records that were not written.
+	failure string
+	refused []Position
 }
 
 func newSourceTask(now api.Time, c *Config) sourceTask {
@@ -38,8 +45,12 @@ func (w *Worker) sourceAnswered(now api.Time, c *call, body Body) {
 	switch c.what {
 	case sawTopics:
 		w.assignTopics(now, body.(*Topics))
+	case sawConfigs:
+		w.syncConfigs(now)
 	case fenced:
-		w.loadOffsets()
+		if s.failure == "" {
+			w.loadOffsets()
+		}
 	case sawOffsets:
 		w.resume(body.(*Fetched))
 	case polled:
@@ -49,7 +60,7 @@ func (w *Worker) sourceAnswered(now api.Time, c *call, body Body) {
 	case sent:
 		w.arrived(now, c.copied, body.(*Produced))
 	case stored:
-		w.committed(now)
+		w.flushed(now, body.(*Produced))
 	case synced:
 		s.syncs.out--
 		w.writeSyncs()
@@ -57,40 +68,6 @@ func (w *Worker) sourceAnswered(now api.Time, c *call, body Body) {
 	if s.stopping {
 		w.finish(now)
 	}
-}
-
-// assignTopics makes the topics and partitions at the target that are missing there, and begins the
-// task anew when there are others than before (MirrorSourceConnector.refreshTopicPartitions).
-func (w *Worker) assignTopics(now api.Time, at *Topics) {
-	w.looks.at = now.Add(w.Config.RefreshTopicsEvery)
-	found, topics := w.toCopy(at)
-	if slices.Equal(found, w.known) {
-		return
-	}
-	for _, t := range topics {
-		t.Name = w.Config.Remote(t.Name)
-		t.Settings = slices.DeleteFunc(slices.Clone(t.Settings), notCopied)
-		w.tell(Target, &CreateTopic{t})
-	}
-	began := len(w.known) > 0
-	if w.known = found; began {
-		w.source.stopping = true // the next one begins when this one has finished
-		return
-	}
-	w.beginCopying()
-}
-
-// toCopy are the partitions that are to be copied, and their topics.
-func (w *Worker) toCopy(at *Topics) (found []Partition, topics []Topic) {
-	for _, t := range at.Topics {
-		if w.Config.Mirrors(t.Name) {
-			topics = append(topics, t)
-			for i := range t.Partitions {
-				found = append(found, Partition{t.Name, i})
-			}
-		}
-	}
-	return found, topics
 }
 
 // beginCopying lets a task that knows nothing find out where to go on.
@@ -105,18 +82,6 @@ func (w *Worker) beginCopying() {
 	w.loadOffsets()
 }
 
-// notCopied are the settings that a mirrored topic does not take over
-// (DefaultConfigPropertyFilter).
-func notCopied(s metadata.Setting) bool {
-	switch s.Key {
-	case "follower.replication.throttled.replicas", "leader.replication.throttled.replicas",
-		"message.timestamp.difference.max.ms", "message.timestamp.type",
-		"unclean.leader.election.enable", "min.insync.replicas":
-		return true
-	}
-	return false
-}
-
 // loadOffsets reads where the life before this one has got to.
 func (w *Worker) loadOffsets() { w.read(Target, sawOffsets, w.Config.OffsetsTopic(), 0) }
 
@@ -126,9 +91,8 @@ func (w *Worker) read(side Side, what purpose, topic string, from int64) {
 		ReadCommitted: true, AtOnce: true})
 }
 
-func (w *Worker) follow(side Side, what purpose, topic string, from int64) {
-	w.ask(side, what, &Fetch{From: []Position{{Partition{Topic: topic}, from}},
-		ReadCommitted: true})
+func (w *Worker) follow(side Side, what purpose, last *Fetched) {
+	w.ask(side, what, &Fetch{From: last.Next, Marks: last.Marks, ReadCommitted: true})
 }
 
 // resume lets the consumer go on behind the last record that is known to have been copied.
@@ -158,17 +122,26 @@ func (w *Worker) Position(p Partition) (offset int64, isKnown bool) {
 	return w.source.next[i].Offset, true
 }
 
+// HasPassed reports whether the task has gone on behind an offset of the source, and is not writing
+// that record any more.
+func (w *Worker) HasPassed(p Partition, offset int64) bool {
+	isRecord := func(r Record) bool { return r.Partition == p && r.Offset == offset }
+	writesRecord := func(c call) bool { return slices.ContainsFunc(c.copied, isRecord) }
+	position, _ := w.Position(p)
+	return position > offset && !slices.ContainsFunc(w.calls, writesRecord)
+}
+
 func (w *Worker) poll() {
 	if len(w.source.next) > 0 {
 		w.ask(Source, polled, &Fetch{From: slices.Clone(w.source.next), Most: pollMost,
-			ReadCommitted: w.Config.ReadCommitted})
+			Marks: w.source.marks, ReadCommitted: w.Config.ReadCommitted})
 	}
 }
 
 // copyOn sends what was read on its way and reads on. Records keep their keys, values and
 // timestamps; their batches are formed anew.
 func (w *Worker) copyOn(got *Fetched) {
-	w.source.next = got.Next
+	w.source.next, w.source.marks = got.Next, got.Marks
 	if len(got.Records) == 0 {
 		w.poll()
 		return
@@ -203,14 +176,21 @@ func newest(done []Position, records []Record) []Position {
 	return done
 }
 
-// arrived notes which offsets the copies have got.
+// arrived notes which offsets the copies have got. The stored offset never passes a record that was
+// not written (SubmittedRecords.committableOffsets).
 func (w *Worker) arrived(now api.Time, records []Record, at *Produced) {
 	s := &w.source
+	s.done = slices.Clone(s.done)
 	for i, r := range records {
+		if at.Offsets[i] < 0 {
+			continue
+		}
 		s.syncs.note(Sync{r.Partition, r.Offset, at.Offsets[i]})
 		w.writeSyncs()
+		if !s.followsRefusal(&r) {
+			s.done = newest(s.done, records[i:i+1])
+		}
 	}
-	s.done = newest(slices.Clone(s.done), records)
 	if !w.Config.ExactlyOnce {
 		s.store.wanted(now, w.Config.FlushEvery)
 		return
@@ -259,6 +239,17 @@ func (w *Worker) offsetRecord(p Position) Record {
 		Key: w.Config.offsetKey(p.Partition), Value: offsetValue(p.Offset)}
 }
 
+// flushed leaves offsets that were not stored to the next flush (WorkerSourceTask.commitOffsets).
+func (w *Worker) flushed(now api.Time, at *Produced) {
+	s := &w.source
+	if !slices.Contains(at.Offsets, NotWritten) {
+		w.committed(now)
+		return
+	}
+	s.stored, s.store, s.finished = nil, later(now, w.Config.FlushEvery), s.stopping
+	s.store.idle = s.finished
+}
+
 // committed is what a task does after its offsets are stored (MirrorSourceTask.commit): the syncs
 // that could wait are written.
 func (w *Worker) committed(now api.Time) {
@@ -268,14 +259,14 @@ func (w *Worker) committed(now api.Time) {
 	s.store.at, s.finished = now.Add(w.Config.FlushEvery), s.stopping
 }
 
-// finish ends the task when everything that it has sent has arrived, with a last flush. Unless the
-// process ends too, another one begins.
+// finish ends the task when everything that it has sent has arrived, with a last flush. If it is
+// replaced and the process goes on, another one begins.
 func (w *Worker) finish(now api.Time) {
 	if !w.source.finished && !w.waits(sent) && !w.waits(stored) {
 		w.flush(now)
 		w.source.finished = w.source.finished || w.Config.ExactlyOnce
 	}
-	if w.source.finished && !w.stopping {
+	if w.source.finished && w.source.isReplaced && !w.stopping {
 		w.forget(false)
 		w.source = newSourceTask(now, &w.Config)
 		w.beginCopying()

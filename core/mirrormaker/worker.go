@@ -11,14 +11,16 @@ type Worker struct {
 	Config Config
 	// known are the partitions of the source that are copied; looks is when the connector looks for
 	// others.
-	known    []Partition
-	looks    round
-	source   sourceTask
-	groups   checkpointTask
-	calls    []call
-	nextID   int64
-	stopping bool
-	out      []Request
+	known     []Partition
+	looks     round
+	hasLooked bool
+	upkeep    upkeep
+	source    sourceTask
+	groups    checkpointTask
+	calls     []call
+	nextID    int64
+	stopping  bool
+	out       []Request
 }
 
 // call is a request that is out and what its answer is for.
@@ -31,9 +33,11 @@ type call struct {
 
 type purpose uint8
 
-// What an answer is for: the source task,
+// What an answer is for: the source connector,
 const (
 	sawTopics purpose = iota
+	sawConfigs
+	// its task,
 	fenced
 	sawOffsets
 	polled
@@ -49,6 +53,8 @@ const (
 	sawTarget
 )
 
+func (p purpose) ofConnector() bool { return p < fenced }
+
 // ofGroups tells the answers of the checkpoint task from those of the source task.
 func (p purpose) ofGroups() bool { return p >= sawGroups }
 
@@ -63,6 +69,7 @@ func Start(now api.Time, c Config) (Worker, []Request) {
 	internal(Source, c.SyncsTopic())
 	w.source = newSourceTask(now, &w.Config)
 	w.looks.begin(now)
+	w.upkeep.configs.begin(now)
 	w.ask(Source, sawTopics, &ListTopics{})
 	w.groups = newCheckpointTask()
 	w.ask(Source, sawGroups, &ListGroups{})
@@ -74,15 +81,7 @@ func (w *Worker) Wake() api.Time {
 	if w.stopping {
 		return api.Never
 	}
-	return min(w.looks.wake(), w.source.store.wake(), w.groups.wake())
-}
-
-// StirTopics says which topics the source has now: a look at them is of use if there are others to
-// copy than before.
-func (w *Worker) StirTopics(now api.Time, at *Topics) {
-	if found, _ := w.toCopy(at); !slices.Equal(found, w.known) {
-		w.looks.wanted(now, w.Config.RefreshTopicsEvery)
-	}
+	return min(w.connectorWake(), w.source.store.wake(), w.groups.wake())
 }
 
 // Stir says that groups have committed offsets at a cluster: until then it was of no use to ask for
@@ -102,9 +101,7 @@ func (w *Worker) Tick(now api.Time) []Request {
 	if w.stopping {
 		return nil
 	}
-	if w.looks.begin(now) {
-		w.ask(Source, sawTopics, &ListTopics{})
-	}
+	w.connectorDue(now)
 	if w.source.store.begin(now) {
 		w.flush(now)
 	}
@@ -162,7 +159,9 @@ func (w *Worker) waits(what purpose) bool {
 
 // forget drops the answers that a task of before waits for: the one of groups, or the other.
 func (w *Worker) forget(groups bool) {
-	w.calls = slices.DeleteFunc(w.calls, func(c call) bool { return c.what.ofGroups() == groups })
+	w.calls = slices.DeleteFunc(w.calls, func(c call) bool {
+		return c.what.ofGroups() == groups && !c.what.ofConnector()
+	})
 }
 
 // put writes a record into an internal topic.

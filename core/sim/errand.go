@@ -76,7 +76,9 @@ func (s *step) makerActs(id api.NodeID) {
 			done := *e
 			m.Errands = slices.Delete(m.Errands, j, j+1)
 			s.tellDone(m, &done)
+			s.abortLeftovers(m, &done)
 			s.ask(i, m.Worker.Answer(s.w.Now, done.ID, done.Answer))
+			s.resumeErrands(i, isAbandoned)
 		case !s.ready(m, e):
 			e.At = api.Never
 		default:
@@ -100,23 +102,55 @@ func (s *step) stirMakers(cluster int) {
 				m.Worker.Stir(s.w.Now, mirrormaker.Side(side))
 				s.alarm(m.ID)
 			}
-			if n := s.partitions(at); side == int(mirrormaker.Source) && n != m.Partitions {
-				m = s.w.EditMaker(i)
-				m.Partitions = n
-				m.Worker.StirTopics(s.w.Now, listTopics(&s.w.Clusters[at]))
-				s.alarm(m.ID)
-			}
-			for j := range m.Errands {
-				e := &m.Errands[j]
-				if int(e.Side) == side && e.At == api.Never && e.Client == 0 && s.ready(m, e) {
-					m = s.w.EditMaker(i)
-					m.Errands[j].At = s.w.Now
-					s.alarm(m.ID)
-				}
-			}
+			s.stirConnector(i)
+			s.resumeErrands(i, func(m *world.MirrorMaker, e *world.Errand) bool {
+				return int(e.Side) == side && s.ready(m, e)
+			})
+			m = s.w.Makers[i]
 		}
 	}
 }
+
+// stirConnector tells a MirrorMaker of the topics and configs at its ends, if they have changed.
+func (s *step) stirConnector(i int) {
+	m := s.w.Makers[i]
+	source, target := m.Ends[mirrormaker.Source], m.Ends[mirrormaker.Target]
+	partitions, revision := s.partitions(source), s.topicRevision(source)+s.topicRevision(target)
+	if partitions == m.Partitions && revision == m.TopicRevision {
+		return
+	}
+	m = s.w.EditMaker(i)
+	topics := listTopics(&s.w.Clusters[source])
+	if partitions != m.Partitions {
+		m.Worker.StirTopics(s.w.Now, topics)
+	}
+	m.Worker.StirCopies(s.w.Now, topics, listTopics(&s.w.Clusters[target]))
+	m.Partitions, m.TopicRevision = partitions, revision
+	s.alarm(m.ID)
+}
+
+// topicRevision changes with each topic, partition or config that a cluster gains or loses.
+func (s *step) topicRevision(cluster int) (n int) {
+	topics := s.w.Clusters[cluster].Image().Topics
+	for i := range topics {
+		n += len(topics[i].Parts) + len(topics[i].Settings)
+	}
+	return n
+}
+
+// resumeErrands lets those of a MirrorMaker's waiting errands go on that can.
+func (s *step) resumeErrands(i int, can func(*world.MirrorMaker, *world.Errand) bool) {
+	m := s.w.Makers[i]
+	for j := range m.Errands {
+		if e := &m.Errands[j]; e.IsWaiting() && can(m, e) {
+			m = s.w.EditMaker(i)
+			m.Errands[j].At = s.w.Now
+			s.alarm(m.ID)
+		}
+	}
+}
+
+func isAbandoned(m *world.MirrorMaker, e *world.Errand) bool { return m.Worker.Abandons(e.ID) }
 
 // partitions counts those of all topics of a cluster.
 func (s *step) partitions(cluster int) (n int) {
@@ -156,26 +190,56 @@ func (s *step) ready(m *world.MirrorMaker, e *world.Errand) bool {
 	at := m.Ends[e.Side]
 	switch b := e.Body.(type) {
 	case *mirrormaker.Fetch:
-		for _, from := range b.From {
+		for i, from := range b.From {
 			l := s.reads(m, at, from.Partition)
-			if l != nil && (b.AtOnce || seen(l, b.ReadCommitted) > from.Offset ||
-				from.Offset > l.EndOffset) {
+			if l == nil {
+				continue
+			}
+			offset, _ := validated(b, i, s.w.Clusters[at].Image().TopicIndex(from.Topic), l)
+			if b.AtOnce || seen(l, b.ReadCommitted) > from.Offset || offset < from.Offset {
 				return true
 			}
 		}
 		return false
 	case *mirrormaker.Produce:
-		return !slices.ContainsFunc(b.Records, func(r mirrormaker.Record) bool {
-			return s.w.Clusters[at].Image().TopicIndex(r.Topic) < 0
-		})
-	case *mirrormaker.CreateTopic: // a broker that is still starting takes no requests
-		return slices.ContainsFunc(s.w.Clusters[at].Brokers, func(b *broker.Broker) bool {
-			return b.Life.Phase == broker.Running && s.reaches(m, b.ID)
-		})
+		return isAbandoned(m, e) || !standsBehind(m, e) &&
+			!slices.ContainsFunc(b.Records, func(r mirrormaker.Record) bool {
+				return s.w.Clusters[at].Image().TopicIndex(r.Topic) < 0
+			})
+	case *mirrormaker.CreateTopic, *mirrormaker.AlterTopic:
+		return s.reachesRunning(m, at)
+	case *mirrormaker.InitTransactions:
+		if s.w.Clusters[at].Image().TopicIndex(metadata.TransactionState) < 0 { // it creates that
+			return s.reachesRunning(m, at)
+		}
 	}
 	return slices.ContainsFunc(metadataBrokers(&s.w.Clusters[at]), func(id api.NodeID) bool {
 		return s.reaches(m, id)
 	})
+}
+
+// reachesRunning reports whether a broker of a cluster answers, and has finished its start.
+func (s *step) reachesRunning(m *world.MirrorMaker, cluster int) bool {
+	return slices.ContainsFunc(s.w.Clusters[cluster].Brokers, func(b *broker.Broker) bool {
+		return b.Life.Phase == broker.Running && s.reaches(m, b.ID)
+	})
+}
+
+// standsBehind reports whether an earlier write of the same producer waits for its topic. A task is
+// one thread, and its send blocks.
+func standsBehind(m *world.MirrorMaker, e *world.Errand) bool {
+	config := &m.Worker.Config
+	own := writes(config, e.Body.(*mirrormaker.Produce))
+	for i := 0; m.Errands[i].ID != e.ID; i++ {
+		earlier := &m.Errands[i]
+		if !earlier.IsWaiting() {
+			continue
+		}
+		if b, ok := earlier.Body.(*mirrormaker.Produce); ok && writes(config, b) == own {
+			return true
+		}
+	}
+	return false
 }
 
 func metadataBrokers(c *world.Cluster) []api.NodeID {
@@ -232,6 +296,9 @@ func (s *step) carry(m *world.MirrorMaker, e *world.Errand) {
 		s.createFor(m, b)
 		s.noteMakerTopic(m, &b.Topic)
 		s.startCopyReaders()
+	case *mirrormaker.AlterTopic:
+		// It fails only if the topic has gone, and then there is nothing to change.
+		_ = s.alter(&world.Command{Topic: b.Name, Settings: b.Settings})
 	case *mirrormaker.ListGroups:
 		e.Answer = &mirrormaker.Groups{Groups: s.groups()}
 	case *mirrormaker.FetchOffsets:
@@ -242,23 +309,38 @@ func (s *step) carry(m *world.MirrorMaker, e *world.Errand) {
 	e.Back, e.At = true, s.w.Now.Add(s.way(m, e.Side))
 }
 
-// fetchFor is what a consumer gets now. One that lies before a log begins anew, as
-// auto.offset.reset=earliest has it; one behind it finds that the log was cut, and goes on where it
-// ends (SubscriptionState.maybeCompleteValidation, KIP-320).
+// validated is where a consumer goes on from one position of a fetch, and why it goes back. If the
+// log that it has read was truncated, it goes to where that has diverged
+// (SubscriptionState.maybeCompleteValidation, KIP-320). From any other offset outside the log it
+// goes to the start, as auto.offset.reset=earliest has it.
+func validated(b *mirrormaker.Fetch, i int, topic int32, l *log.Log) (int64, why.Why) {
+	offset, reason := b.From[i].Offset, why.None
+	if b.Marks != nil && b.Marks[i].HasRead && b.Marks[i].Topic == topic {
+		if _, end, ok := l.EndOffsetForEpoch(b.Marks[i].LeaderEpoch); ok && end < offset {
+			offset, reason = end, why.PositionTruncated
+		}
+	}
+	if offset > l.EndOffset {
+		return l.LogStart, why.PositionOutOfRange
+	}
+	return max(offset, l.LogStart), reason
+}
+
+// fetchFor is what a consumer gets now.
 func (s *step) fetchFor(m *world.MirrorMaker, b *mirrormaker.Fetch,
 	perPartition int64) *mirrormaker.Fetched {
-	got := &mirrormaker.Fetched{AtEnd: true, Next: slices.Clone(b.From)}
+	got := &mirrormaker.Fetched{AtEnd: true, Next: slices.Clone(b.From),
+		Marks: make([]mirrormaker.Mark, len(b.From))}
+	copy(got.Marks, b.Marks)
 	for i, from := range b.From {
 		l := s.reads(m, s.at, from.Partition)
 		if l == nil {
 			continue
 		}
-		if from.Offset < l.LogStart {
-			from.Offset = l.LogStart
-		}
-		if from.Offset > l.EndOffset {
-			s.reportRewind(m, from, l.EndOffset)
-			from.Offset = l.EndOffset
+		topic := s.home().Image().TopicIndex(from.Topic)
+		start, reason := validated(b, i, topic, l)
+		if reason != why.None {
+			s.reportRewind(m, from, start, l.EndOffset, reason)
 		}
 		before := len(got.Records)
 		take := func(r *record.Record) bool {
@@ -273,7 +355,11 @@ func (s *step) fetchFor(m *world.MirrorMaker, b *mirrormaker.Fetch,
 				Value: bytes.Clone(r.Value), LeaderEpoch: epoch})
 			return true
 		}
-		got.Next[i].Offset = world.Poll(l, b.ReadCommitted, from.Offset, take)
+		got.Next[i].Offset = world.Poll(l, b.ReadCommitted, start, take)
+		if next := got.Next[i].Offset; next != from.Offset {
+			epoch, hasRead := l.Epochs.EpochAt(next - 1)
+			got.Marks[i] = mirrormaker.Mark{HasRead: hasRead, Topic: topic, LeaderEpoch: epoch}
+		}
 	}
 	return got
 }
@@ -348,6 +434,9 @@ func (s *step) setOffsets(who api.NodeID, g *mirrormaker.Group) {
 	s.makeInternal(metadata.ConsumerOffsets)
 	for _, p := range g.Committed {
 		tp := api.TP{Topic: s.home().Image().TopicIndex(p.Topic), Partition: p.Number}
+		if s.home().Partition(tp.Topic, tp.Partition) == nil { // its copy has been deleted
+			continue
+		}
 		before := len(s.events)
 		// Without a coordinator nothing is written; the next round tries again.
 		_ = s.setOffset(who, g.Name, api.TxnOffset{TP: tp, CommittedOffset: p.Offset,

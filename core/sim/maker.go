@@ -87,6 +87,8 @@ func (s *step) startMaker(i int) {
 	worker, asked := mirrormaker.Start(s.w.Now, m.Worker.Config)
 	m.Worker, m.Up = worker, true
 	m.Partitions = s.partitions(m.Ends[mirrormaker.Source])
+	m.TopicRevision = -1
+	s.stirConnector(i)
 	s.emit(plain(event.ClientMade, m.ID))
 	s.ask(i, asked)
 }

@@ -77,18 +77,24 @@ func (s *step) reportClamp(who api.NodeID, o *mirror.GroupOffset, to int64) {
 	}
 }
 
-func (s *step) reportRewind(m *world.MirrorMaker, from mirrormaker.Position, end int64) {
-	if s.observer != nil {
-		s.observer.Decisions().Add(report.Decision{Verdict: decision.Rewinds,
-			Event: event.Event{Node: m.ID, Topic: s.home().Image().TopicIndex(from.Topic),
-				Part: from.Number, From: from.Offset, To: end, Why: why.PositionTruncated},
-			Test: decision.Test{Rule: decision.BeyondEnd, Value: from.Offset, Limit: end}})
+// reportRewind says that MirrorMaker goes back to an offset of a log that has some end.
+func (s *step) reportRewind(m *world.MirrorMaker, from mirrormaker.Position, to, end int64,
+	reason why.Why) {
+	if s.observer == nil {
+		return
 	}
+	d := report.Decision{Verdict: decision.Rewinds,
+		Event: event.Event{Node: m.ID, Topic: s.home().Image().TopicIndex(from.Topic),
+			Part: from.Number, From: from.Offset, To: to, Why: reason}}
+	if from.Offset > end {
+		d.Test = decision.Test{Rule: decision.BeyondEnd, Value: from.Offset, Limit: end}
+	}
+	s.observer.Decisions().Add(d)
 }
 
 // reportSkipped names the source's records before a copied one that the destination lacks.
 func (s *step) reportSkipped(m *world.MirrorMaker, copied *mirrormaker.Record) {
-	if s.observer == nil {
+	if s.observer == nil || m.Worker.Failure() != "" { // a failed task's position is not saved
 		return
 	}
 	at := m.Ends[mirrormaker.Target]

@@ -10,6 +10,7 @@ import (
 	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/core/world"
+	"highwater/internal/eventview"
 )
 
 // The producers of a MirrorMaker, by what they write. Each counts from the id of the process.
@@ -19,6 +20,12 @@ const (
 	syncs
 	checkpoints
 )
+
+// awaited stands for the offset of a record whose send has had no result yet.
+const awaited = -1
+
+// forEver stands for Long.MAX_VALUE ms. It is a hundred years.
+const forEver = "3153600000000"
 
 // writes tells which producer writes the records of a request.
 func writes(c *mirrormaker.Config, b *mirrormaker.Produce) api.NodeID {
@@ -39,6 +46,11 @@ func writes(c *mirrormaker.Config, b *mirrormaker.Produce) api.NodeID {
 func (s *step) write(m *world.MirrorMaker, e *world.Errand) {
 	e.At, e.Client = api.Never, m.ID+copies
 	if b, ok := e.Body.(*mirrormaker.InitTransactions); ok {
+		// A task that was replaced while it waited for its epoch loses its producer here.
+		isEarlier := func(other *world.Errand) bool { return other.ID < e.ID }
+		if old := s.errandOf(e.Client, isEarlier); old != nil {
+			s.answer(m, old)
+		}
 		s.makeInternal(metadata.TransactionState)
 		id := s.makersProducer(m, copies, metadata.Setting{Key: "transactional.id",
 			Value: b.TransactionalID})
@@ -47,27 +59,32 @@ func (s *step) write(m *world.MirrorMaker, e *world.Errand) {
 		return
 	}
 	b := e.Body.(*mirrormaker.Produce)
-	if len(b.Records) == 0 {
-		e.Answer, e.Back, e.At = &mirrormaker.Produced{}, true, s.w.Now
+	e.Offsets = slices.Repeat([]int64{mirrormaker.NotWritten}, len(b.Records))
+	if len(b.Records) == 0 || m.Worker.Abandons(e.ID) {
+		e.Answer, e.Back, e.At = &mirrormaker.Produced{Offsets: e.Offsets}, true, s.w.Now
 		return
 	}
 	id := m.ID + writes(&m.Worker.Config, b)
 	if p := m.Client(id); p == nil || p.Client.Closed {
 		s.makersProducer(m, id-m.ID)
 	}
+	e.Client, e.First = id, int64(m.Client(id).Client.NextSend)
 	if b.TransactionalID != "" {
 		s.makerCalls(id, "begin")
 	}
-	e.Client, e.First = id, int64(m.Client(id).Client.NextSend)
-	e.Offsets = slices.Repeat([]int64{-1}, len(b.Records))
-	for _, r := range b.Records {
+	for i, r := range b.Records {
+		if m.Worker.Abandons(e.ID) { // the producer itself has refused the last one
+			break
+		}
+		e.Offsets[i], e.Back = awaited, false
 		tp := api.TP{Topic: s.home().Image().TopicIndex(r.Topic), Partition: r.Number}
 		s.warm(id, tp.Topic)
 		s.call(id, tp, record.Record{Timestamp: r.Timestamp, Key: r.Key, Value: r.Value})
 	}
-	if b.TransactionalID != "" {
+	if b.TransactionalID != "" && !m.Worker.Abandons(e.ID) {
 		s.makerCalls(id, "commit")
 	}
+	s.answerIfSettled(m, e)
 }
 
 // makersProducer makes a producer as Connect does: patient, in order, and idempotent only if it is
@@ -80,11 +97,12 @@ func (s *step) makersProducer(m *world.MirrorMaker, which api.NodeID,
 	}
 	if which == copies || which == checkpoints { // Connect makes the producers of its tasks
 		settings = append(settings,
-			metadata.Setting{Key: "compression.type", Value: m.Worker.Config.Compression.String()})
+			metadata.Setting{Key: "compression.type", Value: m.Worker.Config.Compression.String()},
+			metadata.Setting{Key: "max.request.size", Value: itoa(m.Worker.Config.MaxRequestSize)})
 	}
 	config, err := clientConfig(append(settings,
 		metadata.Setting{Key: "delivery.timeout.ms", Value: "2147483647"},
-		metadata.Setting{Key: "max.block.ms", Value: "2147483647"},
+		metadata.Setting{Key: "max.block.ms", Value: forEver},
 		metadata.Setting{Key: "max.in.flight.requests.per.connection", Value: "1"},
 		metadata.Setting{Key: "highwater.jitter", Value: "false"}))
 	if err != nil {
@@ -122,38 +140,96 @@ func (s *step) errandOf(id api.NodeID, is func(*world.Errand) bool) *world.Erran
 	return nil
 }
 
-// makerWrote notes where a record of a MirrorMaker has got to. When one is refused for good, its
-// task stands still, as one of Connect's does that has failed.
+// makerWrote notes where a record of a MirrorMaker has got to, or that it was refused for good.
 func (s *step) makerWrote(id api.NodeID, o *producer.Outcome) {
 	e := s.errandOf(id, func(e *world.Errand) bool {
-		return int64(o.Send) >= e.First && int64(o.Send) < e.First+int64(len(e.Offsets))
+		i := int64(o.Send) - e.First
+		return 0 <= i && i < int64(len(e.Offsets)) && e.Offsets[i] == awaited
 	})
-	if e == nil || !o.Ok() {
+	if e == nil {
 		return
 	}
-	e.Offsets[int64(o.Send)-e.First] = o.Offset
-	if b := e.Body.(*mirrormaker.Produce); b.TransactionalID == "" {
-		s.written(id, e)
+	m, i := s.w.EditMaker(s.w.MakerIndex(id)), int(int64(o.Send)-e.First)
+	e.Offsets[i] = o.Offset
+	if !o.Ok() {
+		e.Offsets[i] = mirrormaker.NotWritten
+		s.failTask(m, e, i, event.Event{Topic: o.TP.Topic, Part: o.TP.Partition, Code: o.Code,
+			Why: o.Why})
 	}
+	s.answerIfSettled(m, e)
 }
 
-// makerCalled goes on when a transaction has been committed, or the producer has its epoch.
+// makerCalled goes on when a transaction has been committed or refused, or the producer has its
+// epoch.
 func (s *step) makerCalled(id api.NodeID, o *producer.TxnOutcome) {
-	if !id.IsMaker() || !o.Ok() || o.Op == producer.BeginTransaction {
+	if !id.IsMaker() || o.Op == producer.AbortTransaction {
 		return
 	}
-	if e := s.errandOf(id, func(*world.Errand) bool { return true }); e != nil {
-		s.written(id, e)
+	e := s.errandOf(id, func(*world.Errand) bool { return true })
+	if e == nil {
+		return
+	}
+	m := s.w.EditMaker(s.w.MakerIndex(id))
+	switch {
+	case !o.Ok():
+		s.failTask(m, e, -1, event.Event{Topic: -1, Code: o.Code, Why: o.Why})
+		s.answerIfSettled(m, e)
+	case o.Op != producer.BeginTransaction:
+		s.answer(m, e)
 	}
 }
 
-// written answers a request whose records are all in the log.
-func (s *step) written(id api.NodeID, e *world.Errand) {
-	if slices.Contains(e.Offsets, -1) {
+// failTask tells a MirrorMaker that a record of an errand, or with -1 its transaction, was refused.
+func (s *step) failTask(m *world.MirrorMaker, e *world.Errand, record int, refusal event.Event) {
+	if !m.Worker.Fail(e.ID, record, eventview.Exception(refusal.Code, refusal.Why)) {
 		return
 	}
+	refusal.Node, refusal.From = m.ID, -1
+	fields := eventview.TaskFailedFields{OfCheckpoints: e.Client == m.ID+checkpoints}
+	if record >= 0 && !fields.OfCheckpoints {
+		r, config := &e.Body.(*mirrormaker.Produce).Records[record], &m.Worker.Config
+		if r.Topic != config.OffsetsTopic() {
+			refusal.From = r.Offset
+		}
+		original := config.Original(r.Topic)
+		fields.SourceTopic = int64(s.place(m, mirrormaker.Source, original))
+		fields.HasStaleConfigs = m.Worker.HasStaleConfigs(original)
+	}
+	refusal.To = refusal.From
+	s.emit(fields.Event(refusal))
+}
+
+// answerIfSettled answers an errand whose sends all have their results, unless it waits for the end
+// of its transaction.
+func (s *step) answerIfSettled(m *world.MirrorMaker, e *world.Errand) {
+	client := &m.Client(e.Client).Client
+	isTransaction := client.Config.TransactionalID != ""
+	awaitsCommit := isTransaction && (client.InTxnCall() || !m.Worker.Abandons(e.ID))
+	if e.Back || awaitsCommit || slices.Contains(e.Offsets, awaited) {
+		return
+	}
+	if isTransaction {
+		e.Offsets = slices.Repeat([]int64{mirrormaker.NotWritten}, len(e.Offsets))
+	}
+	s.answer(m, e)
+}
+
+func (s *step) answer(m *world.MirrorMaker, e *world.Errand) {
 	e.Answer, e.Back, e.At = &mirrormaker.Produced{Offsets: e.Offsets}, true, s.w.Now
-	s.alarm(id.Process())
+	s.alarm(m.ID)
+}
+
+// abortLeftovers ends the transaction of a task that has not committed it, as closing its producer
+// does.
+func (s *step) abortLeftovers(m *world.MirrorMaker, done *world.Errand) {
+	p := m.Client(done.Client)
+	if p == nil || p.Client.InTxnCall() {
+		return
+	}
+	if state := p.Client.Txn.State; state == producer.InTransaction ||
+		state == producer.AbortableError {
+		s.makerCalls(done.Client, "abort")
+	}
 }
 
 // tellDone tells what a MirrorMaker has written, when it knows that.
@@ -164,6 +240,9 @@ func (s *step) tellDone(m *world.MirrorMaker, e *world.Errand) {
 	}
 	c := &m.Worker.Config
 	for i, r := range b.Records {
+		if e.Offsets[i] == mirrormaker.NotWritten {
+			continue
+		}
 		switch r.Topic {
 		case c.OffsetsTopic():
 		case c.SyncsTopic():

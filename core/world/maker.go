@@ -25,6 +25,8 @@ type MirrorMaker struct {
 	Ledgers [2]int64
 	// Partitions is how many the source had then.
 	Partitions int
+	// TopicRevision tells the topics and configs that both ends had then from any others.
+	TopicRevision int
 
 	kept key.Kept
 }
@@ -43,6 +45,10 @@ type Errand struct {
 	First   int64
 	Offsets []int64
 }
+
+// IsWaiting reports whether the errand waits for a change in its cluster, and has not reached a
+// producer.
+func (e *Errand) IsWaiting() bool { return e.At == api.Never && e.Client == 0 }
 
 // EditMaker returns MirrorMaker i so that it may be changed.
 func (w *World) EditMaker(i int) *MirrorMaker {
@@ -139,7 +145,7 @@ func (m *MirrorMaker) Mix(k *key.Key) {
 	k.Text(m.Name)
 	k.Two(int64(m.ID)<<1|key.Flag(m.Up), int64(m.Ends[0])<<8|int64(m.Ends[1]))
 	k.Two(m.Ledgers[0], m.Ledgers[1])
-	k.Int(int64(m.Partitions))
+	k.Two(int64(m.Partitions), int64(m.TopicRevision))
 	m.Worker.Mix(k, m.ID.Number())
 	k.Two(int64(len(m.Clients)), int64(len(m.Errands)))
 	for i := range m.Clients {

@@ -140,7 +140,7 @@ func (w *World) comparePartition(r *route, n int32, clients routeClients) Mirror
 	if ahead.Records > 0 {
 		p.Age = api.Span(w.Now - ahead.Since)
 	}
-	p.Obstacle = w.copyObstacle(r, &p, ahead.Passed)
+	p.Obstacle = w.copyObstacle(r, &p, ahead.First)
 	switch {
 	case p.Obstacle.Reason == mirrorStopped:
 		p.StrandedInSource = ahead.Promised
@@ -153,7 +153,7 @@ func (w *World) comparePartition(r *route, n int32, clients routeClients) Mirror
 	if r.maker == nil {
 		p.Unfetched = max(p.Lag-ahead.Displaced, 0)
 	}
-	if p.Lag > 0 && p.Obstacle.Reason != "" && p.Obstacle.Reason != mirrorThrottled &&
+	if p.Lag > 0 && p.Obstacle.Reason != "" && !endsByItself(p.Obstacle) &&
 		clients.haveLeft(r.source) {
 		p.StrandedInSource = ahead.Promised
 	}

@@ -108,9 +108,15 @@ const (
 	mirrorThrottled audit.Reason = "mirror-throttled"
 )
 
-// copyObstacle is why a partition is not being copied. passed says that MirrorMaker 2 has gone on
-// behind a record that the target lacks.
-func (w *World) copyObstacle(r *route, p *MirroredPartition, passed bool) Obstacle {
+// endsByItself reports whether an obstacle only delays the copies.
+func endsByItself(o Obstacle) bool {
+	return o.Reason == mirrorThrottled || o.Reason == audit.OpenTransaction ||
+		o.Config == refreshTopics
+}
+
+// copyObstacle is why a partition is not being copied. first is the first record that the target
+// lacks, if it lacks any.
+func (w *World) copyObstacle(r *route, p *MirroredPartition, first audit.Origin) Obstacle {
 	source, copier := w.leaderOf(p.Source), w.leaderOf(p.Target)
 	state := mirror.Mirroring
 	if r.maker == nil {
@@ -127,15 +133,17 @@ func (w *World) copyObstacle(r *route, p *MirroredPartition, passed bool) Obstac
 		return Obstacle{Reason: "target-offline"}
 	case r.maker != nil && !r.maker.Up:
 		return Obstacle{Reason: "maker-down", Client: r.name}
+	case r.maker != nil && r.maker.Worker.Failure() != "":
+		return Obstacle{Reason: "maker-failed", Client: r.name, Exception: r.maker.Worker.Failure()}
 	case state == mirror.Paused:
 		return Obstacle{Reason: "mirror-paused"}
 	case w.Net.IsCut(copier, source), w.Net.IsCut(copier, w.leaderOf(p.Target)):
 		return Obstacle{Reason: "clusters-cut"}
+	case r.maker != nil:
+		return w.makerObstacle(r.maker, p, first)
 	case p.Age < unmirroredAfter: // the rest also happens for a moment when all is well
 	case state == mirror.Failed:
 		return Obstacle{Reason: "mirror-failed"}
-	case passed:
-		return Obstacle{Reason: "maker-passed", Client: r.name}
 	case copier.IsBroker() && w.Broker(copier).Throttled(w.Now.Add(-unmirroredAfter)):
 		return Obstacle{Reason: mirrorThrottled, Config: "mirror.replication.throttled.rate",
 			Value: w.Broker(copier).Config.Mirror.Rate}

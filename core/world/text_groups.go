@@ -43,6 +43,11 @@ func groupDetail(e event.Event) string {
 			lag.Processed, lag.Arrived, lag.Unread)
 	case event.OffsetExpired, event.NothingCommitted:
 		return e.Group
+	case event.TaskFailed:
+		if e.From < 0 {
+			return eventview.Exception(e.Code, e.Why)
+		}
+		return fmt.Sprintf("%s at source offset %d", eventview.Exception(e.Code, e.Why), e.From)
 	case event.TrafficSet:
 		return "every " + (api.Span(eventview.TrafficSet(&e).EveryMS) * api.Millisecond).String()
 	case event.ConfigRefused, event.ClientMade, event.ClientGone, event.ClientClosed,

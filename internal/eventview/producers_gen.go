@@ -146,6 +146,31 @@ func TxnCallDone(e *event.Event) TxnCallDoneFields {
 	}
 }
 
+// TaskFailedFields are those of a TaskFailed event.
+type TaskFailedFields struct {
+	OfCheckpoints   bool  // otherwise it is the source task
+	HasStaleConfigs bool  // the copy lacks its source's configs
+	SourceTopic     int64 // the number of the topic that has the refused record
+}
+
+// TaskFailed reads the fields of e.
+func TaskFailed(e *event.Event) TaskFailedFields {
+	return TaskFailedFields{
+		OfCheckpoints:   e.A == 1,
+		HasStaleConfigs: e.B == 1,
+		SourceTopic:     e.C,
+	}
+}
+
+// Event returns the TaskFailed event that has these fields, and the others of rest.
+func (f TaskFailedFields) Event(rest event.Event) event.Event {
+	rest.Kind = event.TaskFailed
+	rest.A = flag(f.OfCheckpoints)
+	rest.B = flag(f.HasStaleConfigs)
+	rest.C = f.SourceTopic
+	return rest
+}
+
 // TrafficSetFields are those of a TrafficSet event.
 type TrafficSetFields struct {
 	EveryMS int64

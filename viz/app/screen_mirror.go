@@ -37,6 +37,9 @@ func (mirrorScreen) facts(s *snapshot, w *world.World, sel *view.Selection, out 
 func (d describer) makerFacts(w *world.World, m *world.MirrorMaker, out *Selected) {
 	out.Kind, out.Title = "client", "MirrorMaker 2 · "+m.Name
 	d.addState(out, m.Up)
+	if exception := m.Worker.Failure(); exception != "" {
+		out.add(d.say("sites.task-failed"), exception)
+	}
 	for _, t := range w.Translations(m) {
 		to := fmt.Sprint(t.Downstream)
 		if t.Again > 0 {

@@ -95,9 +95,14 @@ func (s *scene) relayFlow(r *cluster.Relay) flow {
 	copiesBack := func(other cluster.Relay) bool { return other.Up && other.From == r.To }
 	f.bothWays = slices.ContainsFunc(s.relays, copiesBack)
 	w, source, target := s.in.After, &s.lanes[r.From], &s.lanes[r.To]
-	switch id := w.Maker(r.Name).ID; {
+	maker := w.Maker(r.Name)
+	switch id := maker.ID; {
 	case !r.Up || s.isDark(r.To):
 		f.status, f.tint, f.idle = []string{s.in.Say("sites.idle")}, s.T.Plain, true
+	case maker.Worker.Failure() != "":
+		failed := s.in.Say("sites.task-failed")
+		f.status = []string{failed + ": " + maker.Worker.Failure(), failed}
+		f.tint, f.idle = s.T.Gone, true
 	case !source.up:
 		f.status = []string{s.in.Say("mirror.broken"), s.in.Say("mirror.broken-short")}
 		f.tint, f.broken = s.T.Gone, true

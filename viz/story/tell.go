@@ -9,6 +9,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/eventview"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/words/events"
@@ -134,8 +135,15 @@ func Args(w *world.World, e event.Event) []any {
 		"topic", cluster.TopicName(w, e.Topic), "part", fmt.Sprint(w.PartNumber(e.Topic, e.Part)),
 		"node", w.Name(e.Node), "peer", w.Name(e.Peer),
 		"code", e.Code.String(), "why", e.Why.Key(), "msg", e.Msg,
-		"setting", setting(w, e), "group", e.Group,
+		"setting", setting(w, e), "group", e.Group, "exception", exception(e),
 	}
+}
+
+func exception(e event.Event) string {
+	if e.Kind != event.TaskFailed {
+		return ""
+	}
+	return eventview.Exception(e.Code, e.Why)
 }
 
 // LocalArgs returns Args plus the placeholders that depend on the language. {actor} and {other}

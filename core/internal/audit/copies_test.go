@@ -61,14 +61,16 @@ func TestWhatOnlyTheSourceHas(t *testing.T) {
 		want                 Surplus
 	}{
 		{"all is copied", "2", "2", []int64{0, 1}, Surplus{}},
-		{"a later batch", "12", "1", []int64{0}, Surplus{Records: 2, Since: second}},
-		{"the rest of a batch", "3", "1", []int64{0}, Surplus{Records: 2, Since: first}},
+		{"a later batch", "12", "1", []int64{0},
+			Surplus{Records: 2, Since: second, First: Origin{Offset: 1}}},
+		{"the rest of a batch", "3", "1", []int64{0},
+			Surplus{Records: 2, Since: first, First: Origin{Offset: 1}}},
 		{"MirrorMaker has passed the first record of a batch", "2", "1", []int64{1},
 			Surplus{Records: 1, Since: first, Passed: true}},
 		{"markers and aborted records are nothing to copy", "tx1", "", nil,
-			Surplus{Records: 1, Since: api.FromMS(3)}},
+			Surplus{Records: 1, Since: api.FromMS(3), First: Origin{Offset: 2}}},
 		{"the producer's next transaction is", "txt", "", nil,
-			Surplus{Records: 1, Since: api.FromMS(3)}},
+			Surplus{Records: 1, Since: api.FromMS(3), First: Origin{Offset: 2}}},
 		{"a marker alone is not", "1x", "1", []int64{0}, Surplus{}},
 		{"an aborted copy is none", "1", "tx", []int64{0},
 			Surplus{Records: 1, Displaced: 1, Since: first, Passed: true}},
@@ -77,9 +79,9 @@ func TestWhatOnlyTheSourceHas(t *testing.T) {
 		{"or the second of a later run", "111", "1", []int64{1, 2},
 			Surplus{Records: 2, Displaced: 1, Since: first, Passed: true}},
 		{"an uncopied record between two copies", "3", "2", []int64{0, 2},
-			Surplus{Records: 1, Since: first, Passed: true}},
+			Surplus{Records: 1, Since: first, First: Origin{Offset: 1}, Passed: true}},
 		{"the target has lost its copy", "11", "1", []int64{0, 1},
-			Surplus{Records: 1, Since: second, Passed: true}},
+			Surplus{Records: 1, Since: second, First: Origin{Offset: 1}, Passed: true}},
 	} {
 		var a Audit
 		source, target := Side{siteA, logWith(t, c.source)}, Side{siteB, logWith(t, c.target)}

@@ -24,7 +24,8 @@ type Surplus struct {
 	Displaced int64
 	// Since is the timestamp of the first one.
 	Since api.Time
-	// Passed is set if MirrorMaker 2 has gone on behind the first one.
+	// First is where that one is. Passed is set if MirrorMaker 2 has copied a later one.
+	First  Origin
 	Passed bool
 }
 
@@ -48,7 +49,8 @@ func (a *Audit) Surplus(here, there Side) (s Surplus) {
 			}
 			if s.Records == 0 {
 				s.Since = api.FromMS(b.MaxTimestamp)
-				s.Passed = a.passed(here.Place, there.Place, max(b.BaseOffset, gap.from))
+				s.First = Origin{Offset: max(b.BaseOffset, gap.from), Epoch: b.LeaderEpoch}
+				s.Passed = a.passed(here.Place, there.Place, s.First.Offset)
 			}
 			s.Records += n
 			if there.Log != nil && b.LastOffset() < there.Log.EndOffset {
@@ -125,6 +127,22 @@ func (a *Audit) passed(source, target Place, offset int64) bool {
 		sameRoute := r.source == source && r.target == target
 		return r.translates && sameRoute && r.latest != nil && offset < r.latest.source.To
 	})
+}
+
+// WasCopied reports whether a record has ever been copied between two partitions. With
+// log.UndefinedEpoch, any record at its offset counts.
+func WasCopied(a *Audit, source, target Place, x Origin) bool {
+	return a.twins(source, target, x) != nil
+}
+
+// CopiedEnd is the offset after the highest one that has been copied between two partitions.
+func CopiedEnd(a *Audit, source, target Place) int64 {
+	for i := range a.routes {
+		if r := &a.routes[i]; r.source == source && r.target == target {
+			return r.sourceEnd
+		}
+	}
+	return 0
 }
 
 // Repeated counts the records of a log that are a further copy of one of a source's.

@@ -30,6 +30,8 @@ type Obstacle struct {
 	// Config is the name of the deciding config, and Value its value.
 	Config string
 	Value  int64
+	// Exception is the one with which a task of MirrorMaker 2 has failed.
+	Exception string
 }
 
 // Stall is a time in which a client had records to write or read, and made no progress, or the

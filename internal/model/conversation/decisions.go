@@ -190,6 +190,9 @@ func (r *reader) locate(t *Turn, after *world.World) {
 			t.Records, t.Case = only(row.Record), decision.Sends
 		}
 		return
+	case event.TaskFailed:
+		r.locateRefused(t, after)
+		return
 	case event.HighWatermarkMoved:
 		t.Records = r.inLog(after, node, tp, e.From, e.To-1)
 		return

@@ -138,6 +138,7 @@ var kindRows = []struct {
 	{names{EpochRaised}, ordinary, controller | perRecord, plays{event.MirrorState}},
 	{names{MirrorFailed, MirrorThrottled, MetadataRefused, MakerRewound}, mishap, 0, nil},
 	{names{MakerSkips}, mishap, extra, nil},
+	{names{TaskFailed}, mishap, extra | anyBroker, nil},
 	{names{MakerCopied, MakerSynced}, mechanics, acts | perRecord, nil},
 	{names{Translated, GroupOffset, SyncedSetting}, ordinary, acts | perRecord, nil},
 

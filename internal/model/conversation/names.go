@@ -166,6 +166,7 @@ const (
 	MakerCopied        Name = "copied"
 	MakerSynced        Name = "synced"
 	MakerRewound       Name = "maker-rewound"
+	TaskFailed         Name = "task-failed"
 	MakerSkips         Name = "maker-skips"
 	Translated         Name = "translated"
 )

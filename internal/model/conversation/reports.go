@@ -88,6 +88,23 @@ func (r *reader) placeOfLog(d *trace.Decision) fate.Place {
 	return fate.Place{TP: partitionOf(d)}
 }
 
+// locateRefused finds the record at which a task of MirrorMaker 2 has failed, in its source.
+func (r *reader) locateRefused(t *Turn, w *world.World) {
+	e := &t.Event
+	if e.From < 0 {
+		return
+	}
+	source := api.TP{Topic: int32(eventview.TaskFailed(e).SourceTopic), Partition: e.Part}
+	leader, _ := w.ActiveLeader(w.MakerOf(e.Node).Ends[mirrormaker.Source], source)
+	if leader == 0 {
+		return
+	}
+	t.Records = r.inLog(w, leader, source, e.From, e.From)
+	if t.Records.Named != nil {
+		t.Case = decision.Sends
+	}
+}
+
 func (t *Turn) lightSet(part Part) {
 	for _, m := range t.Test.Set {
 		t.light(part, api.NodeID(m.Node), m.Value)

@@ -52,8 +52,12 @@ func (s *Section) Conflicts() (list []Conflict) {
 		list[i].Rows = append(list[i].Rows, row)
 	}
 	for _, row := range slices.Concat(s.Lines...) {
-		aborting := slices.IndexFunc(s.Logs, func(l Log) bool { return l.aborts(row) })
 		for i := range s.Logs {
+			aborting := slices.IndexFunc(s.Logs, func(l Log) bool {
+				// MirrorMaker 2 writes to another topic, in transactions of its own.
+				sharesTransaction := l.Topic == row.Partition.Topic || l.Topic == s.Logs[i].Topic
+				return sharesTransaction && l.aborts(row)
+			})
 			switch c := s.Logs[i].gives(row); {
 			case c == nil:
 			case aborting >= 0:

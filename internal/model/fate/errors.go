@@ -49,7 +49,8 @@ type requestPart struct {
 	api.TP
 }
 
-// IsError reports whether an event is an error that an application or an operator's command gets.
+// IsError reports whether an event is an error that an application, a task of MirrorMaker 2 or an
+// operator's command gets.
 func IsError(e *event.Event) bool {
 	switch e.Kind {
 	case event.SendDone, event.TxnCallDone, event.OffsetCommitted:
@@ -57,7 +58,7 @@ func IsError(e *event.Event) bool {
 	case event.Refused:
 		return refusesCall(e) && !isRetriedSilently(e)
 	}
-	return e.Kind == event.PollFailed || e.Kind == event.ConfigRefused
+	return e.Kind == event.TaskFailed || e.Kind == event.PollFailed || e.Kind == event.ConfigRefused
 }
 
 // refusesCall reports whether a refusal is that of a read, a commit or an operator's command. That
@@ -80,6 +81,11 @@ func (l *Ledger) noteError(h *trace.Happening, w *world.World, e *event.Event) {
 	switch {
 	case e.Kind == event.SendDone:
 		l.explainSend(w, &next)
+	case e.Kind == event.TaskFailed:
+		rejection := l.copyRejections[Place{Cluster: e.Node.Cluster(), TP: partitionOf(e)}]
+		if rejection.Code == e.Code {
+			next.Cause = rejection
+		}
 	case e.Node.IsClient():
 	case h.Cause.Kind != event.CauseLine: // a broker's own work, of which nobody is told
 		return

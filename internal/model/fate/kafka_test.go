@@ -11,9 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/errcode"
 	"highwater/core/event"
-	"highwater/core/why"
+	"highwater/internal/eventview"
 	"highwater/internal/model/fate"
 )
 
@@ -33,15 +32,6 @@ func TestTablesAndErrorsAgreeWithKafka(t *testing.T) {
 	}
 }
 
-// exception is the Java class of an error as the table names it.
-func exception(code errcode.Code, reason why.Why) string {
-	name := fate.ErrorName(code, reason)
-	if name == code.String() {
-		return code.Exception()
-	}
-	return name
-}
-
 func answersIn(table *fate.Table) []string {
 	told := "told:"
 	for _, row := range table.Rows {
@@ -50,7 +40,7 @@ func answersIn(table *fate.Table) []string {
 		case answer.Told == fate.OK:
 			told += fmt.Sprintf(" %s@%d", row.Key, row.Offset)
 		default:
-			told += " " + row.Key + ":" + exception(answer.Code, answer.Why)
+			told += " " + row.Key + ":" + eventview.Exception(answer.Code, answer.Why)
 		}
 	}
 	return []string{told}
@@ -59,7 +49,7 @@ func answersIn(table *fate.Table) []string {
 func failedCallsIn(table *fate.Table) (lines []string) {
 	for _, failure := range table.Errors {
 		if e := failure.Event; e.Kind != event.SendDone {
-			lines = append(lines, "calls threw: "+exception(e.Code, e.Why))
+			lines = append(lines, "calls threw: "+eventview.Exception(e.Code, e.Why))
 		}
 	}
 	return lines
@@ -93,6 +83,7 @@ func readsIn(table *fate.Table) (lines []string) {
 func TestEachOfSeveralInvalidRecordsIsCalledInvalid(t *testing.T) {
 	_, table := play(t, "cluster; topic t cleanup.policy=compact; producer p linger.ms=100; "+
 		"produce p t records=(=1, b=2, c=3) timestamps=(0, 2h, 0)")
-	assert.Equal(t, []string{"told: :INVALID_RECORD b:INVALID_RECORD c:KafkaException"},
+	assert.Equal(t, []string{"told: :InvalidRecordException b:InvalidRecordException " +
+		"c:KafkaException"},
 		answersIn(table))
 }

@@ -22,11 +22,13 @@ type Ledger struct {
 	table      *Table
 	logOf      map[replicaID]*replica
 	rejections map[requestPart]event.Event
-	lost       map[int64]event.Event      // the messages that have never arrived
-	retried    map[sentBatch]errcode.Code // the latest
-	latest     map[sender]*Row
-	oustings   map[api.NodeID]Ousting
-	staged     map[transactor][]stagedOffset
+	// copyRejections has the latest rejection of a write of MirrorMaker 2 in each partition.
+	copyRejections map[Place]event.Event
+	lost           map[int64]event.Event      // the messages that have never arrived
+	retried        map[sentBatch]errcode.Code // the latest
+	latest         map[sender]*Row
+	oustings       map[api.NodeID]Ousting
+	staged         map[transactor][]stagedOffset
 	// abortedBy has the reason for each producer ID's latest abort, and abortOf each marker's.
 	abortedBy map[transactor]why.Why
 	abortOf   map[*Row]why.Why
@@ -53,7 +55,8 @@ func NewLedger(walk *Walker, start *world.World) *Ledger {
 		idle: map[memberAt]Idle{}}
 	l := &Ledger{walk: walk, table: table, logOf: map[replicaID]*replica{},
 		rejections: map[requestPart]event.Event{}, retried: map[sentBatch]errcode.Code{},
-		latest: map[sender]*Row{}, oustings: map[api.NodeID]Ousting{},
+		copyRejections: map[Place]event.Event{},
+		latest:         map[sender]*Row{}, oustings: map[api.NodeID]Ousting{},
 		staged: map[transactor][]stagedOffset{}, abortedBy: map[transactor]why.Why{},
 		abortOf: map[*Row]why.Why{}, lost: map[int64]event.Event{}}
 	for b := range start.AllBrokers() {
@@ -114,6 +117,9 @@ func (l *Ledger) noteEvent(w *world.World, step int, e *event.Event) {
 	switch {
 	case e.Kind == event.Refused && e.Msg != 0:
 		l.rejections[requestPart{message: e.Msg, TP: partitionOf(e)}] = *e
+		if e.Peer.IsMaker() {
+			l.copyRejections[Place{Cluster: e.Node.Cluster(), TP: partitionOf(e)}] = *e
+		}
 	case e.Kind == event.Lost && e.Msg != 0:
 		l.lost[e.Msg] = *e
 	case e.Kind == event.ClientRetry:

@@ -80,3 +80,8 @@ func (t *Table) Name(row *Row) string {
 
 // TopicName knows a deleted topic too.
 func (t *Table) TopicName(topic int32) string { return t.World.Topics()[topic].Name }
+
+// IsDeleted tells a deleted topic from one that exists, or that only another cluster has.
+func IsDeleted(w *world.World, at Place) bool {
+	return w.Clusters[at.Cluster].Image().Topics[at.Topic].Gone
+}

@@ -7,6 +7,7 @@ import (
 	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/eventview"
 )
 
 // Table has the fates at the end of some steps. It is only to be read.
@@ -95,39 +96,7 @@ const (
 
 // ErrorName is what an application gets: the exception that its client throws by itself, or else
 // the broker's code.
-func ErrorName(c errcode.Code, reason why.Why) string {
-	switch reason {
-	case why.TxnWrongState, why.TxnCallPending, why.FailClosed:
-		return "IllegalStateException"
-	case why.FailDeadline, why.MaxBlockMetadata, why.PartitionUnknown, why.TxnCallTimeout:
-		return "TimeoutException"
-	case why.PollIntervalExceeded:
-		return "CommitFailedException"
-	case why.NoCommittedOffset:
-		return "NoOffsetForPartitionException"
-	case why.PositionOutOfRange:
-		return "OffsetOutOfRangeException"
-	case why.PositionTruncated:
-		return "LogTruncationException"
-	case why.InstanceUnreleased:
-		return "UNRELEASED_INSTANCE_ID"
-	case why.MaxBlockMemory:
-		return "BufferExhaustedException"
-	case why.RecordOverRequestSize, why.RecordOverBuffer:
-		return "RecordTooLargeException"
-	case why.FailBesideInvalid:
-		return "KafkaException"
-	case why.FailSeveralInvalid:
-		return errcode.InvalidRecord.String()
-	case why.TxnDropped:
-		return "TransactionAbortedException"
-	case why.TxnInError: // the client wraps the earlier error, unless it has been fenced
-		if c != errcode.ProducerFenced && c != errcode.InvalidProducerEpoch {
-			return "KafkaException"
-		}
-	}
-	return c.String()
-}
+func ErrorName(c errcode.Code, reason why.Why) string { return eventview.ErrorName(c, reason) }
 
 // State is what a log has done with a record.
 type State string

@@ -20,7 +20,7 @@ class Site {
   Admin admin;
 
   /** Takes four ports of 127.0.0.1, from the given one on. */
-  Site(String name, Path directory, int port) throws Exception {
+  Site(String name, Path directory, int port, String... settings) throws Exception {
     this.name = name;
     address = "127.0.0.1:" + port;
     remoteAddress = "127.0.0.1:" + (port + 3);
@@ -35,9 +35,13 @@ class Site {
         log.dirs=%5$s
         offsets.topic.num.partitions=1
         offsets.topic.replication.factor=1
+        transaction.state.log.num.partitions=1
+        transaction.state.log.replication.factor=1
+        transaction.state.log.min.isr=1
         auto.create.topics.enable=false
         log.cleaner.dedupe.buffer.size=4194304
-        """.formatted(address, port + 1, port + 2, remoteAddress, directory.resolve(name)));
+        """.formatted(address, port + 1, port + 2, remoteAddress, directory.resolve(name))
+        + String.join("\n", settings));
     String[] format = {"format", "--cluster-id=" + Uuid.randomUuid(), "-c", config.toString()};
     if (kafka.tools.StorageTool.execute(format, System.err) != 0) {
       throw new IOException("cannot format " + name);

@@ -61,6 +61,9 @@ func (w Words) slowMember(b *world.Backlog) (text string) {
 // lateCopy is the age from which a record that a copy lacks is told without an obstacle.
 const lateCopy = 10 * api.Second
 
+// afterCopying are the obstacles of records that the target may once have had.
+var afterCopying = []string{"maker-no-copy", "maker-copy-lost", "maker-copy-deleted"}
+
 // uncopied has one cost for each obstacle between two clusters.
 func (w Words) uncopied(m *world.Mirroring) (list []cost) {
 	var backlogs []world.Backlog
@@ -82,7 +85,11 @@ func (w Words) uncopied(m *world.Mirroring) (list []cost) {
 			"target", cluster.Letter(m.Target))...)
 	}
 	for _, b := range backlogs {
-		c := cost{text: say("cost.uncopied", "n", w.real(b.Records),
+		key := "cost.uncopied"
+		if slices.Contains(afterCopying, string(b.Obstacle.Reason)) {
+			key = "cost.missing"
+		}
+		c := cost{text: say(key, "n", w.real(b.Records),
 			"parts", w.partitions(b.Partitions))}
 		if b.Obstacle.Reason != "" {
 			c.cause = w.say("cost.holds", "cause", w.obstacleName(b.Obstacle))

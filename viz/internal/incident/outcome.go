@@ -274,6 +274,7 @@ func (w Words) obstacle(o world.Obstacle) string {
 func (w Words) obstacleName(o world.Obstacle) string {
 	return w.say("obstacle."+string(o.Reason),
 		"broker", int64(o.Broker.Local()), "client", o.Client, "n", o.Value,
+		"exception", o.Exception,
 		"setting", o.Config+"="+strconv.FormatInt(o.Value, 10))
 }
 

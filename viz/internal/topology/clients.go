@@ -41,6 +41,11 @@ func (s *scene) maker(b draw.Box, m *world.MirrorMaker) {
 			card.Status = nodeview.Text{Forms: []string{way + " · " + lag, lag}, Words: small}
 		}
 	}
+	if exception := m.Worker.Failure(); exception != "" {
+		card.Status = node.TaskFailed.Text(s.in, small)
+		longest := card.Status.Forms[0] + ": " + exception
+		card.Status.Forms = append([]string{longest}, card.Status.Forms...)
+	}
 	if !m.Up {
 		card.Status = node.Stopped.Text(s.in, small)
 	}

@@ -29,8 +29,9 @@ const (
 	Leader
 	InSync
 	OutOfSync
-	Deposed // it still acts as the leader, although the controller has replaced it
-	Stopped // a client
+	Deposed    // it still acts as the leader, although the controller has replaced it
+	Stopped    // a client
+	TaskFailed // a MirrorMaker 2
 )
 
 var looks = [...]struct {
@@ -39,18 +40,19 @@ var looks = [...]struct {
 	// halted is set if a broker in this state serves nothing, so that its role is secondary.
 	halted bool
 }{
-	Online:    {text: "cluster.online"},
-	Offline:   {text: "stage.down", halted: true},
-	Frozen:    {text: "replicas.paused", tone: view.ToneWait, halted: true},
-	Isolated:  {text: "cluster.isolated", tone: view.ToneWait},
-	Stopping:  {text: "cluster.stopping", tone: view.ToneWait},
-	Starting:  {text: "cluster.starting", tone: view.ToneWait},
-	Slow:      {text: "cluster.slow", short: "cluster.slow-short", tone: view.ToneWait},
-	Leader:    {text: "replicas.leader"},
-	InSync:    {text: "replicas.in-sync"},
-	OutOfSync: {text: "replicas.out", tone: view.ToneWait},
-	Deposed:   {text: "replicas.deposed", short: "cluster.deposed-short", tone: view.ToneGone},
-	Stopped:   {text: "clients.stopped", tone: view.ToneGone},
+	Online:     {text: "cluster.online"},
+	Offline:    {text: "stage.down", halted: true},
+	Frozen:     {text: "replicas.paused", tone: view.ToneWait, halted: true},
+	Isolated:   {text: "cluster.isolated", tone: view.ToneWait},
+	Stopping:   {text: "cluster.stopping", tone: view.ToneWait},
+	Starting:   {text: "cluster.starting", tone: view.ToneWait},
+	Slow:       {text: "cluster.slow", short: "cluster.slow-short", tone: view.ToneWait},
+	Leader:     {text: "replicas.leader"},
+	InSync:     {text: "replicas.in-sync"},
+	OutOfSync:  {text: "replicas.out", tone: view.ToneWait},
+	Deposed:    {text: "replicas.deposed", short: "cluster.deposed-short", tone: view.ToneGone},
+	Stopped:    {text: "clients.stopped", tone: view.ToneGone},
+	TaskFailed: {text: "sites.task-failed", tone: view.ToneGone},
 }
 
 // plurals are the texts of the conditions that several brokers on one card can have.

@@ -151,6 +151,7 @@ var table = []row{
 		long("behind-on-one", because(why.SlowOnOnePartition), Warning))},
 	{kind: event.OffsetExpired, tone: Warning},
 	{kind: event.NothingCommitted, tone: Warning},
+	{kind: event.TaskFailed, tone: Damage, seconds: 0.5, state: true},
 	{kind: event.PartitionRevoked, variants: of(
 		long("revoked-eager", because(why.EagerRebalance), Warning),
 		long("revoked-overdue", because(why.BatchTooSlow), Warning))},

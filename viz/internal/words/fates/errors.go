@@ -8,6 +8,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/internal/eventview"
 	"highwater/internal/model/fate"
 	"highwater/viz/internal/fateview"
 	"highwater/viz/internal/words/events"
@@ -20,6 +21,9 @@ func (w Words) failures() (notes []fateview.Note) {
 	for _, failed := range slices.Concat(w.Errors, w.EmptyCommits) {
 		note := fateview.Note{Text: w.failure(failed), Tone: fateview.Warn}
 		cause := w.causeOf(failed)
+		if failed.Event.Kind == event.TaskFailed {
+			cause = strings.TrimSpace(cause + " " + w.taskFacts(&failed.Event))
+		}
 		note.Detail = cause
 		if cause == before && cause != "" {
 			note.Detail = w.say("fate.error-same")
@@ -27,6 +31,19 @@ func (w Words) failures() (notes []fateview.Note) {
 		before, notes = cause, append(notes, note)
 	}
 	return notes
+}
+
+// taskFacts say which of MirrorMaker's settings stand behind a failure of its task.
+func (w Words) taskFacts(e *event.Event) string {
+	config := &w.World.MakerOf(e.Node).Worker.Config
+	switch {
+	case e.Why == why.RecordOverRequestSize:
+		return w.say("fate.task-limit", "setting",
+			fmt.Sprint(config.Target, ".producer.max.request.size=", config.MaxRequestSize))
+	case eventview.TaskFailed(e).HasStaleConfigs:
+		return w.say("fate.task-stale-configs")
+	}
+	return ""
 }
 
 // unheard words the failures that acks=0 has hidden.

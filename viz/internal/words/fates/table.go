@@ -87,7 +87,7 @@ func (w Words) partition(at fate.Place) string {
 		return code(w.TopicName(at.Topic))
 	}
 	name := code(w.World.PartName(at.Topic, at.Partition))
-	if cluster.TopicIn(w.World, at.Cluster, at.Topic) == nil && len(w.World.Clusters) == 1 {
+	if fate.IsDeleted(w.World, at) {
 		return w.say("fate.deleted-topic", "name", name)
 	}
 	return name

@@ -142,6 +142,17 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 			"delete-topic t on=1; topic t on=1; producer q on=1; " +
 			"produce q t records=(c=3, d=4, e=5); restart mm; wait 20s",
 		says: "skipped c=3 and d=4", never: "has found no"},
+	{rule: "a task that fails names its record and its exception, and skips nothing",
+		commands: oneBroker + "cluster; mirrormaker mm from=1 on=2 " +
+			"B.producer.max.request.size=99; " +
+			"produce p t key=big size=200; produce p t records=(c=3); wait 20s",
+		says:  "cannot write a record of big, and its task fails with RecordTooLargeException",
+		never: "skipped"},
+	{rule: "a stored offset past the end of a new topic is no truncation",
+		commands: oneBroker + "produce p t records=(a=1, b=2); cluster; " +
+			"mirrormaker mm from=1 on=2; wait 5s; close mm; delete-topic t; topic t; " +
+			"produce p t records=(c=3); restart mm; wait 5s",
+		says: "so MirrorMaker goes back to its start", never: "truncated"},
 	{rule: "a lost record's OK is told beside other writes",
 		commands: threeBrokers + "; producer p acks=1; produce p t records=(a=1); stop b3; " +
 			"start b3; wait 10s; slow b2 by=20s; produce p t records=(b=2); kill b1; wait 15s",

@@ -20,7 +20,10 @@ const (
 		"producer p; produce p t records=(a=1); wait 20min; "
 	readInA = "cluster; cluster; topic t; producer p; consumer c t" + fromStart + "; " +
 		"produce p t records=(a=1, b=2); wait 10s; "
-	syncing   = "mirrormaker m from=1 on=2 topics=(t) sync.group.offsets.enabled=true"
+	copying = "mirrormaker m from=1 on=2 topics=(t)"
+	copied  = "cluster; cluster; topic t; producer p; produce p t records=(a=1); " +
+		copying + "; wait 5s; "
+	syncing   = copying + " sync.group.offsets.enabled=true"
 	movesToB  = "close c; consumer d A.t on=2" + fromStart + "; wait 20s"
 	twoMirror = "cluster mirror.version=1; cluster mirror.version=1; topic t; producer p; " +
 		"mirror m start from=1 on=2 topics=(t); "
@@ -38,6 +41,47 @@ const (
 
 // Each of says must be in the notes or the cells, in that order. Several are parted by a bar.
 var tables = []struct{ rule, commands, says, never string }{
+	{rule: "a record above MirrorMaker's own limit ends its task",
+		commands: "cluster; cluster; topic t; producer p; " + copying +
+			" B.producer.max.request.size=500; produce p t key=big size=600; wait 5s; " +
+			"produce p t records=(c=3); wait 1min",
+		says:  "2 records|has failed with RecordTooLargeException|B.producer.max.request.size=500",
+		never: "truncat"},
+	{rule: "so does a timestamp that only the source accepts",
+		commands: "cluster version=3.9; cluster; topic t; producer p; " + copying +
+			"; produce p t records=(b=2) timestamps=(2h); wait 1min",
+		says:  "failed with InvalidTimestampException|message.timestamp.after.max.ms",
+		never: "sync.topic.configs"},
+	{rule: "a copy that lacks its source's configs waits for their sync",
+		commands: "cluster; cluster; topic t max.message.bytes=500; producer p; " + copying +
+			"; wait 5s; alter t max.message.bytes=900; produce p t key=big size=600; wait 5s",
+		says: "RecordTooLargeException|max.message.bytes|sync.topic.configs.interval.seconds"},
+	{rule: "the abort of MirrorMaker's own transaction is no second outcome of the source's",
+		commands: "cluster; cluster; topic t; topic u; producer p; produce p t records=(a=1); " +
+			"produce p u records=(=2); alter u cleanup.policy=compact; " +
+			"mirrormaker m from=1 on=2 B.exactly.once.source.support=enabled; wait 1min",
+		says: "failed with InvalidRecordException|aborted", never: "two outcomes"},
+	{rule: "a new partition waits for MirrorMaker's refresh",
+		commands: copied + "alter t partitions=2; restart p; produce p t partition=1; wait 3min",
+		says:     "new topics and partitions only every refresh.topics.interval.seconds=600"},
+	{rule: "so does a deleted copy", commands: copied + "delete-topic A.t on=2; wait 1min",
+		says: "B lacks 1 record|copy was deleted|refresh.topics.interval.seconds=600"},
+	{rule: "and another topic behind it",
+		commands: "cluster; cluster; topic t; topic u; producer p; mirrormaker m from=1 on=2; " +
+			"wait 5s; delete-topic A.t on=2; produce p t; wait 1s; produce p u; wait 1min",
+		says: "waits for the deleted copy of another topic|refresh.topics.interval.seconds=600"},
+	{rule: "the new copy lacks what the old one had",
+		commands: copied + "delete-topic A.t on=2; wait 11min; produce p t records=(c=3); wait 5s",
+		says:     "the earlier copy of the topic was deleted", never: "truncat"},
+	{rule: "a recreated source is named as the cause of a gap",
+		commands: copied + "close m; delete-topic t; topic t; produce p t records=(c=3, d=4); " +
+			"restart m; wait 1min",
+		says: "created again|its position in the old one", never: "truncat"},
+	{rule: "MirrorMaker with read_committed waits for an open transaction",
+		commands: "cluster; cluster; topic t; " + copying +
+			" A.consumer.isolation.level=read_committed; " +
+			"producer x transactional.id=x; txn x init; txn x begin; produce x t; wait 30s",
+		says: "not been copied|an open transaction"},
 	{rule: "a failing store is named as the cause",
 		commands: tiered + "store fails; consumer c t" + fromStart + "; wait 1min",
 		says:     "only in remote storage, which was failing", never: "position"},
