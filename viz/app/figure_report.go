@@ -49,14 +49,16 @@ func (s *Session) FigureReport() bare.Report {
 	}
 	report.Offer.HasNoSteps = s.offersNoSteps()
 	decisions, span := s.decisions(), s.figure.Span(r)
+	conclusion := s.conclusion(span.Stops)
 	for _, i := range span.Stops {
 		report.Stops = append(report.Stops, bare.Stop{
-			ID:     r.Stops[i].ID,
-			Beat:   r.StopBeat(i),
-			Title:  plain(r.StopTitle(i, s.lang)),
-			Action: span.Action(r, i, s.lang),
-			Waits:  slices.Contains(decisions, i),
-			Forks:  len(s.figure.MovesAt(r, i)) > 1,
+			ID:        r.Stops[i].ID,
+			Beat:      r.StopBeat(i),
+			Title:     plain(r.StopTitle(i, s.lang)),
+			Action:    span.Action(r, i, s.lang),
+			Waits:     slices.Contains(decisions, i),
+			Forks:     len(s.figure.MovesAt(r, i)) > 1,
+			Concludes: i == conclusion,
 		})
 	}
 	if i := r.StopAt(p.Beat); i >= 0 {
@@ -78,6 +80,25 @@ func (s *Session) FigureReport() bare.Report {
 		}
 	}
 	return report
+}
+
+// conclusion is the stop of a range from which the outcome is that of the still, or -1 without a
+// control that is pressed. Until the runs have parted, no outcome is a result of the value.
+func (s *Session) conclusion(stops []int) int {
+	r, h := s.run(), s.output.handle
+	if h == nil || h.Form == "" {
+		return -1
+	}
+	outcomeAt := func(stop int) string { return r.OutcomeAt(r.StopBeat(stop), s.lang).Text }
+	at := slices.Index(stops, s.figure.StillStop(r))
+	if at < 0 || outcomeAt(stops[at]) == "" {
+		return -1
+	}
+	parting := max(slices.Index(stops, r.FindStop(h.Preview)), 0)
+	for at-1 > parting && outcomeAt(stops[at-1]) == outcomeAt(stops[at]) {
+		at--
+	}
+	return stops[at]
 }
 
 func (s *Session) levelMenu() (menu []bare.Move) {

@@ -15,8 +15,10 @@
  * @typedef {{rail: Box, places: number[], form?: "switch" | "buttons" | "arrows",
  *   preview?: string, awaited?: boolean, share?: number}} Handle
  * @typedef {{label: string, positions: Position[], at: number, value?: string, choice: string,
- *   handle?: Handle, byMoves?: boolean}} Parameter
- * @typedef {{id: string, title: string, action?: string, beat?: number, waits?: boolean, forks?: boolean}} Stop
+ *   handle?: Handle, byMoves?: boolean, isAwaited?: boolean}} Parameter isAwaited is set while a
+ *   recording still shows the value before
+ * @typedef {{id: string, title: string, action?: string, beat?: number, waits?: boolean, forks?: boolean,
+ *   concludes?: boolean}} Stop
  * @typedef {{line: string, name: string, targets: Box[], grip?: Box, choice?: string,
  *   setting?: boolean, chosen?: boolean, unavailable?: boolean}} Move
  * @typedef {{stop?: number, results?: string[], move?: string, details?: string[]}} Speech

@@ -517,6 +517,7 @@ export class Recorded {
       endless: !!offer?.machine,
       link: link.replace(/([#&]theme=)\w+/, `$1${this.options.look.theme}`),
       position: this.#position, playing: !!this.#playing,
-      control: this.#covered ? undefined : this.#control && { ...this.#control, at: this.#chosen, choice } });
+      control: this.#covered ? undefined
+        : this.#control && { ...this.#control, at: this.#chosen, choice, isAwaited: this.awaitsValue } });
   }
 }

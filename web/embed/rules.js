@@ -304,16 +304,22 @@ export class Rules {
   }
 
   /**
-   * A value that is pressed counts at its ending.
+   * A value that is pressed counts once the picture has shown its outcome.
    * @param {Report} status
    * @param {boolean} isWatched false for the picture that it opens with, before it plays
    */
   #noteSeen({ position, control }, isWatched) {
     this.#reachedQuestion ||= isWatched && !this.isCued && position >= this.#indexOf(this.#traits.question);
-    if (!control?.handle || control.handle.form && !(isWatched && this.hasEnded)) return;
+    if (!control?.handle || control.handle.form && !(isWatched && this.#hasConcluded)) return;
     const { places, share = 0 } = control.handle;
     const place = Math.round(placesOnAxis * (places[control.at] ?? share));
     this.#visited = { from: Math.min(this.#visited.from, place), to: Math.max(this.#visited.to, place) };
+  }
+
+  /** Whether it has come to the outcome of its value. An older recording has that only at its end. */
+  get #hasConcluded() {
+    const at = this.status?.stops.findIndex(({ concludes }) => concludes) ?? -1;
+    return !this.status?.control?.isAwaited && (this.hasEnded || at >= 0 && this.position >= at);
   }
 
   /**

@@ -226,3 +226,27 @@ func TestTheLineOfAStillStandsAlone(t *testing.T) {
 		assert.NotRegexp(t, leansOnAnother, stops[at].Line.RU)
 	})
 }
+
+func TestACardHasItsResultOnceThePictureHasShownIt(t *testing.T) {
+	forEachScene(t, func(t *testing.T, p *Player) {
+		require.NoError(t, p.Restart())
+		if h := p.Handle(); h == nil || h.Form == "" {
+			return
+		}
+		for _, position := range p.Report.Control.Positions {
+			require.NoError(t, p.Restart())
+			p.Arrive()
+			assert.False(t, p.found.shown, "at its first play")
+			isShown := false
+			for _, id := range p.Report.StopIDs() {
+				p.Read(&article.Cue{Stop: id, Choice: position.Line}, false)
+				run := p.Session.History()
+				stop := run.Stops[slices.IndexFunc(run.Stops,
+					func(stop lesson.Stop) bool { return stop.ID == id })]
+				drawn := stop.OutcomeAt(run.Timeline.World(stop.Step), run.Timeline, stop.Step, "ru")
+				isShown = isShown || markup.Plain(drawn.Text) == position.Outcome
+				assert.Equal(t, isShown, p.found.shown, "%s at %s", position.Line, id)
+			}
+		}
+	})
+}

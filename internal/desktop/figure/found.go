@@ -16,15 +16,15 @@ type found struct {
 	begun, shown bool
 }
 
-// noteFound adds the present value. A control that is pressed counts once its playback has ended.
-// A slider counts at once, but its findings show only after it has moved.
+// noteFound adds the present value. A control that is pressed counts once the picture has shown its
+// outcome. A slider counts at once, but its findings show only after it has moved.
 func (p *Player) noteFound() {
 	h, f := p.Handle(), &p.found
 	if h == nil {
 		return
 	}
 	isPressed := h.Form != ""
-	if isPressed && !(p.isWatched() && p.hasEnded()) {
+	if isPressed && !(p.isWatched() && p.hasConcluded()) {
 		return
 	}
 	place := bare.PlaceOf(h.Share)
@@ -33,6 +33,12 @@ func (p *Player) noteFound() {
 	}
 	f.from, f.to = min(f.from, place), max(f.to, place)
 	f.shown = isPressed || f.from < f.to
+}
+
+// hasConcluded reports whether the picture has come to the outcome of the present value.
+func (p *Player) hasConcluded() bool {
+	at := slices.IndexFunc(p.Report.Stops, func(stop bare.Stop) bool { return stop.Concludes })
+	return p.hasEnded() || at >= 0 && p.Position() >= float32(at)
 }
 
 // hideOthers returns a frame without the findings that the reader has yet to make.

@@ -74,8 +74,9 @@ func reportOf(traits, state words) bare.Report {
 	r.Beat = beatsPerStop * float32(strings.Index(ids, r.Stop))
 	for i, id := range ids {
 		r.Stops = append(r.Stops, bare.Stop{ID: string(id), Beat: beatsPerStop * float32(i),
-			Waits: strings.ContainsRune(traits["waits"], id),
-			Forks: strings.ContainsRune(traits["forks"], id)})
+			Waits:     strings.ContainsRune(traits["waits"], id),
+			Forks:     strings.ContainsRune(traits["forks"], id),
+			Concludes: traits["concludes"] == string(id)})
 		if strings.ContainsRune(traits["actions"], id) {
 			r.Stops[i].Action = "towards " + string(id)
 		}

@@ -320,7 +320,7 @@ func (r *recorder) addStop(t *Take, report bare.Report) {
 	for _, listed := range report.Stops {
 		if listed.ID == stop.ID {
 			stop.Title, stop.Action, stop.Waits = listed.Title, listed.Action, listed.Waits
-			stop.Forks = listed.Forks
+			stop.Forks, stop.Concludes = listed.Forks, listed.Concludes
 		}
 	}
 	run := r.session.History()

@@ -52,6 +52,8 @@ type Stop struct {
 	Waits bool `json:"waits,omitempty"`
 	// Forks is set if the reader has several moves to choose from.
 	Forks bool `json:"forks,omitempty"`
+	// Concludes is that of bare.Stop. Earlier releases have it at no stop.
+	Concludes bool `json:"concludes,omitempty"`
 }
 
 // Moment is what the element's events say from a frame on.

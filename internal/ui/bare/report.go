@@ -69,6 +69,9 @@ type Stop struct {
 	Waits bool `json:"waits,omitempty"`
 	// Forks is set if the reader has several moves to choose from.
 	Forks bool `json:"forks,omitempty"`
+	// Concludes is set at the stop from which the picture has the outcome that the control's card
+	// or button tells. That may come before the still.
+	Concludes bool `json:"concludes,omitempty"`
 }
 
 // Box is the left, top, width and height of a place, in shares of the picture.

@@ -12,14 +12,14 @@ const ignore = () => {};
 /** Reads words such as "at=b playing". */
 const wordsOf = (text) => Object.fromEntries(text.split(" ").map((word) => [...word.split("="), true]));
 
-function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, opened, branch }) {
+function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, opened, branch, arriving }) {
   const ids = [...traits.still || traits.machine ? "a" : "abcde"];
   return {
     stops: ids.map((id, i) => ({ id, beat: i * beatsPerStop, waits: traits.waits?.includes(id),
-      forks: traits.forks?.includes(id),
+      forks: traits.forks?.includes(id), concludes: traits.concludes === id,
       action: traits.actions?.includes(id) ? `towards ${id}` : "" })),
     stop: at, position: ids.indexOf(at) + (beyond ? 0.5 : 0), playing, endless: traits.machine,
-    control: { choice: `set n=${n}`, at: n - 1, byMoves: traits["by-moves"],
+    control: { choice: `set n=${n}`, at: n - 1, byMoves: traits["by-moves"], isAwaited: arriving,
       handle: { form: traits.form, preview: traits.preview, awaited: traits.awaited, places: [0, 0.5, 1] } },
     offer: { moves: choices ? [{ choice: "set n=3" }] : [],
       machine: traits.cards && { game: {} }, steps: opened && { closes: true, escape: "steps off", isBranch: branch } },
