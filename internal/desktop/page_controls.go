@@ -26,10 +26,16 @@ func (v figureView) drawControls(row draw.Box) {
 	if v.Level() != nil { // a dial or its menu begins again
 		key = ""
 	}
+	var backLabel string
 	if key != "" {
 		const leastWidth, iconRoom = 104, 34
-		width := v.kit.T.Words(controlsText).Width(v.say(key)) + iconRoom
-		back, row = row.CutRight(max(width, leastWidth), controlsGap)
+		words := v.kit.T.Words(controlsText)
+		backLabel = v.say(key, "value", v.ReplacedValue())
+		room := row.W - controlsHeight - timelineLeast - 2*controlsGap
+		if v.ReplacedValue() != "" && words.Width(backLabel)+iconRoom > room {
+			backLabel = v.ReplacedValue() // its sign says the rest
+		}
+		back, row = row.CutRight(max(words.Width(backLabel)+iconRoom, leastWidth), controlsGap)
 	}
 	if v.Game() != nil {
 		if v.CanStep(-1) || v.CanStep(1) {
@@ -46,7 +52,7 @@ func (v figureView) drawControls(row draw.Box) {
 		}
 	}
 	if key != "" {
-		v.drawTakeBack(back, v.say(key), usable)
+		v.drawTakeBack(back, backLabel, usable)
 	}
 	if v.offersSteps() {
 		v.drawLink(steps, "steps", v.stepsLabel(), v.ToggleSteps)

@@ -15,7 +15,7 @@ import { Waiting } from "./waiting.js";
  * @property {(share: number) => void} scrub to a share of the range
  * @property {(by: number) => boolean} step by stops; false if there is none in that direction
  * @property {() => void} toggleSteps
- * @property {() => void} takeBack goes to the last decision, or starts a machine again
+ * @property {() => void} takeBack goes to the last decision or the reader's value, or starts a machine again
  * @property {(move: import("./engine.js").Move) => void} move
  * @property {() => void} goToFirstMove
  * @property {() => void} leave the reader follows the link to the lesson
@@ -40,7 +40,8 @@ import { Waiting } from "./waiting.js";
  * @property {boolean} endless its clock runs, so it has no range
  * @property {string | null} takeBack the key of that button's text; empty while it has no use, and
  *   null if the figure has no such button
- * @property {boolean} urgesTakeBack the figure has ended, and that button is the way on
+ * @property {boolean} urgesTakeBack that button is the way on
+ * @property {string | null} replacedValue the reader's own, which that button brings back after a cue
  * @property {string} href the lesson; empty if it has no page
  * @property {import("./menu.js").Item[]} items of the menu, besides that link
  * @property {import("./engine.js").Move[]} moves
@@ -207,10 +208,11 @@ export class Controls {
    * The button keeps its room and the focus while it has no use.
    * @param {State} state
    */
-  #showTakeBack({ language, takeBack, urgesTakeBack, failed, game }) {
+  #showTakeBack({ language, takeBack, urgesTakeBack, replacedValue, failed, game }) {
     this.#takeBack.hidden = failed || takeBack === null || !!game?.level; // a dial begins again
     setAttributes(this.#takeBack, { "aria-disabled": takeBack ? null : "true" });
     this.#takeBack.classList.toggle("urged", urgesTakeBack);
-    setText(this.#takeBack, word(language, takeBack || "take-back"));
+    this.#takeBack.classList.toggle("own", replacedValue !== null);
+    setText(this.#takeBack, word(language, takeBack || "take-back", { value: replacedValue ?? "" }));
   }
 }

@@ -76,6 +76,9 @@ export class Rules {
   /** It has come to the stop of its question. */ #reachedQuestion = false;
   /** The places of the control's axis between which the reader has been. */
   #visited = { from: Infinity, to: -Infinity };
+  /** The position past which the picture has a value that the reader has set, and no cue. */
+  #ownPast = Infinity;
+  /** @type {Report | null} how the reader had left that value when a cue came */ #own = null;
   /** @type {Loan | null} */ #loan = null;
   /** @type {Cue | null} that of the paragraph that has it */ #cue = null;
   /** @type {{cue: Cue | null, plays: boolean, isPress?: boolean} | null} what the text has asked, and it has not done */
@@ -235,10 +238,17 @@ export class Rules {
   /** It has played past its decisions for a reader who has made none, and who may now want to. */
   get #isShownOff() { return !this.#touched && (this.isCued || this.#traits.playsThrough); }
 
+  /** The value that the reader has set, in words, while a cue has left the figure with another. */
+  get replacedValue() {
+    const own = this.#own?.control;
+    if (!own || this.showsSteps || own.choice === this.status?.control?.choice) return null;
+    return own.positions[own.at]?.label ?? own.value ?? "";
+  }
+
   /** Whether the button that takes back is what the figure now asks its reader to press. */
   get urgesTakeBack() {
     const hasPlayedThrough = this.#traits.playsThrough && (this.played || this.#traits.reduced) && this.hasEnded;
-    return this.#offersOtherWay || this.#isShownOff && hasPlayedThrough;
+    return this.replacedValue !== null || this.#offersOtherWay || this.#isShownOff && hasPlayedThrough;
   }
 
   /** "Or else?" skips the decisions without a choice. An older recording does not tell them apart. */
@@ -252,6 +262,7 @@ export class Rules {
   get takeBackKey() {
     if (this.showsSteps) return null;
     if (this.#traits.isMachine) return "start-again";
+    if (this.replacedValue !== null) return "own-value";
     if (!this.status?.stops.some(({ waits }) => waits)) return null;
     if (this.#lastDecision < 0) return "";
     if (this.#offersOtherWay) return "other-way";
@@ -380,6 +391,7 @@ export class Rules {
       this.#giveBack();
       return;
     }
+    if (!this.isCued) this.#keepOwnValue(status);
     this.#loan ??= { status: { ...status }, choice: this.choice, hold: this.#hold, visited: this.#visited,
       played: this.played, resumes: status.playing || this.#interrupted };
     if (isPress) this.#loan = null;
@@ -389,6 +401,46 @@ export class Rules {
     this.#hold = "";
     this.choice = cue.choice || this.#usualChoice;
     this.#engine?.playInto(way);
+  }
+
+  /** A cue is about to take the figure from its reader. */
+  #keepOwnValue(/** @type {Report} */ status) {
+    if (this.replacedValue !== null) return;
+    const playing = status.playing || this.#interrupted;
+    this.#own = status.position > this.#ownPast ? { ...status, playing } : null;
+  }
+
+  /**
+   * Notes that the reader sets a value.
+   * @param {number} past the position of the move that does so, before which the picture does not have it
+   */
+  #chooses(past = -1) {
+    this.#ownPast = past;
+    this.#own = null;
+  }
+
+  /** What was under way plays on. */
+  #returnToOwn(/** @type {Report} */ own) {
+    const choice = own.control?.choice ?? "";
+    this.act(() => {
+      this.#own = null;
+      if (own.playing) {
+        this.#showAt(choice, { stop: own.stops[Math.floor(own.position)].id, play: resuming });
+        return;
+      }
+      this.choice = choice;
+      this.#engine?.returnTo(choice, own);
+    });
+  }
+
+  /** Notes that the reader's action changes the value, without choosing one. What a cue has replaced stays on offer. */
+  #dropsOwnValue() {
+    if (this.replacedValue === null) this.#chooses(Infinity);
+  }
+
+  #showUsual(/** @type {import("./engine.js").From} */ from) {
+    this.#dropsOwnValue();
+    this.#showAt(this.#usualChoice, from);
   }
 
   /** The command of a value, unless the figure has it or is getting it. */
@@ -501,7 +553,7 @@ export class Rules {
       const offersChoice = status?.offer?.moves?.some((move) => move.choice);
       const resets = status && offersChoice && this.#hasOtherValue;
       if (status?.playing) this.#pause();
-      else if (resets) this.#showAt(this.#usualChoice, { stop: status.stop, play: {} });
+      else if (resets) this.#showUsual({ stop: status.stop, play: {} });
       else this.#play({ waits: this.#isOnWayToDecision });
     });
   }
@@ -526,7 +578,7 @@ export class Rules {
     this.act(() => {
       const play = { waits: !this.#handle?.awaited };
       if (this.#hasOtherValue && !this.status?.control?.byMoves) {
-        this.#showAt(this.#usualChoice, { stop: question, play });
+        this.#showUsual({ stop: question, play });
         return;
       }
       const at = this.#indexOf(question);
@@ -564,6 +616,7 @@ export class Rules {
     if (this.#traits.isMachine) this.#figure.askSimulator();
     this.#decide({ choice: move.choice }, () => {
       this.#waits = true;
+      if (move.choice) this.#chooses(this.position);
       this.choice = move.choice ?? this.choice;
       this.#engine?.move(move);
     });
@@ -578,7 +631,9 @@ export class Rules {
 
   takeBack() {
     const { isMachine, reduced } = this.#traits;
-    if (!isMachine) {
+    if (this.#own && this.replacedValue !== null) {
+      this.#returnToOwn(this.#own);
+    } else if (!isMachine) {
       const decision = this.#takenBackTo;
       this.act(() => this.#seek(decision));
     } else if (this.#figure.isRecorded() && !this.#hasCards) {
@@ -594,6 +649,7 @@ export class Rules {
    */
   choose(line) {
     const { form, preview } = this.#handle ?? {};
+    this.#chooses();
     if (!form || !preview) {
       this.act(() => this.#showAt(line));
       return;
@@ -612,7 +668,10 @@ export class Rules {
   }
 
   /** @param {string} line the command of an arrow, which shows what it would do */
-  preview(line) { this.act(() => this.#showAt(line, { stop: this.#handle?.preview ?? "" })); }
+  preview(line) {
+    this.#dropsOwnValue();
+    this.act(() => this.#showAt(line, { stop: this.#handle?.preview ?? "" }));
+  }
 
   /**
    * @param {string} line the command of a listed value
@@ -627,6 +686,7 @@ export class Rules {
   /** @param {number} share of the handle's axis */
   slide(share) {
     this.act(() => {
+      this.#chooses();
       this.#slid = this.#waits = true;
       if (this.status) this.status.playing = false;
       this.#engine?.slide?.(share, this.#showsOutcome);
@@ -636,7 +696,10 @@ export class Rules {
   /** @param {string} text a value of the control */
   type(text) {
     const line = `set ${this.#traits.typed}=(${text.trim().replace(/\s+/g, " ")})`;
-    this.simulate(["pause", line, ...this.#showsOutcome ? ["end"] : []], () => { this.choice = line; });
+    this.simulate(["pause", line, ...this.#showsOutcome ? ["end"] : []], () => {
+      this.#chooses();
+      this.choice = line;
+    });
   }
 
   /**

@@ -125,6 +125,8 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .row.game .previous:empty { margin-left: 0; }
 :is(.back, .share):hover { text-decoration: underline; }
 .row .back.urged { border-radius: 20px; box-shadow: inset 0 0 0 1.5px; }
+.row .back.own { flex: 0 1 auto; overflow: hidden; padding: 0 12px; text-overflow: ellipsis;
+  background: #f0a0201f; box-shadow: inset 0 0 0 1.5px #e8930c; }
 .back[aria-disabled] { opacity: .35; text-decoration: none; cursor: default; }
 .menu { position: relative; display: flex; margin-left: auto; }
 .row .opener { display: block; padding: 0 4px; color: inherit; line-height: 40px; white-space: nowrap;

@@ -81,6 +81,7 @@ func (p *Player) takeCue() {
 		return
 	}
 	if !p.IsCued() {
+		p.keepOwnValue()
 		p.reading.loan = &loan{position: p.Position(), choice: p.choice(), hold: p.hold,
 			found: p.found, played: p.played, resumes: p.Report.Playing || p.resumes}
 	}
@@ -131,9 +132,19 @@ func (p *Player) giveBack() {
 		return
 	}
 	p.Refusal = ""
-	p.run(p.pauseWith(l.choice)...)
-	p.seek(l.position)
+	p.returnTo(l.choice, l.position)
 	p.reading.loan = nil
 	p.played, p.resumes, p.hold, p.found = l.played, l.resumes, l.hold, l.found
 	p.Frame = p.found.hideOthers(p.Frame)
+}
+
+// returnTo shows no picture on the way, which would count as found.
+func (p *Player) returnTo(choice string, position float32) {
+	for _, command := range p.pauseWith(choice) {
+		if !p.do(command) {
+			break
+		}
+	}
+	p.Report = p.session.FigureReport() // another value has other beats
+	p.seek(position)
 }

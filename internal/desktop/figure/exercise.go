@@ -71,6 +71,7 @@ func (p *Player) PlayOn(again bool) {
 	}
 	switch {
 	case h != nil && p.hasOtherValue():
+		p.dropOwnValue()
 		p.playWith(p.usualChoice, p.Hold, play)
 	case again && p.isMoveAtQuestion() && (p.hasEnded() || p.waitsAtHold()):
 		p.run("seek stop="+p.Hold, "play", play)

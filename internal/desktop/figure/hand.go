@@ -33,6 +33,7 @@ func (p *Player) Toggle() {
 	case p.Report.Playing:
 		p.run("pause")
 	case slices.ContainsFunc(p.Report.Offer.Moves, isChoice) && p.hasOtherValue():
+		p.dropOwnValue()
 		p.playWith(p.usualChoice, p.Report.Stop, "play")
 	case !goesThrough:
 		p.run(untilMove)
@@ -225,7 +226,7 @@ func (p *Player) Move(move bare.Move) {
 	}
 	p.decide(move.Choice, p.Position())
 	if move.Choice != "" {
-		p.chosenAt = p.Report.Stop
+		p.chosenAt, p.ownValue = p.Report.Stop, ownValue{isSet: true, past: p.Position()}
 	}
 	if !p.run(move.Line) && p.IsMachine && !p.ShowsSteps() {
 		p.Refusal = "" // its line tells
@@ -233,13 +234,15 @@ func (p *Player) Move(move bare.Move) {
 }
 
 // TakeBackKey is that of the text on the button that takes a decision back, or "" if the figure has
-// none. It cannot be used before the first decision.
+// none. It cannot be used before the first decision. Its text may name the ReplacedValue.
 func (p *Player) TakeBackKey() (key string, usable bool) {
 	switch {
 	case p.ShowsSteps():
 		return "", false
 	case p.IsMachine:
 		return "embed.start-again", true
+	case p.offersOwnValue():
+		return "embed.own-value", true
 	case p.firstDecision() < 0:
 		return "", false
 	case p.offersOtherWay():
@@ -259,7 +262,7 @@ func (p *Player) isShownOff() bool { return !p.touched && (p.IsCued() || p.Plays
 
 // UrgesTakeBack reports whether that button is what the figure now asks its reader to press.
 func (p *Player) UrgesTakeBack() bool {
-	return p.offersOtherWay() || p.wasWatchedToEnd()
+	return p.offersOwnValue() || p.offersOtherWay() || p.wasWatchedToEnd()
 }
 
 func (p *Player) wasWatchedToEnd() bool {
@@ -279,8 +282,12 @@ func (p *Player) takenBackTo() int {
 	return max(p.lastDecision(), 0)
 }
 
-// TakeBack returns to a decision, or starts a machine again.
+// TakeBack returns to a decision or to the reader's own value, or starts a machine again.
 func (p *Player) TakeBack() {
+	if p.offersOwnValue() {
+		p.returnToOwnValue()
+		return
+	}
 	decision := p.takenBackTo()
 	p.act()
 	switch {
@@ -313,12 +320,14 @@ func (p *Player) toOutcome(commands ...string) []string {
 // Slide drags the handle to a share of its axis.
 func (p *Player) Slide(share float32) {
 	p.act()
+	p.chooses()
 	p.run(p.toOutcome("pause", fmt.Sprintf("slide share=%.4f", min(max(share, 0), 1)))...)
 }
 
 // Choose sets the control to a listed value. One that is pressed plays its consequence.
 func (p *Player) Choose(position int) {
 	line, h := p.Report.Control.Positions[position].Line, p.Handle()
+	p.chooses()
 	if h == nil || h.Form == "" || h.Preview == "" {
 		p.act()
 		p.run(p.toOutcome("pause", line)...)
@@ -345,6 +354,7 @@ func (p *Player) hasMoveBeforeParting() bool {
 // Preview shows what an arrow would do.
 func (p *Player) Preview(position int) {
 	p.act()
+	p.dropOwnValue()
 	p.playWith(p.Report.Control.Positions[position].Line, p.Handle().Preview)
 }
 
@@ -365,7 +375,11 @@ func (p *Player) Nudge(by int) {
 func (p *Player) Type(text string) bool {
 	p.act()
 	value := strings.Join(strings.Fields(text), " ")
-	return p.run(p.toOutcome("pause", fmt.Sprintf("set %s=(%s)", p.Typed, value))...)
+	isAccepted := p.run(p.toOutcome("pause", fmt.Sprintf("set %s=(%s)", p.Typed, value))...)
+	if isAccepted {
+		p.chooses()
+	}
+	return isAccepted
 }
 
 // LessonLink opens the figure's moment in its lesson.

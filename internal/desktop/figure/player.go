@@ -74,9 +74,10 @@ type Player struct {
 	// isReturning is set if the step under way plays backwards.
 	isReturning bool
 	// own is the last report of the figure itself, and not of steps that were opened in it.
-	own     bare.Report
-	found   found
-	reading reading
+	own      bare.Report
+	found    found
+	ownValue ownValue
+	reading  reading
 }
 
 // New returns a figure at its start or, with reduced motion, at its still. One of the book is then
@@ -147,12 +148,20 @@ func (p *Player) lookCommands() []string {
 func (p *Player) run(commands ...string) bool {
 	defer p.update()
 	for _, command := range commands {
-		if p.session.Do(command) != nil {
-			p.Refusal = p.session.Status().Console.Error
+		if !p.do(command) {
 			return false
 		}
 	}
 	return true
+}
+
+// do is run for one command, without the drawing.
+func (p *Player) do(command string) bool {
+	err := p.session.Do(command)
+	if err != nil {
+		p.Refusal = p.session.Status().Console.Error
+	}
+	return err == nil
 }
 
 func (p *Player) update() {

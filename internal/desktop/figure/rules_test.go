@@ -82,7 +82,7 @@ func reportOf(traits, state words) bare.Report {
 		}
 	}
 	value := cmp.Or(state["n"], "2")
-	r.Control = &bare.Control{Choice: "set n=" + value, ByMoves: traits.has("by-moves"),
+	r.Control = &bare.Control{Choice: "set n=" + value, Value: value, ByMoves: traits.has("by-moves"),
 		Positions: []bare.Position{{Line: "set n=1"}, {Line: "set n=2"}, {Line: "set n=3"}},
 		Handle: &bare.Handle{Form: traits["form"], Preview: traits["preview"],
 			Awaited: traits.has("awaited"), Share: float32(strings.Index("123", value)) / 2}}
@@ -150,6 +150,7 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 		"press-term":      func() { p.AskCue(cueOf(argument)) },
 
 		"urged":    func() { s.noteIf(p.UrgesTakeBack(), "urged") },
+		"replaced": func() { s.noteIf(p.ReplacedValue() != "", p.ReplacedValue()) },
 		"line":     func() { s.noteIf(true, p.lineWith(s.lineOf)) },
 		"pointer":  func() { s.noteIf(p.PointsToQuestion(), "question-below") },
 		"steps":    p.ToggleSteps,
