@@ -38,11 +38,15 @@ func (s *Session) asksWhy(l line.Line) bool {
 }
 
 // explainGame opens the steps at their end, whose picture is the game's own, or else closes them.
+// The end of a won attack only repeats the line on screen, so that opens at what has decided it.
 func (s *Session) explainGame() error {
 	err := s.stepThrough(line.Line{})
 	if s.steps != nil && s.machine != nil {
 		s.endStepsWithAccount()
 		s.steps.GoToEnd()
+		if s.machine.View(s.texts, s.lang).IsVictory {
+			s.steps.GoToCause()
+		}
 	}
 	return err
 }

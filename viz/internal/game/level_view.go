@@ -55,6 +55,7 @@ func (l *level) View(texts *i18n.Texts, lang i18n.Lang) *View {
 	v := &View{lang: lang, Line: board.Line, State: stateOf(board), Report: new(w.game.report()),
 		Panel: machine.Panel{Board: board}, Share: new(l.linkTo(l.sharedKeys))}
 	v.Panel.Saved = machine.Saved{Label: w.rescue().Badge, Records: w.rescue().Records}
+	v.IsVictory = l.isVictory() && !l.isProven()
 	v.Report.HasNext = l.nextInTalk() != nil
 	v.Report.HasStopAhead = v.Report.HasStopAhead && !l.isAtLastStop()
 	v.Report.Speech = w.game.speech(board)

@@ -66,6 +66,8 @@ type View struct {
 	Progress *Link
 
 	lang i18n.Lang
+	// IsVictory is set when a level's design has just withstood the ghost.
+	IsVictory bool
 }
 
 // For returns the machine of the run under a playhead: an earlier one if that has the run's world,

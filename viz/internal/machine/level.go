@@ -121,10 +121,10 @@ func (l *Level) Draw(k ui.Kit, area draw.Box, title string, isBeside bool) (draw
 		return rest, area.H - column.H + l.drawColumn(k, column)
 	}
 	inner := rest.Pad(margin, 0)
-	cards := l.drawPromisesInRow(k, inner) + underPromises
 	controls := l.controlsHeight(k.T, inner.W, false)
-	l.drawControls(k, draw.B(inner.X, inner.Bottom()-controls, inner.W, controls), false, 0)
-	rest.Y += cards
+	dials, over := inner.CutBottom(controls, underPromises)
+	cards := l.drawPromisesInRow(k, over) + underPromises
+	l.drawControls(k, dials, false, 0)
 	rest.H = max(rest.H-cards-controls, lowestPicture)
 	return rest, levelHead + cards + controls + lowestPicture
 }
@@ -180,7 +180,8 @@ func (l *Level) drawColumn(k ui.Kit, column draw.Box) (least float32) {
 	return least
 }
 
-// drawPromisesInRow returns the height that they take.
+// drawPromisesInRow puts them at the bottom of a room, so that a phone which shows the dials shows
+// them too. It returns the height that they take.
 func (l *Level) drawPromisesInRow(k ui.Kit, room draw.Box) (height float32) {
 	pitch := (room.W + invite.Gap) / float32(len(l.Promises))
 	for i := range l.Promises {
@@ -189,7 +190,7 @@ func (l *Level) drawPromisesInRow(k ui.Kit, room draw.Box) (height float32) {
 	var places []draw.Box
 	for i := range l.Promises {
 		x := room.X + float32(float32(i)*pitch)
-		places = append(places, draw.B(x, room.Y, pitch-invite.Gap, height))
+		places = append(places, draw.B(x, room.Bottom()-height, pitch-invite.Gap, height))
 	}
 	l.drawPromises(k, places, 0)
 	return height

@@ -194,6 +194,16 @@ func (s *Stepper) Why(n int) {
 	}
 }
 
+// GoToCause goes to the first press that explains this one, or else to the start, which has the
+// question and the whole exchange.
+func (s *Stepper) GoToCause() {
+	if causes := s.current().Causes; len(causes) > 0 {
+		s.GoTo(s.indexOf(causes[0]))
+	} else {
+		s.GoTo(0)
+	}
+}
+
 // wayBack is the press at which the reader has last asked "Why?", or -1.
 func (s *Stepper) wayBack() int {
 	if len(s.asked) == 0 {

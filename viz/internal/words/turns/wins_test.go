@@ -121,6 +121,23 @@ func TestALossFollowsTheOrderThatHadTooFewCopies(t *testing.T) {
 	assert.NotContains(t, steps, "#1")
 }
 
+func TestWhyAfterAWinSaysSomethingNew(t *testing.T) {
+	for _, id := range []string{"level-orders", "level-bills", "level-erasure"} {
+		for _, keys := range wins[id] {
+			if strings.Contains(keys, "by=claim") {
+				continue
+			}
+			s := openGame(t, source(t, id), keys)
+			require.NoError(t, s.Do("machine why"))
+			assert.NotContains(t, markup.Plain(s.Status().Caption),
+				markup.Plain(s.History().Round().Conclusion.EN), keys)
+		}
+	}
+	s := openGame(t, source(t, "level-orders"), wins["level-orders"][0])
+	require.NoError(t, s.Do("machine why"))
+	assert.Contains(t, s.Status().Caption, "loses its disk")
+}
+
 func TestWhyKeepsTheReasonOfARoundWithoutAWinner(t *testing.T) {
 	const keys, reason = "round=shop&design=true_2147483647_5&by=", "outside the process"
 	s := openGame(t, source(t, "level-bills"), keys+"claim")
