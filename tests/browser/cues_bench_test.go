@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
 )
 
 // timeScrolling scrolls a chapter's first sections at a reader's pace, and notes the length of each
@@ -56,6 +58,33 @@ func BenchmarkScrolling(b *testing.B) {
 				b.ReportMetric(float64(len(frames)), "frames")
 				b.ReportMetric(0, "ns/op")
 			})
+		}
+	})
+}
+
+// BenchmarkChapterHeights reports how long each chapter is, and how often its text jumps while a
+// phone flicks through it. It needs sites that are already built.
+func BenchmarkChapterHeights(b *testing.B) {
+	eachSite(b, func(b *testing.B, site string) {
+		for _, chapter := range course.Builtin().Chapters() {
+			for _, s := range []setup{laptop(), phone()} {
+				b.Run(fmt.Sprintf("%s/%d", chapter.ID, s.w), func(b *testing.B) {
+					s.before, s.media = shiftProbe+savingData+stillProbes, reducedMotion()
+					p := newTab(b, s)
+					for b.Loop() {
+						p.visit(site + "en/articles/" + chapter.ID + "/")
+						p.await("the first figure", firstFigure+".ready")
+						p.do("shifts.length = 0")
+						for flick := flicks(1); s.touch && eval[bool](p, flick()); {
+							p.afterFrames(2)
+							p.await("the stills in view", "hasLoaded()")
+						}
+					}
+					b.ReportMetric(eval[float64](p, "document.documentElement.scrollHeight"), "px")
+					b.ReportMetric(eval[float64](p, "shifts.length"), "jumps")
+					b.ReportMetric(0, "ns/op")
+				})
+			}
 		}
 	})
 }

@@ -181,18 +181,18 @@ func TestZoomAndPaperGetTheStills(t *testing.T) {
 }
 
 func TestAQuestionDoesNotShareAScreenWithTheStillThatAnswersIt(t *testing.T) {
+	// Some questions appear only after a move.
 	const distances = `[...document.querySelectorAll(".passage [data-highwater=ask]")]
-		.filter((question) => question.checkVisibility()).map((question) =>
-			question.closest(".passage").querySelector("[data-highwater-still] img")
-				.getBoundingClientRect().top - question.getBoundingClientRect().bottom)`
+		.map((question) => {
+			question.removeAttribute("data-later");
+			const still = question.closest(".passage").querySelector("[data-highwater-still] img");
+			return still.getBoundingClientRect().top - question.getBoundingClientRect().bottom;
+		})`
 	asked := 0
 	for _, chapter := range []string{"storage", "producer", "compaction-bug", "mirroring"} {
 		p := newTab(t, setup{w: 390, h: 664, before: savingData + openAsides})
 		p.visit(siteURL + "en/articles/" + chapter + "/")
 		p.await("all figures", allFigures)
-		p.do(`document.querySelectorAll("[data-later]").forEach((question) => {
-			question.removeAttribute("data-later");
-		})`)
 		for _, s := range []setup{phone(), {w: 768, h: 1024}} {
 			p.resize(s)
 			p.afterFrames(5)

@@ -16,9 +16,15 @@ const root = document.documentElement;
 
 const blocks = ":is(h1, h2, h3, p, li, tr, pre, fieldset, highwater-figure):not(highwater-figure *)";
 
-/** A figure beside the text marks no place once a cue has it. */
-const isCued = (/** @type {Element} */ block) =>
-  block.matches("highwater-figure") && !!block.closest(".passage")?.querySelector("[data-cued]");
+const isSticky = (/** @type {Element | null} */ element) => !!element && getComputedStyle(element).position === "sticky";
+
+/** Whether the block of a cue, or of a passage's first one, has come up to the middle of the window. */
+const hasBegun = (/** @type {Element | null | undefined} */ moment) =>
+  !!moment && moment.getBoundingClientRect().top <= root.clientHeight / 2;
+
+/** A figure beside the text marks no place once its cues have begun. */
+const isCued = (/** @type {Element} */ block) => block.matches("highwater-figure") && isSticky(block) &&
+  hasBegun(block.closest(".passage")?.querySelector(".moment"));
 
 /** A browser may lay out the text of a closed fold. */
 const isShown = (/** @type {Element} */ block) =>
@@ -27,14 +33,14 @@ const isShown = (/** @type {Element} */ block) =>
 /** The line on which a block is read, in pixels. */
 const lineOfReading = () => readingLine * root.clientHeight;
 
-/** Text that stays beside its picture is read wherever it stands. */
-const isBeingRead = (/** @type {Element} */ block) => block.hasAttribute("data-cued");
+/** A cue's paragraph beside its picture is read wherever it stands. */
+const isBeingRead = (/** @type {Element} */ block) => block.matches(".moment > div > :first-child") &&
+  isSticky(block.parentElement) && hasBegun(block.closest(".moment")) && isMostlyInView(block);
 
 /** How far the text of a passage has been held back, to stay in view. */
 function heldBack(/** @type {Element} */ block) {
   const text = block.closest(":is(.moment, .invitation) > div"), holder = text?.parentElement;
-  const isSticky = text && holder && getComputedStyle(text).position === "sticky";
-  return isSticky ? text.getBoundingClientRect().top - holder.getBoundingClientRect().top : 0;
+  return text && holder && isSticky(text) ? text.getBoundingClientRect().top - holder.getBoundingClientRect().top : 0;
 }
 
 /** @param {Element} block */
@@ -51,7 +57,7 @@ function isMostlyInView(block) {
 function findPlace(text) {
   const shown = [...text.querySelectorAll(blocks)].filter(isShown);
   const block = shown.find((other) => other.hasAttribute("machine") && isMostlyInView(other)) ??
-    shown.find((other) => isBeingRead(other) && isMostlyInView(other)) ??
+    shown.findLast(isBeingRead) ??
     shown.find((other) => other.getBoundingClientRect().bottom > lineOfReading()) ?? shown.at(-1);
   if (!block || scrollY <= 0) return undefined;
   const { top, height } = block.getBoundingClientRect();
