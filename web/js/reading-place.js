@@ -61,7 +61,8 @@ function findPlace(text) {
     shown.find((other) => other.getBoundingClientRect().bottom > lineOfReading()) ?? shown.at(-1);
   if (!block || scrollY <= 0) return undefined;
   const { top, height } = block.getBoundingClientRect();
-  return { block, top, share: Math.min(Math.max((lineOfReading() - top) / Math.max(height, 1), 0), 1) };
+  const share = Math.min(Math.max((lineOfReading() - top) / Math.max(height, 1), 0), 1);
+  return { block, top, share: isBeingRead(block) ? 0 : share };
 }
 
 /**
@@ -72,7 +73,10 @@ function returnTo(place) {
   const { top, height } = place.block.getBoundingClientRect();
   const spare = root.clientHeight - height;
   const onLine = lineOfReading() - place.share * height;
-  const wanted = Math.min(Math.max(onLine, Math.min(spare, 0)), Math.max(spare, 0));
+  const mostInView = Math.min(Math.max(onLine, Math.min(spare, 0)), Math.max(spare, 0));
+  // A still may make its paragraph higher than the window, and the words come first.
+  const underBar = 52, keepsWords = !place.share && place.block.querySelector("[data-highwater-still]");
+  const wanted = keepsWords ? Math.max(mostInView, underBar) : mostInView;
   scrollBy({ top: top - heldBack(place.block) - wanted, behavior: "instant" });
   place.top = place.block.getBoundingClientRect().top;
 }
