@@ -3,8 +3,8 @@
 
 const besideText = matchMedia("screen and (min-width: 1100px) and (min-height: 560px)"); // as in passage.css
 
-/** In pixels: the contents' bar, which a post lacks, and the air above and under a figure together. */
-const barHeight = document.getElementById("contents") ? 38 : 0, air = 16;
+/** The room above and under a figure together, in pixels. */
+const air = 16;
 
 /**
  * The width of the still that the browser has chosen, divided by its height.
@@ -23,6 +23,7 @@ function fit(figure) {
   if (!besideText.matches || !image || !figure.offsetWidth) return;
   if (!figure.hasAttribute("data-steps")) {
     const rows = figure.clientHeight - image.offsetHeight;
+    const barHeight = parseFloat(getComputedStyle(figure).getPropertyValue("--bar"));
     const room = document.documentElement.clientHeight - barHeight - air - rows;
     style.setProperty("--fitted", `${Math.floor(Math.min(room * aspectOf(figure), figure.offsetWidth))}px`);
   }
@@ -37,8 +38,9 @@ const sizes = new ResizeObserver(() => requestAnimationFrame(fitAll));
 
 /** @param {HTMLElement} scene which need not be in a passage */
 export function wirePinning(scene) {
-  const figure = scene.querySelector("highwater-figure");
-  if (!(figure instanceof HTMLElement) || !scene.closest(".passage")) return;
+  const figure = scene.querySelector("highwater-figure"), passage = scene.closest(".passage");
+  if (!(figure instanceof HTMLElement) || !passage) return;
+  passage.removeAttribute("data-highwater-cues");
   fit(figure);
   sizes.observe(figure);
   addEventListener("resize", fitAll);

@@ -120,7 +120,7 @@ func TestAPassageGivesEachMomentItsParagraphAndThoseThatFollow(t *testing.T) {
 	require.NoError(t, err)
 	html = regexp.MustCompile(`</?span[^>]*>|\n| id="\w+"`).ReplaceAllString(html, "")
 	const moment, end = `<div class="moment"><div>`, "</div></div>"
-	assert.Equal(t, `<div class="passage"><h2>One</h2>`+
+	assert.Equal(t, `<div class="passage" data-highwater-cues="off"><h2>One</h2>`+
 		`<div class="invitation"><div><p>Try it.</p>`+end+"FIGURE"+
 		moment+"<p>Empty.</p><p>Still empty.</p><p>More.</p>"+end+
 		"<ul><li>"+moment+"Sent."+end+"</li></ul>"+

@@ -18,6 +18,7 @@ import (
 //	</div>
 //
 // The outer element of each pair has the screen, and the inner one stays in view meanwhile.
+// Its cues are off until its scene has arrived, or they would move the scene above.
 // A folded heading stays outside, since it becomes the summary of its fold.
 type passage struct {
 	whole stretch
@@ -108,7 +109,7 @@ func (s stretch) wrap(startTags, endTags string) {
 
 // wrap begins with the whole, since a later pair of tags stands nearer to its nodes.
 func (p passage) wrap() {
-	p.whole.wrap(`<div class="passage">`, "</div>")
+	p.whole.wrap(`<div class="passage" data-highwater-cues="off">`, "</div>")
 	if p.invitation.first != nil {
 		p.invitation.wrap(`<div class="invitation"><div>`, "</div></div>")
 	}
