@@ -17,7 +17,7 @@ func BenchmarkScene(b *testing.B) {
 		for _, f := range doc.Figures {
 			b.Run(name+"/"+f.Scene(), func(b *testing.B) {
 				for b.Loop() {
-					_, err := playBlock(src, nil, name, blockKey{lang: "en", source: f.Source})
+					_, err := playBlock(src, nil, name, blockKey{lang: "en", source: f.Source}, nil)
 					require.NoError(b, err)
 				}
 			})
