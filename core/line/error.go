@@ -141,6 +141,8 @@ var sentences = [...]struct{ key, says string }{
 	{ErrTogether, "{got} conflicts with another argument"},
 	{ErrNotWorld, "{got} is not a cluster command"},
 	{ErrNoTopic, "there is no topic {got}"},
+	{"no-copy-yet", "there is no topic {got} yet: MirrorMaker 2 creates missing copies shortly " +
+		"after its start, and then every refresh.topics.interval.seconds"},
 	{ErrNoClient, "there is no client {got}"},
 	{ErrNoBroker, "there is no broker {got}"},
 	{ErrNoPartition, "there is no partition {got}"},

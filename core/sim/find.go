@@ -37,6 +37,9 @@ func (s *step) topic(name string) (int32, error) {
 	if i := s.home().Image().TopicIndex(name); i >= 0 {
 		return i, nil
 	}
+	if s.awaitsCopy(name) {
+		return -1, &line.Error{Key: "no-copy-yet", Got: name}
+	}
 	var names []string
 	topics := s.topics()
 	for i := range topics {

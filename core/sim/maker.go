@@ -157,6 +157,17 @@ func (s *step) closeMaker(c *world.Command) error {
 	return nil
 }
 
+// awaitsCopy reports whether a running MirrorMaker is yet to create a topic in the cluster.
+func (s *step) awaitsCopy(name string) bool {
+	return slices.ContainsFunc(s.w.Makers, func(m *world.MirrorMaker) bool {
+		config := &m.Worker.Config
+		original := config.Original(name)
+		isCopy := config.Remote(original) == name && config.Mirrors(original)
+		return m.Up && m.Ends[mirrormaker.Target] == s.at && isCopy &&
+			s.w.Clusters[m.Ends[mirrormaker.Source]].Image().TopicIndex(original) >= 0
+	})
+}
+
 // makersCalm says that no MirrorMaker has anything on its way.
 func (s *step) makersCalm() bool {
 	for _, m := range s.w.Makers {

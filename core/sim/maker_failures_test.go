@@ -165,6 +165,22 @@ func TestARefusedCheckpointEndsOnlyItsOwnTask(t *testing.T) {
 	assert.Equal(t, api.Never, w.Maker("mm").Worker.NextGroupSync(w.Now))
 }
 
+func TestAMissingCopyNamesTheRefreshOnlyIfOneWillCreateIt(t *testing.T) {
+	run := sim.NewRun()
+	scenario.Play(t, run, twoTopics+maker+"topics=(orders, more); wait 5s; topic more")
+	refusal := func(topic string) string {
+		_, err := begin(run, "consume audit "+topic+" on=2")
+		require.Error(t, err)
+		return err.Error()
+	}
+	const setting = "refresh.topics.interval.seconds"
+	assert.Contains(t, refusal("A.more"), setting)
+	assert.NotContains(t, refusal("more"), setting, "the source's own name")
+	assert.NotContains(t, refusal("A.refunds"), setting, "a topic that is not mirrored")
+	scenario.Play(t, run, "close mm")
+	assert.NotContains(t, refusal("A.more"), setting, "nothing runs")
+}
+
 func TestAWaitingSendFollowsItsTopic(t *testing.T) {
 	const again = "delete-topic orders; topic orders; "
 	inOrders := func(w *world.World) string {

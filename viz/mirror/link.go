@@ -29,6 +29,8 @@ type flow struct {
 	// A link that is neither broken nor idle carries records.
 	broken, idle bool
 	bothWays     bool
+	// syncsGroups is set if only the source task has failed, so that offsets still cross.
+	syncsGroups bool
 }
 
 // flow describes the mirror or, if none runs, the MirrorMaker that copies the writing site.
@@ -96,17 +98,19 @@ func (s *scene) relayFlow(r *cluster.Relay) flow {
 	f.bothWays = slices.ContainsFunc(s.relays, copiesBack)
 	w, source, target := s.in.After, &s.lanes[r.From], &s.lanes[r.To]
 	maker := w.Maker(r.Name)
-	switch id := maker.ID; {
+	isCut := cluster.Cut(w, maker.ID, source.Node) || cluster.Cut(w, maker.ID, target.Node)
+	switch {
 	case !r.Up || s.isDark(r.To):
 		f.status, f.tint, f.idle = []string{s.in.Say("sites.idle")}, s.T.Plain, true
 	case maker.Worker.Failure() != "":
 		failed := s.in.Say("sites.task-failed")
 		f.status = []string{failed + ": " + maker.Worker.Failure(), failed}
 		f.tint, f.idle = s.T.Gone, true
+		f.syncsGroups = source.up && !isCut
 	case !source.up:
 		f.status = []string{s.in.Say("mirror.broken"), s.in.Say("mirror.broken-short")}
 		f.tint, f.broken = s.T.Gone, true
-	case cluster.Cut(w, id, source.Node) || cluster.Cut(w, id, target.Node):
+	case isCut:
 		f.status, f.tint, f.broken = []string{s.in.Say("link.cut")}, s.T.Gone, true
 	}
 	return f
@@ -296,7 +300,7 @@ func (s *scene) drawGroupSync(f flow, b draw.Box) {
 	}
 	next, status := s.told().NextGroupSync(&all[i]), s.in.Say("sites.sync-off")
 	isInTarget := func(c client) bool { return c.group != "" && c.site == f.to }
-	crosses := next != api.Never && !f.broken && !f.idle &&
+	crosses := next != api.Never && !f.broken && (!f.idle || f.syncsGroups) &&
 		!slices.ContainsFunc(s.clients, isInTarget)
 	if crosses {
 		seconds := max((api.Span(next-s.in.Clock())+api.Second-1)/api.Second, 1)

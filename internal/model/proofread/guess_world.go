@@ -19,6 +19,9 @@ func (g *guesser) guessFromWorld() {
 		g.after("cluster", "brokers=3")
 	case line.ErrNoTopic:
 		g.guessTopic()
+	case "no-copy-yet":
+		g.after("wait", "10s")   // MirrorMaker 2 has only just started,
+		g.after("wait", "11min") // or is between two refreshes
 	case line.ErrNoClient:
 		g.takeHint()
 		if slices.Contains([]string{"produce", "send", "traffic", "txn"}, w[0]) {
