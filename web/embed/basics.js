@@ -152,6 +152,7 @@ export function loadScript(url) {
 
 /** @param {string} id */
 export function figureByID(id) {
-  const target = document.getElementById(id);
+  const namesakes = id ? [...document.querySelectorAll(`[id="${CSS.escape(id)}"]`)] : []; // a heading may be one
+  const target = namesakes.find((element) => element.matches(tagName)) ?? namesakes.at(0);
   return /** @type {import("./element.js").Figure | null} */ (target?.closest(tagName) ?? target?.querySelector(tagName) ?? null);
 }
