@@ -29,6 +29,9 @@ DIR/highwater. DIR can be a Hugo page bundle or a folder in the docs of MkDocs. 
   -plan PLAN       first insert the blocks of a plan into their sections: storage, producer,
                    compaction-bug, mirroring, or a Markdown file. The plan also marks up a plain
                    text, and offers sentences for the wrong ones. FILE.md itself is not changed
+  -correct         make the corrections of the plan and of the post's own blocks, in the output and
+                   in the text that -source writes, and print each. A sentence that has been
+                   edited since its correction was written is left alone
   -source FILE     with -plan: write the text with those blocks to FILE, which must be new or be
                    FILE.md itself. -o is then optional
   -name FILE       name of the Markdown file in DIR (default index.md); FILE.mdx writes MDX
@@ -61,6 +64,7 @@ func runArticle(args []string, out io.Writer) (int, error) {
 	f.StringVar(&output.Assets, "assets", "", "directory for the other files")
 	f.StringVar(&output.URL, "url", "", "URL of the assets")
 	f.Func("plan", "plan", planFlag(&input.plan))
+	f.BoolVar(&input.corrects, "correct", false, "make the corrections")
 	f.StringVar(&input.sourceCopy, "source", "", "file for the text with the plan's blocks")
 	f.StringVar(&input.hosted, "site", "", "URL of a hosted site")
 	f.BoolVar(&output.IsPage, "page", false, "write a finished page")
@@ -116,6 +120,7 @@ type articleInput struct {
 	sourceCopy string // the file that gets the text with the plan's blocks
 	hosted     string // the address of a site with the lessons
 	isForHabr  bool
+	corrects   bool
 }
 
 // siteURL refuses a relative address, which is more likely a host without its scheme.
@@ -136,6 +141,9 @@ func writeArticle(input articleInput, play article.Options, output site.ArticleO
 		return err
 	}
 	doc, err := article.ReadWithPlan(input.file, input.plan)
+	if err == nil && input.corrects {
+		doc, err = doc.Corrected(play.Lang)
+	}
 	if err != nil {
 		return err
 	}
@@ -143,7 +151,7 @@ func writeArticle(input articleInput, play article.Options, output site.ArticleO
 		return err
 	}
 	doc.Site, doc.MDX = input.hosted, doc.MDX || article.IsMDX(output.Markdown)
-	doc.Habr = input.isForHabr
+	doc.Habr, doc.IsPage = input.isForHabr, output.IsPage
 	play.Lessons, err = lessonSources()
 	if err != nil {
 		return err

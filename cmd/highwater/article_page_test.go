@@ -1,15 +1,17 @@
-//go:build full
-
 package main
 
 import (
 	"os"
 	"path/filepath"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
+
+const articleText = "Text.\n\n```highwater\nlesson: basics\nalt: A log\n```\n"
 
 func TestArticleWritesAPageWithItsImagesAndNoMarkdown(t *testing.T) {
 	dir, out := t.TempDir(), t.TempDir()
@@ -66,4 +68,74 @@ func TestAPageNeedsNoCloneAndReplacesOnlyItsOwnFiles(t *testing.T) {
 	require.NoError(t, err)
 	assert.Contains(t, string(page), `<html lang="ru">`)
 	assert.Contains(t, string(page), `og:description" content="Первые слова."`)
+}
+
+// finishedPage writes the page of post.md in the current folder, and returns it with the log.
+func finishedPage(t *testing.T, post string, more ...string) (page, log string) {
+	t.Helper()
+	put(t, ".", "post.md", []byte(post))
+	status, log := highwater(append([]string{"article", "post.md", "-page", "-o", "out"}, more...)...)
+	require.Equal(t, exitOK, status, log)
+	body, err := os.ReadFile("out/index.html")
+	require.NoError(t, err)
+	return string(body), log
+}
+
+func TestAPageTakesItsLinkedFilesAlongAndNamesThoseThatItCannot(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.Mkdir("files", 0o755))
+	put(t, "files", "my config.txt", []byte("acks=all"))
+	_, log := finishedPage(t, "[A file](files/my%20config.txt#top).\n\n[None](gone.pdf).\n\n"+
+		"[Above](../up.txt).\n\n[A folder](files).\n\n[Here](#top), [there](/about/).\n",
+		"-site", "/kafka/")
+	copied, err := os.ReadFile("out/files/my config.txt")
+	require.NoError(t, err)
+	assert.Equal(t, "acks=all", string(copied))
+	assert.Contains(t, log, `post.md:3: "gone.pdf" is missing`)
+	assert.Contains(t, log, `post.md:5: "../up.txt" lies outside`)
+	assert.Contains(t, log, `post.md:7: "files" is not a file`)
+	assert.Equal(t, 3, strings.Count(log, "warning:"), log)
+}
+
+func TestAPostBesideTheBookLinksToItsChapterByRelativeAddresses(t *testing.T) {
+	t.Chdir(t.TempDir())
+	page, _ := finishedPage(t, "# Retries\n\n```highwater\nlesson: reorder\nscene: late-retry\n```\n",
+		"-site", "http://example.org/kafka/", "-url", "http://example.org/kafka/posts/one/highwater/")
+	assert.Contains(t, page, `href="../../en/articles/producer/"`)
+	assert.Contains(t, page, `<script defer src="highwater/embed.js">`)
+	assert.NotRegexp(t, `(?:src|srcset|href)="http:`, page, "an https page would block it")
+	assert.Contains(t, page, `content="http://example.org/kafka/posts/one/highwater/`, "its preview")
+}
+
+func TestCorrectionsAreMadeOnlyWhenAskedFor(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, ".", "plan.md", []byte("```highwater\nsection: Five\nerror: holds\n"+
+		"instead: It rejects them.\nreason: It has no buffer.\n```\n"))
+	const post = "## Five\n\nIt holds them.\n"
+	page, _ := finishedPage(t, post, "-site", "/", "-plan", "plan.md")
+	assert.Contains(t, page, "<p>It holds them.</p>")
+
+	page, log := finishedPage(t, post, "-site", "/", "-plan", "plan.md", "-correct",
+		"-source", "copy.md")
+	assert.Contains(t, page, "<p>It rejects them.</p>")
+	assert.Contains(t, log, "post.md:3: an error is corrected")
+	for name, want := range map[string]string{"post.md": post, "copy.md": "\nIt rejects them.\n"} {
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		assert.Contains(t, string(text), want, name)
+	}
+}
+
+// A heading's id is its words, so any id that the page styles could be a heading's.
+func TestAPageStylesNoID(t *testing.T) {
+	t.Chdir(t.TempDir())
+	page, _ := finishedPage(t, "## Menu\n\n"+articleText, "-site", "/kafka/")
+	assert.Equal(t, 1, strings.Count(page, ` id="`), "only the heading has one")
+	sheets := regexp.MustCompile(`"stylesheet" href="([^"]+)"`).FindAllStringSubmatch(page, -1)
+	require.Len(t, sheets, 2)
+	for _, sheet := range sheets {
+		styles, err := os.ReadFile(filepath.Join("out", sheet[1]))
+		require.NoError(t, err)
+		assert.Empty(t, regexp.MustCompile(`[^"]#[\w-]+[^{};]*\{`).FindAllString(string(styles), -1))
+	}
 }

@@ -12,8 +12,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-const articleText = "Text.\n\n```highwater\nlesson: basics\nalt: A log\n```\n"
-
 func TestArticleWithMistakesWritesNothing(t *testing.T) {
 	t.Chdir(t.TempDir())
 	put(t, ".", "post.md", []byte("[a](#at=b)\n"+articleText+"```highwater\nlesson: no\n```"))

@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -41,6 +42,8 @@ highwater lessons or a .lesson file. Without LESSON or -article, the whole site 
                    the contact sheets, and the recordings of the plans' figures
   -source URL      the address of the repository on GitHub or GitLab; the pages then link to it, to
                    its scripts and to its releases
+  -posts PATH      the path, from the site's root, of your own list of posts, such as posts/; the
+                   pages then link to it
   -lang L          with selected lessons: write stills and previews only in ru or en
   -dark            with selected lessons: also write stills in the dark theme
   -fewer-stills    for hosts with small limits: leave out the stills of stops that no page needs,
@@ -97,6 +100,7 @@ func runSite(args []string, out io.Writer) (int, error) {
 	f.StringVar(&o.URL, "url", "", "public URL")
 	f.BoolVar(&o.Lean, "lean", false, "only what a reader uses")
 	f.StringVar(&o.Source, "source", "", "address of the repository")
+	f.StringVar(&o.Posts, "posts", "", "path of a list of posts")
 	f.StringVar(&o.Lang, "lang", "", "language of the stills")
 	f.BoolVar(&o.Dark, "dark", false, "dark stills")
 	f.BoolVar(&o.FewerStills, "fewer-stills", false, "only the stills that pages need")
@@ -110,6 +114,9 @@ func runSite(args []string, out io.Writer) (int, error) {
 		return exitUsage, err
 	case o.Out == "":
 		return exitUsage, errors.New("specify the output directory with -o DIR")
+	case o.Posts != "" && (!filepath.IsLocal(o.Posts) || strings.Contains(o.Posts, ":")):
+		return exitUsage, fmt.Errorf("-posts %q: expected a path inside the site, such as posts/",
+			o.Posts)
 	}
 	return buildSite(o, lessons, out)
 }

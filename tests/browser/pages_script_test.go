@@ -67,6 +67,20 @@ func TestTheWorkflowsScriptPublishesTheBookAndAPostUnderASubPath(t *testing.T) {
 	}
 	assert.Regexp(t, `^Done\. `, said)
 
+	follow := func(link, to string) {
+		address := eval[string](p, `document.querySelector('`+link+`').href`)
+		require.Equal(t, host.root+to, address)
+		p.visit(address)
+	}
+	follow(`footer a[href$="posts/"]`, "posts/")
+	assertValue(p, "A <post>", `document.querySelector("li a").textContent`)
+	follow("li a", "posts/one/")
+	follow(".book a", "en/articles/basics/")
+	p.visit(host.root + "404.html")
+	assert.Regexp(t, `^/`, eval[string](p, `document.querySelector("a").getAttribute("href")`),
+		"a host shows this page at any depth")
+	follow(`[lang="ru"] > a`, "ru/")
+
 	open("posts/one/", "")
 	assertValue(p, []string{"A <post>", "A <post>", "Its first words."}, `[document.title,
 		document.querySelector("h1").textContent,

@@ -19,7 +19,8 @@ import (
 var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
 	"hide", "control", "steps", "follow", "ui", "theme", "lang", "id", "caption", "alt", "lines",
 	"ask", "task", "release", "prompt", "section", "after", "claims", "corrects", "fold", "error",
-	"refinement", "instead", "clause", "translator", "checksum", "reason", "plays", "still"}
+	"refinement", "instead", "clause", "translator", "checksum", "reason", "plays", "still",
+	"moments"}
 
 // choices are the values of the keys that do not depend on the lesson.
 var choices = map[string][]string{
@@ -31,11 +32,13 @@ var choices = map[string][]string{
 type Figure struct {
 	Source string // the block, with its fences
 	Aside  string // the id of the aside that it stands in, if any
-	// Moments are what its cues show, as far as that is known without playing. A page that plays
-	// each block by itself sets them before Play.
+	// Moments are those that its block names, and then what its cues show, as far as that is known
+	// without playing. A page that plays each block by itself sets them before Play.
 	Moments []Moment
 	Lesson  string // the lesson's id
 	Still   string // the stop that the stills show
+
+	ownMoments []Moment // the first of Moments
 
 	contradicts bool // the post still makes a claim that the caption corrects
 
@@ -160,6 +163,7 @@ func (d *Document) readBlock(block *ast.FencedCodeBlock) *Figure {
 	f.checkClaims()
 	f.checkCorrection()
 	f.checkSteps()
+	f.readOwnMoments()
 	switch named := f.options["lesson"]; {
 	case f.isDeclaration():
 	case f.isQuestion():

@@ -15,7 +15,7 @@ func (d *Document) notesOnSentences() (notes []string) {
 	var reworded, gone []string
 	for _, kind := range correctionKinds {
 		for _, f := range d.declarations {
-			if f.value(kind) == "" {
+			if f.value(kind) == "" || d.hasMade(f) {
 				continue
 			}
 			switch quote, found := d.wrongSentence(f); {

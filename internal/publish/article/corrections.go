@@ -92,7 +92,7 @@ func (d *Document) makesClaim(name string) bool {
 			return !d.hasCorrection(name)
 		}
 		quote, found := d.wrongSentence(f)
-		return found && !f.isReworded(quote) && !f.isAnnotated(quote)
+		return found && !f.isReworded(quote) && !f.isAnnotated(quote) && !d.hasMade(f)
 	})
 }
 

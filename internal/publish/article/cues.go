@@ -1,7 +1,6 @@
 package article
 
 import (
-	"cmp"
 	"fmt"
 	"net/url"
 	"slices"
@@ -154,11 +153,7 @@ func (d *Document) findFiguresOfCues() {
 // and may be left at another value.
 func (d *Document) checkCue(c *cueLink, f *Figure, s *app.Session) {
 	figure := "the figure on " + d.lineName(f.line)
-	if f.IsStepped() || f.machine || f.task != nil {
-		c.refuse("%s is steps, a machine or a task, which only its reader moves", figure)
-		return
-	}
-	if c.move != "" {
+	if c.move != "" && !f.isReadersAlone() {
 		choice, err := f.choiceOfMove(s, c.move)
 		if err != nil {
 			c.refuse("%s %v", figure, err)
@@ -166,18 +161,12 @@ func (d *Document) checkCue(c *cueLink, f *Figure, s *app.Session) {
 		}
 		c.Choice = choice
 	}
-	if err := choose(s, c.Choice); err != nil {
+	if err := f.checkMoment(s, Moment{Stop: c.Stop, From: c.From, Choice: c.Choice}); err != nil {
 		c.refuse("%s %v", figure, err)
 		return
 	}
 	stops := s.FigureReport().StopIDs()
-	from, to := slices.Index(stops, cmp.Or(c.From, c.Stop)), slices.Index(stops, c.Stop)
-	switch {
-	case to < 0:
-		c.refuse("%s has no stop %.40q; it has %s", figure, c.Stop, listed(stops))
-	case from < 0:
-		c.refuse("%s has no stop %.40q; it has %s", figure, c.From, listed(stops))
-	case from > to:
+	if slices.Index(stops, c.From) > slices.Index(stops, c.Stop) {
 		c.refuse("%s comes after %s; %s has %s", c.From, c.Stop, figure, listed(stops))
 	}
 }

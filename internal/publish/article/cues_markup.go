@@ -156,7 +156,7 @@ func (d *Document) paragraphsAfter(paragraph ast.Node, added []string) string {
 		}
 		return ' ' // a list's bullet or number
 	}, marks)
-	newline := d.lineEnding()
+	newline := d.newline()
 	gap := newline + strings.TrimRight(indent, " \t") + newline + indent
 	text := gap + strings.Join(added, gap)
 	next := d.lineAt(d.endOfParagraph(paragraph)) + 1
@@ -164,13 +164,4 @@ func (d *Document) paragraphsAfter(paragraph ast.Node, added []string) string {
 		text += newline + strings.TrimRight(indent, " \t")
 	}
 	return text
-}
-
-// lineEnding is that of the document's first line.
-func (d *Document) lineEnding() string {
-	first := d.line(1)
-	if ending := first[len(bytes.TrimRight(first, "\r\n")):]; len(ending) > 0 {
-		return string(ending)
-	}
-	return "\n"
 }

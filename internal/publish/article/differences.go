@@ -29,7 +29,7 @@ func (f *Figure) findWeakened(runs []*lesson.Run) {
 // document's language. A block that names its section or its claims gets none from its lesson.
 func (d *Document) Differences() (list []string) {
 	told, bySection := map[toldClaim]bool{}, map[string][]string{}
-	list = append(d.notesOnSentences(), d.notesOnDeclaredClaims()...)
+	list = slices.Concat(d.notesOnChanges(), d.notesOnSentences(), d.notesOnDeclaredClaims())
 	for _, f := range d.Figures {
 		if f.played == nil {
 			continue

@@ -41,6 +41,8 @@ type Document struct {
 	MDX bool
 	// Habr makes Markdown write plain images, folds and anchors for that site's editor.
 	Habr bool
+	// IsPage makes HTML keep the words of raw HTML, and Warnings name what such a page loses.
+	IsPage bool
 	// PinsScenes makes HTML mark the passages, for a page that keeps their scenes in view.
 	PinsScenes bool
 	// StillsOf gives HTML the markup of a figure's Moments. Without it, cues have no stills.
@@ -50,8 +52,10 @@ type Document struct {
 	names                   option    // the rename for all figures
 
 	// Of a document that a plan has been applied to:
-	origins []origin // of each line
-	misses  []miss
+	origins      []origin // of each line
+	misses       []miss
+	planWarnings []string
+	changes      []change // that Corrected has made
 
 	texts     *i18n.Texts
 	notesLang string // of Differences

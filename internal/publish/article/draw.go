@@ -62,8 +62,8 @@ func (f *Figure) drawingKey(o Options) drawingKey {
 	return drawingKey{lesson: cmp.Or(f.source.published, f.source.builtin.Text), texts: o.Texts,
 		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
 		lines: fmt.Sprintf("%q", f.changingLines(o.Images)), images: o.Images, wide: o.Wide,
-		ownPage:  o.OwnPage,
-		hasLines: f.hasLines(), still: f.value("still"), moments: fmt.Sprintf("%q", f.Moments)}
+		ownPage: o.OwnPage, hasLines: f.hasLines(), still: f.value("still"),
+		moments: fmt.Sprintf("%q", [][]Moment{f.Moments, f.ownMoments})}
 }
 
 func (f *Figure) forcedTheme() string { return strings.TrimPrefix(f.value("theme"), "auto") }
@@ -117,7 +117,7 @@ func (f *Figure) draw(o Options) error {
 	}
 	defer o.Sessions.retire(f.source, s)
 	f.files = map[string][]byte{}
-	if err := f.drawMoments(s, o); err != nil {
+	if err := f.drawMoments(s, o); err != nil || f.isOnlyMoments(o.Images) {
 		return err
 	}
 	link := f.drawnLink()

@@ -46,6 +46,10 @@ func (d *Document) tagsOf(l foldedListing) (start, end string) {
 
 func (d *Document) foldListings() {
 	for _, l := range d.foldedListings() {
+		if d.leavesOut(l) {
+			d.root.ReplaceChild(d.root, l.FencedCodeBlock, rawHTML(""))
+			continue
+		}
 		start, end := d.tagsOf(l)
 		d.root.InsertBefore(d.root, l.FencedCodeBlock, rawHTML(start))
 		d.root.InsertAfter(d.root, l.FencedCodeBlock, rawHTML(end))
@@ -60,6 +64,10 @@ func (d *Document) listingEdits() (edits []edit) {
 		last := min(first+l.Lines().Len()+1, len(d.lineStarts))
 		from := d.lineStarts[first-1]
 		to := d.lineStarts[last-1] + len(bytes.TrimRight(d.line(last), "\r\n"))
+		if d.leavesOut(l) {
+			edits = append(edits, edit{start: from, stop: to})
+			continue
+		}
 		edits = append(edits, edit{start: from, stop: l.Info.Segment.Stop,
 			text: start + "\n\n" + string(d.source[from:l.markStart])},
 			edit{start: to, stop: to, text: "\n\n" + end + "\n"})

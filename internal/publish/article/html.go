@@ -8,10 +8,11 @@ import (
 	"unicode"
 
 	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/util"
 )
 
-// HTML renders the document without its raw HTML. The result of figure replaces each figure's
-// block; a block with mistakes stays a code block. Call it once.
+// HTML renders the document without the tags of its raw HTML. The result of figure replaces each
+// figure's block; a block with mistakes stays a code block. Call it once.
 func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 	for _, f := range d.blocks() {
 		isUndrawn := f.number > 0 && f.stills == nil // Play has numbered it
@@ -31,6 +32,9 @@ func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 		element := rawHTML(markup + "\n")
 		f.node.Parent().ReplaceChild(f.node.Parent(), f.node, element)
 		f.node = element
+	}
+	if d.IsPage {
+		d.replaceRawHTML()
 	}
 	passages := d.passages()
 	d.replaceTerms()
@@ -81,15 +85,23 @@ func attribute(n ast.Node, name string) string {
 	return string(text)
 }
 
-// Images returns the addresses of the document's own images.
-func (d *Document) Images() (addresses []string) {
-	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if image, ok := n.(*ast.Image); ok && entering {
-			addresses = append(addresses, string(image.Destination))
+// Address is where a link or an image of the author leads.
+type Address struct {
+	Address string
+	Place   string // the file and the line that name it
+	IsImage bool
+}
+
+// Addresses returns all those that are written in Markdown.
+func (d *Document) Addresses() (list []Address) {
+	d.eachNode(func(n ast.Node) {
+		if address := destinationOf(n); len(address) > 0 {
+			o := d.originOf(d.lineAt(n.Pos()))
+			list = append(list, Address{Address: string(util.UnescapePunctuations(address)),
+				Place: fmt.Sprintf("%s:%d", o.file, o.line), IsImage: n.Kind() == ast.KindImage})
 		}
-		return ast.WalkContinue, nil
 	})
-	return addresses
+	return list
 }
 
 // headingIDs makes ids as goldmark does, but keeps the letters of every alphabet. It counts the

@@ -142,12 +142,19 @@ func (d *Document) imageMarkup(f *Figure, image plainImage) string {
 	return fmt.Sprintf("[%s](%s)", markup, address)
 }
 
-// plainImage returns the image, its line unless that is drawn in it, and the caption.
-func (d *Document) plainImage(f *Figure, root string) []string {
-	image := plainImage{source: root + f.imageName(), alt: f.Alt, width: f.imageWidth}
-	paragraphs, line := []string{d.imageMarkup(f, image)}, ""
-	if f.hasLines() && !f.drawsLines {
-		line = f.stillLine
+// plainImage returns the block's moments, the image, its line unless that is drawn in it, and the
+// caption.
+func (d *Document) plainImage(f *Figure, root string) (paragraphs []string) {
+	for i := range f.ownMoments {
+		paragraphs = append(paragraphs, d.plainMoment(f, i, root)...)
+	}
+	line := ""
+	if !f.isOnlyMoments(d.images) {
+		image := plainImage{source: root + f.imageName(), alt: f.Alt, width: f.imageWidth}
+		paragraphs = append(paragraphs, d.imageMarkup(f, image))
+		if f.hasLines() && !f.drawsLines {
+			line = f.stillLine
+		}
 	}
 	for _, text := range []string{line, f.value("caption")} {
 		if text != "" {
@@ -293,6 +300,7 @@ func (f *Figure) figure(p page) string {
 		fmt.Fprintf(&b, `%s<script defer src="%sembed.js"></script>`, p.styleSheet(),
 			escapeAttribute(root))
 	}
+	b.WriteString(f.ownMomentsMarkup(p, class))
 	if prompt := f.value("prompt"); prompt != "" {
 		b.WriteString("<p>" + rich(prompt) + "</p>")
 	}

@@ -1,13 +1,17 @@
 package article
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
 	"slices"
 
 	"highwater/viz/app"
 )
 
 // Moment is what a cue shows, or several cues in a row. Where the figure does not stay in view, a
-// still of it stands under the first of their paragraphs. Its stops and its value are the figure's.
+// still of it stands under the first of their paragraphs. One that a block names stands above its
+// figure. Its stops and its value are the figure's.
 type Moment struct {
 	// Stop and Choice are those of the cues.
 	Stop, Choice string
@@ -22,12 +26,20 @@ type Moment struct {
 // its terms, so this is done again afterwards.
 func (d *Document) gatherMoments() {
 	lists := map[*Figure][]Moment{}
+	for _, f := range d.Figures {
+		if len(f.Moments) < len(f.ownMoments) {
+			f.Moments = f.ownMoments
+		}
+	}
 	var before *cueLink
 	for _, c := range d.cues {
 		if c.Figure < 0 {
 			continue
 		}
 		f := d.Figures[c.Figure]
+		if lists[f] == nil {
+			lists[f] = slices.Clone(f.ownMoments)
+		}
 		c.SharesStill = c.repeats(before)
 		if !c.SharesStill {
 			lists[f] = append(lists[f], Moment{Stop: c.Stop, Choice: c.Choice, From: c.From})
@@ -41,6 +53,31 @@ func (d *Document) gatherMoments() {
 		f.Moments = list
 	}
 }
+
+// HasCues reports whether any paragraph has one.
+func (d *Document) HasCues() bool { return len(d.cues) > 0 }
+
+// checkMoment requires that the figure has its stops and its value. The session is at the figure's
+// link, and may be left at another value. The error goes on after "the figure".
+func (f *Figure) checkMoment(s *app.Session, m Moment) error {
+	if f.isReadersAlone() {
+		return errReadersAlone
+	}
+	if err := choose(s, m.Choice); err != nil {
+		return err
+	}
+	stops := s.FigureReport().StopIDs()
+	for _, stop := range []string{m.Stop, cmp.Or(m.From, m.Stop)} {
+		if !slices.Contains(stops, stop) {
+			return fmt.Errorf("has no stop %.40q; it has %s", stop, listed(stops))
+		}
+	}
+	return nil
+}
+
+var errReadersAlone = errors.New("is steps, a machine or a task, which only its reader moves")
+
+func (f *Figure) isReadersAlone() bool { return f.IsStepped() || f.machine || f.task != nil }
 
 // repeats reports whether the cue of the paragraph right above shows the same.
 func (c *cueLink) repeats(before *cueLink) bool {

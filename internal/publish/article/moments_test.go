@@ -127,3 +127,23 @@ func TestAPassageGivesEachMomentItsParagraphAndThoseThatFollow(t *testing.T) {
 		moment+"<p>Written.</p><p>At last.</p>"+end+
 		"</div><h2>Two</h2><p>No figure.</p>", html)
 }
+
+func TestABlocksMomentsAreCheckedLikeCues(t *testing.T) {
+	for moments, want := range map[string]string{
+		"once idempotence=false, once": "",
+		"twice":                        `post.md:4: moments: the figure has no stop "twice"`,
+		"once idempotence=maybe":       `post.md:4: moments: the figure has no value`,
+		"once same-number":             `post.md:4: moments: "once same-number": expected STOP`,
+		"once,":                        `post.md:4: moments: "": expected STOP`,
+		"a, b, c, d, e, f, g":          `post.md:4: moments: at most 6`,
+	} {
+		d, err := Parse("post.md",
+			[]byte(blockOf("lesson: idempotence", "scene: number", "moments: "+moments)))
+		require.NoError(t, err)
+		if err = d.Check(allLessons(t)); want == "" {
+			assert.NoError(t, err)
+		} else {
+			assert.ErrorContains(t, err, want)
+		}
+	}
+}

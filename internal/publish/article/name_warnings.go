@@ -1,6 +1,7 @@
 package article
 
 import (
+	"bytes"
 	"regexp"
 	"slices"
 	"strings"
@@ -61,18 +62,21 @@ func (d *Document) warnOfFormerNumbers(f *Figure) {
 var (
 	// nearTerm matches an address that was probably meant to point into a figure. An ordinary
 	// anchor has no equals sign.
-	nearTerm = regexp.MustCompile(`(?i)^(?:#[^=:/]*=|[#?]?(?:obj\w*|at|term|key)[=:])`)
+	nearTerm = regexp.MustCompile(`(?i)^(?:#[^=:/]*=|[#?]?(?:obj\w*|at|term|key|cues?)[=:])`)
 	// brokenTerm matches what is left of such a link if Markdown does not read it as one.
-	brokenTerm = regexp.MustCompile(`(?i)[\])] ?[(\[] *#? *(?:obj\w*|at) *[=:][^)\]]*[)\]]?`)
+	brokenTerm = regexp.MustCompile(`(?i)[\])] ?[(\[] *#? *(?:obj\w*|at|cues?) *[=:][^)\]]*[)\]]?|` +
+		`.?[(\[{]#cues?\b[^)\]}]*[)\]}]?`)
 )
 
-// warnOfNearTerms warns of a link, or of text in a node, that is almost a term.
+// warnOfNearTerms warns of a link, or of text in a node, that is almost a term or a cue.
 func (d *Document) warnOfNearTerms(n ast.Node) {
-	const advice = "%.80q does not point into a figure; write [words](#object=NAME) or " +
-		"[words](#at=STOP), without spaces in the address"
-	if link, isLink := n.(*ast.Link); isLink && nearTerm.Match(link.Destination) &&
-		!stopFragment.Match(link.Destination) {
-		d.warn(d.lineAt(n.Pos()), advice, link.Destination)
+	const advice = "%.80q does not point into a figure; write [words](#object=NAME), " +
+		"[words](#at=STOP) or [](#cue=STOP), without spaces in the address"
+	if link, isLink := n.(*ast.Link); isLink && !stopFragment.Match(link.Destination) {
+		// Only a cue is a link without words.
+		if nearTerm.Match(link.Destination) || !link.HasChildren() {
+			d.warn(d.lineAt(n.Pos()), advice, link.Destination)
+		}
 	}
 	if n.Kind() == ast.KindCodeSpan {
 		return
@@ -88,7 +92,7 @@ func (d *Document) warnOfNearTerms(n ast.Node) {
 			continue
 		}
 		for _, broken := range brokenTerm.FindAll(words, -1) {
-			d.warn(d.lineAt(piece.Segment.Start), advice, broken[1:])
+			d.warn(d.lineAt(piece.Segment.Start), advice, broken[bytes.IndexAny(broken, "([{"):])
 		}
 		words = nil
 	}

@@ -16,8 +16,8 @@ import (
 // choiceOf is the command that gives the control a value, which is written as NAME=VALUE.
 func choiceOf(pair string) string { return "set " + pair }
 
-// checkOutcomes checks a figure's cues, and its keys plays and still. The session is at the
-// figure's link, and is left there.
+// checkOutcomes checks a figure's cues, and its keys plays, still and moments. The session is at
+// the figure's link, and is left there.
 func (d *Document) checkOutcomes(f *Figure, s *app.Session) error {
 	waitsForReader := f.question != nil || f.task != nil || f.machine
 	if o, given := f.options["plays"]; given && waitsForReader {
@@ -42,7 +42,7 @@ func (d *Document) checkOutcomes(f *Figure, s *app.Session) error {
 			return err
 		}
 	}
-	return nil
+	return f.checkOwnMoments(s)
 }
 
 // choose sets the control to one of its listed values, since only those are recorded. An empty

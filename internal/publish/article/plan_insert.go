@@ -53,7 +53,7 @@ func (d *Document) With(plan *Document) (*Document, error) {
 	}
 	post.renumberMisses(p.misses)
 	joined.misses = append(p.misses, marking.misses...)
-	joined.warnings = append(joined.warnings, plan.warnings...)
+	joined.planWarnings = plan.warnings
 	return joined, nil
 }
 

@@ -21,6 +21,7 @@ var (
 	outlineLevels = map[string]int{"title": sections.TitleLevel, "heading": sectionLevel,
 		"subheading": sectionLevel + 1}
 	bullet = regexp.MustCompile(`^(\s*)•[\s\pZ]+`)
+	itemWords = regexp.MustCompile(`^(\s*(?:[-+*]|\d+[.)])\s+)([^\[\]]+?)\s*$`)
 	// fragile matches a code span, or a word that Markdown would hide or respell: <name>, --flag
 	// and __name.
 	fragile = regexp.MustCompile(
@@ -121,11 +122,13 @@ func lacksMarkup(places []sections.Place) bool {
 	return balance > 0
 }
 
-// markWriter copies a text line by line. It adds only marks and white space, and never a word.
+// markWriter copies a text line by line. It adds only marks and white space, and no word to read.
 type markWriter struct {
 	post    *Document
 	text    []byte
 	origins []origin
+	// anchors has the id of each heading, by its words.
+	anchors map[string]string
 	// needsGap says that the next line must not follow the last one directly.
 	needsGap, isAfterText bool
 }
@@ -133,6 +136,13 @@ type markWriter struct {
 func (w *markWriter) write(places []sections.Place) {
 	if bytes.HasPrefix(w.post.source, []byte(byteOrderMark)) {
 		w.text = []byte(byteOrderMark)
+	}
+	w.anchors = map[string]string{}
+	ids := headingIDs{}
+	for _, at := range places {
+		if heading := strings.TrimSpace(w.written(at.First)); at.Level > sections.TitleLevel {
+			w.anchors[heading] = string(ids.Generate([]byte(heading), ast.KindHeading))
+		}
 	}
 	for i := 0; i < len(w.post.lineStarts); i++ {
 		at := slices.IndexFunc(places, func(at sections.Place) bool { return at.First == i })
@@ -168,9 +178,18 @@ func (w *markWriter) addOther(i int) {
 		w.add(i, line)
 		return
 	}
-	w.add(i, protected(bullet.ReplaceAllString(line, "$1- ")))
+	w.add(i, w.linkedToItsSection(protected(bullet.ReplaceAllString(line, "$1- "))))
 	w.origins[len(w.origins)-1].written = line
 	w.needsGap = text.RunsOn(i)
+}
+
+// linkedToItsSection makes a link of a list's item that repeats a heading, as one of contents does.
+func (w *markWriter) linkedToItsSection(line string) string {
+	m := itemWords.FindStringSubmatch(line)
+	if m == nil || w.anchors[m[2]] == "" {
+		return line
+	}
+	return m[1] + "[" + m[2] + "](#" + w.anchors[m[2]] + ")"
 }
 
 func (w *markWriter) addPart(at sections.Place) {

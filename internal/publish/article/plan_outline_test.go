@@ -108,3 +108,12 @@ func TestACommentOfAnUnfencedListingEndsNoSection(t *testing.T) {
 	d := planned(t, "## Try\nText.\n# Next\nMore.\n", blockOf("section: try", "lesson: basics"))
 	assert.Contains(t, string(d.Source()), "```\n\n# Next")
 }
+
+func TestAnOutlineLinksAListOfContentsToItsSections(t *testing.T) {
+	post := strings.Replace(plainPost, "• One.", "• Retries\n• Retries hurt", 1)
+	d := planned(t, post, testOutline+memoryBlock)
+	assert.Contains(t, string(d.Source()), "\n- [Retries](#retries)\n- Retries hurt\n")
+	require.NoError(t, d.Check(allLessons(t)))
+	d.Habr, d.images = true, "png"
+	assert.Contains(t, string(d.Markdown("")), "<anchor>retries</anchor>")
+}

@@ -130,11 +130,11 @@ const tailAttribute = "tail"
 func (p linksWithTails) Parse(parent ast.Node, r text.Reader, c parser.Context) ast.Node {
 	_, before := r.Position()
 	n := p.linkParser.Parse(parent, r, c)
-	if link, ok := n.(*ast.Link); ok {
+	if n != nil && (n.Kind() == ast.KindLink || n.Kind() == ast.KindImage) {
 		_, after := r.Position()
 		// The reader skips a line ending, and the marks of the quotes after it.
 		end := before.Start + bytes.LastIndexAny(r.Source()[before.Start:after.Start], ")]") + 1
-		link.SetAttributeString(tailAttribute, text.NewSegment(before.Start, end))
+		n.SetAttributeString(tailAttribute, text.NewSegment(before.Start, end))
 	}
 	return n
 }

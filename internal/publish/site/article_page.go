@@ -9,12 +9,12 @@ import (
 	"net/url"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
 
 	"highwater/internal/publish/article"
+	"highwater/viz/i18n"
 	"highwater/viz/soft"
 	"highwater/web"
 )
@@ -31,7 +31,9 @@ type postPage struct {
 	// Preview is absolute, as other sites need it, or empty.
 	Preview    string
 	HasFigures bool
-	Body       template.HTML
+	// Book is nil unless a hosted site has the lessons.
+	Book *bookLink
+	Body template.HTML
 }
 
 // addPage returns the page of a document that has been played, and adds its style sheet, its fonts
@@ -56,16 +58,26 @@ func (s site) addPage(doc *article.Document, o ArticleOutput, root string) ([]by
 		fmt.Fprintln(o.Log, "note: the link preview has no picture; for one, give -url the "+
 			"whole address of the assets, such as https://example.org/post/highwater/")
 	}
-	doc.PinsScenes = slices.ContainsFunc(doc.Figures,
-		func(f *article.Figure) bool { return len(f.Moments) > 0 })
+	beside, err := filepath.Rel(filepath.Dir(o.Markdown), o.Assets)
+	if err == nil { // otherwise one of them is absolute, so they were named apart
+		p.Root, doc.Site = relativeAddresses(root, filepath.ToSlash(beside)+"/", doc.Site)
+	}
+	if doc.Site != "" {
+		words, err := i18n.Parse(o.Figures.Texts)
+		if err != nil {
+			return nil, err
+		}
+		p.Book = linkToBook(doc, p.Lang, words)
+	}
+	doc.PinsScenes = doc.HasCues()
 	if doc.PinsScenes {
 		if err := s.addPinning(&p); err != nil {
 			return nil, err
 		}
 	}
-	doc.StillsOf = func(f *article.Figure) ([]string, error) { return f.MomentStills(root), nil }
+	doc.StillsOf = func(f *article.Figure) ([]string, error) { return f.MomentStills(p.Root), nil }
 	body, err := doc.HTML(func(f *article.Figure) (string, error) {
-		return `<div class="scene">` + f.HostedElement(root, doc.Site) + "</div>", nil
+		return `<div class="scene">` + f.HostedElement(p.Root, doc.Site) + "</div>", nil
 	})
 	if err != nil {
 		return nil, err

@@ -7,7 +7,6 @@ import (
 	"html/template"
 	"io"
 	"net/http"
-	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -36,10 +35,9 @@ func (d *articleDraft) lang() string { return cmp.Or(d.given, d.doc.Lang(), lang
 // images returns the files of the article's own images, by their paths in the site.
 func (d *articleDraft) images() map[string]string {
 	files := map[string]string{}
-	for _, address := range d.doc.Images() {
-		if u, err := url.Parse(address); err == nil && u.Host == "" && filepath.IsLocal(u.Path) {
-			files[filepath.ToSlash(filepath.Clean(u.Path))] =
-				filepath.Join(filepath.Dir(d.doc.Name), u.Path)
+	for _, link := range d.doc.Addresses() {
+		if name, isLocal := localPath(link.Address); link.IsImage && isLocal && filepath.IsLocal(name) {
+			files[name] = filepath.Join(filepath.Dir(d.doc.Name), name)
 		}
 	}
 	return files

@@ -28,7 +28,7 @@ type post struct {
 	// first article has none.
 	Images string   `json:"images,omitempty"`
 	Files  []string `json:"files,omitempty"`
-	// Copied lists the author's own images that lie beside its page.
+	// Copied lists the author's own images and linked files that lie beside its page.
 	Copied []string `json:"copied,omitempty"`
 	// Lessons and Extras are its part of the player's Content. With none, it needs no player.
 	Lessons []string `json:"lessons,omitempty"`

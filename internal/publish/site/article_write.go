@@ -45,7 +45,7 @@ func WriteArticle(doc *article.Document, o ArticleOutput) error {
 	if err := o.checkMarkdown(doc, own.Source, root); err != nil {
 		return err
 	}
-	images, err := o.pageImages(doc, own.Copied)
+	linked, err := o.pageFiles(doc, own.Copied)
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func WriteArticle(doc *article.Document, o ArticleOutput) error {
 	if err != nil {
 		return err
 	}
-	own.Files, own.Copied = sorted(files), sorted(images)
+	own.Files, own.Copied = sorted(files), sorted(linked)
 	all := append(slices.Clone(others), own)
 	player, err := o.buildPlayer(all)
 	if err != nil {
@@ -75,8 +75,8 @@ func WriteArticle(doc *article.Document, o ArticleOutput) error {
 	if err := all.write(o.Assets, files); err != nil {
 		return err
 	}
-	for name, image := range images {
-		if err := put(filepath.Dir(o.Markdown), name, image.body); err != nil {
+	for name, f := range linked {
+		if err := put(filepath.Dir(o.Markdown), name, f.body); err != nil {
 			return err
 		}
 	}

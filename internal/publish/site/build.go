@@ -127,6 +127,9 @@ func assemble(src sources, lessons renderedLessons) (site, error) {
 	if err := s.addPages(g, src, a, lessons); err != nil {
 		return nil, err
 	}
+	if err := s.addMissingPage(g, src, a); err != nil {
+		return nil, err
+	}
 	if src.forArticle {
 		s.dropUnusedAssets()
 	}

@@ -18,6 +18,8 @@ import (
 
 // Content selects what a site contains. The zero value is the whole site.
 type Content struct {
+	// Posts is the path, from the root, of a list of posts that is published beside the site.
+	Posts    string
 	Lessons  []string // names of built-in lessons
 	Files    []string // paths of lesson files
 	Articles []string // add their pages and lessons

@@ -1,0 +1,95 @@
+package article
+
+import (
+	"bytes"
+	"html"
+	"regexp"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/text"
+)
+
+// A finished page runs none of its author's HTML, but keeps the words in it. What only looks like a
+// tag, as in List<String>, stays text.
+
+var (
+	htmlComment = regexp.MustCompile(`(?s)<!--.*?(?:-->|\z)`)
+	// htmlPiece matches what is not words: a comment, a script, styles, or a tag.
+	htmlPiece = regexp.MustCompile(htmlComment.String() +
+		`|(?is:<(?:script|style)\b.*?(?:</(?:script|style)>|\z))|<[!?/]?[a-zA-Z][^<>]*>|<\?.*?\?>`)
+	lineBreakTag = regexp.MustCompile(`(?i)^<br\s*/?>$`)
+	bareTag      = regexp.MustCompile(`^<([a-zA-Z][\w-]*)>$`)
+)
+
+// rawSegments are the source of a node that is raw HTML, and otherwise nil.
+func rawSegments(n ast.Node) []text.Segment {
+	switch n := n.(type) {
+	case *ast.RawHTML:
+		return n.Segments.Sliced(0, n.Segments.Len())
+	case *ast.HTMLBlock:
+		segments := append([]text.Segment{}, n.Lines().Sliced(0, n.Lines().Len())...)
+		if n.HasClosure() {
+			segments = append(segments, n.ClosureLine)
+		}
+		return segments
+	}
+	return nil
+}
+
+// isNoTag reports whether a name in angle brackets is never closed, and so is the author's word.
+func (d *Document) isNoTag(piece []byte) bool {
+	m := bareTag.FindSubmatch(piece)
+	if m == nil || strings.EqualFold(string(m[1]), "hr") {
+		return false
+	}
+	return !bytes.Contains(bytes.ToLower(d.body), bytes.ToLower([]byte("</"+string(m[1])+">")))
+}
+
+// wordsOfHTML returns the markup that shows a node's words, and the lines on which it drops a tag.
+func (d *Document) wordsOfHTML(n ast.Node) (markup string, dropping []int) {
+	segments := rawSegments(n)
+	var source []byte
+	for _, segment := range segments {
+		source = append(source, segment.Value(d.body)...)
+	}
+	words := func(raw []byte) string { return html.EscapeString(html.UnescapeString(string(raw))) }
+	copied := 0
+	for _, at := range htmlPiece.FindAllIndex(source, -1) {
+		markup += words(source[copied:at[0]])
+		copied = at[1]
+		switch piece := source[at[0]:at[1]]; {
+		case bytes.HasPrefix(piece, []byte("<!--")):
+		case lineBreakTag.Match(piece):
+			markup += "<br>"
+		case d.isNoTag(piece):
+			markup += words(piece)
+		default:
+			if n.Type() == ast.TypeBlock {
+				markup += " " // two cells or items are not one word
+			}
+			first := d.lineAt(segments[0].Start) + bytes.Count(source[:at[0]], []byte("\n"))
+			for i := range bytes.Count(bytes.TrimSpace(piece), []byte("\n")) + 1 {
+				dropping = append(dropping, first+i)
+			}
+		}
+	}
+	return markup + words(source[copied:]), dropping
+}
+
+// replaceRawHTML puts the words of each such node into the document's tree.
+func (d *Document) replaceRawHTML() {
+	var nodes []ast.Node
+	d.eachNode(func(n ast.Node) {
+		if rawSegments(n) != nil {
+			nodes = append(nodes, n)
+		}
+	})
+	for _, n := range nodes {
+		markup, _ := d.wordsOfHTML(n)
+		if markup = strings.TrimSpace(markup); markup != "" && n.Type() == ast.TypeBlock {
+			markup = "<p>" + markup + "</p>\n"
+		}
+		n.Parent().ReplaceChild(n.Parent(), n, rawHTML(markup))
+	}
+}

@@ -1,0 +1,130 @@
+package article
+
+import (
+	"bytes"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/text"
+)
+
+// diagramLanguages are those of listings that other tools draw.
+var diagramLanguages = []string{"mermaid", "plantuml", "puml", "graphviz", "dot", "d2"}
+
+func (d *Document) isDiagram(block *ast.FencedCodeBlock) bool {
+	return slices.Contains(diagramLanguages, strings.ToLower(string(block.Language(d.body))))
+}
+
+// leavesOut reports whether a listing is not published. A fold promises a picture, which neither a
+// finished page nor Habr can draw.
+func (d *Document) leavesOut(l foldedListing) bool {
+	return (d.IsPage || d.Habr) && d.isDiagram(l.FencedCodeBlock)
+}
+
+// diagramWarnings names each diagram that stays source text, or is left out.
+func (d *Document) diagramWarnings() (list []string) {
+	if !d.IsPage && !d.Habr {
+		return nil
+	}
+	folded := d.foldedListings()
+	d.eachNode(func(n ast.Node) {
+		block, isFence := n.(*ast.FencedCodeBlock)
+		if !isFence || !d.isDiagram(block) {
+			return
+		}
+		key := "author.diagram-as-text"
+		if slices.ContainsFunc(folded, func(l foldedListing) bool { return l.FencedCodeBlock == block }) {
+			key = "author.diagram-left-out"
+		}
+		list = append(list, d.at(d.lineAt(block.Info.Segment.Start), "%s",
+			d.say(key, "language", string(block.Language(d.body)))))
+	})
+	return list
+}
+
+// pageWarnings names each line of which a finished page would lose something.
+func (d *Document) pageWarnings() (list []string) {
+	if !d.IsPage {
+		return nil
+	}
+	byLine := map[int]string{}
+	for line, words := range d.unpublishedWords() {
+		byLine[line] = d.say("author.words-left-out", "words", words)
+	}
+	d.eachNode(func(n ast.Node) {
+		_, dropping := d.wordsOfHTML(n)
+		for _, line := range dropping {
+			byLine[line] = d.say("author.html-left-out")
+		}
+	})
+	for _, line := range slices.Sorted(maps.Keys(byLine)) {
+		list = append(list, d.at(line, "%s", byLine[line]))
+	}
+	return list
+}
+
+var (
+	// silentMarkup matches what has letters or digits, and is no words: the number of an item, the
+	// label of a footnote, and the start of a fence.
+	silentMarkup = regexp.MustCompile("^[\\s>]*(?:(?:\\d+[.)]|[-+*])\\s+)*(?:(?:```|~~~).*)?" +
+		`|\[\^[^\]\s]+\]`)
+	linkDefinition = regexp.MustCompile(`^[\s>]*\[[^\]]+\]:\s*<?([^\s>]+)`)
+)
+
+// unpublishedWords returns, by line, those that Markdown has in no node: the cells that a table's
+// header lacks, a footnote or a link's definition that nothing uses, or an admonition's title.
+func (d *Document) unpublishedWords() map[int]string {
+	rest, addresses := bytes.Clone(d.body), map[string]bool{}
+	d.eachNode(func(n ast.Node) {
+		for _, s := range d.publishedBy(n) {
+			copy(rest[s.Start:s.Stop], bytes.Repeat([]byte(" "), s.Stop-s.Start))
+		}
+		addresses[string(destinationOf(n))] = true
+	})
+	lost := map[int]string{}
+	for i, start := range d.lineStarts {
+		line := rest[start : start+len(d.line(i+1))]
+		if m := linkDefinition.FindSubmatch(line); m != nil && addresses[string(m[1])] {
+			continue
+		}
+		words := bytes.FieldsFunc(silentMarkup.ReplaceAll(line, nil),
+			func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+		if len(words) > 0 {
+			lost[i+1] = string(bytes.Join(words, []byte(" ")))
+		}
+	}
+	return lost
+}
+
+// publishedBy returns the source that a node itself shows or uses.
+func (d *Document) publishedBy(node ast.Node) []text.Segment {
+	if tail, isLink := node.AttributeString(tailAttribute); isLink {
+		return []text.Segment{tail.(text.Segment)}
+	}
+	if braces, hasBraces := bracesOf(node); hasBraces {
+		return []text.Segment{braces}
+	}
+	switch n := node.(type) {
+	case *ast.Text:
+		return []text.Segment{n.Segment}
+	case *ast.AutoLink:
+		return []text.Segment{text.NewSegment(n.Pos(), n.Pos()+len("<")+len(n.Label(d.body)))}
+	case *ast.FencedCodeBlock, *ast.CodeBlock:
+		return n.Lines().Sliced(0, n.Lines().Len())
+	}
+	return rawSegments(node)
+}
+
+func destinationOf(node ast.Node) []byte {
+	switch n := node.(type) {
+	case *ast.Link:
+		return n.Destination
+	case *ast.Image:
+		return n.Destination
+	}
+	return nil
+}
