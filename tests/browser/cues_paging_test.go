@@ -93,8 +93,10 @@ func (p *tab) pageDown() {
 
 // pageThrough reads the first chapter without a press.
 func (r *remote) pageThrough() {
+	_, err := r.run("resize", map[string]any{"width": 1366, "height": 768})
+	require.NoError(r.t, err)
 	r.visit(siteURL + "en/articles/basics/")
-	r.await("all figures", allFigures)
+	r.await("two columns", "innerWidth >= 1100 && "+allFigures)
 	r.ask(cueProbes)
 	r.ask(pagingProbes)
 	require.NotEmpty(r.t, r.ask("unseen()"))
