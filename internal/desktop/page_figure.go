@@ -95,7 +95,7 @@ func (c pageColumn) figureAsking(index int, asking pageColumn) {
 		exercise.exercise()
 		asking.y += controlsGap
 	}
-	under := v.lineHeight() + controlsHeight
+	under := v.lineHeight() + controlsHeight + v.whatIfHeight()
 	v.picture = v.placePicture(f, under)
 	v.pinPicture(f, under)
 	f.box = f.pin.picture
@@ -129,6 +129,7 @@ func (v figureView) drawUnderPicture() {
 		v.drawLine(line.Pad(0, lineMargin), t.Words(lineSize))
 	}
 	v.drawControls(draw.B(v.picture.X, v.row(controlsHeight).Y, v.picture.W, controlsHeight))
+	v.drawWhatIf()
 	v.drawTaught()
 	if v.Refusal != "" && v.Task == nil {
 		v.rich(v.Refusal, t.Words(lineSize).In(t.Gone.Edge))

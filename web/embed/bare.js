@@ -5,6 +5,7 @@ import { postKey } from "../js/post.js";
 import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
 import { Controls } from "./controls.js";
+import { lastCueOf } from "./cues.js";
 import { exerciseOf, isQuestionInView, Prediction, Task } from "./exercise.js";
 import { LevelProgress } from "./level.js";
 import { LevelWait } from "./level-wait.js";
@@ -23,6 +24,7 @@ import { Standby } from "./standby.js";
 import { backdrop } from "./theme.js";
 import { View } from "./view.js";
 import { postAddress } from "./way-back.js";
+import { whatIfOf } from "./what-if.js";
 
 /**
  * @typedef {import("./view.js").Message} Message
@@ -43,6 +45,9 @@ export class Bare extends View {
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
   /** It has asked for the takes of its presses. */ #prefetched = false;
   /** @type {string[]} the values of its cues, until it has asked for their takes */ #cuedChoices = [];
+  /** @type {import("./engine.js").Cue | null} */ #lastCue = null;
+  /** It holds only for the lesson, the values and the language with which it was written. */
+  #whatIf = whatIfOf(this.element);
   /** The page has given it a command, which may name any lesson or language. */ #commanded = false;
   /** The reader has made a move in its machine, which brought all of that into view. */ #hasMoved = false;
   /** The last moment that the page was told of. */ #emitted = { link: "", stop: "" };
@@ -73,6 +78,7 @@ export class Bare extends View {
       scrub: (share) => this.#rules.scrub(share),
       step: (by) => this.#rules.step(by),
       toggleSteps: () => this.#cancelWait() || this.#rules.toggleSteps(),
+      openWhatIf: () => this.#cancelWait() || this.#rules.openWhatIf(),
       takeBack: () => this.#rules.takeBack(),
       move: (move) => this.#move(move),
       picture: () => this.#engine?.svg ?? null,
@@ -172,6 +178,7 @@ export class Bare extends View {
         isStepped: this.#isStepped, namesStep: this.keys.get("steps") !== "on", isMachine: this.#isMachine,
         isTask: this.exercise instanceof Task, reduced: this.#reduced, inBook: this.#isInBook,
         playsThrough: this.element.getAttribute("plays") === "through",
+        whatIf: this.#whatIf, lastCue: this.#lastCue,
         opening: this.#heldStill ?? this.keys.get("at") ?? "",
         waits: this.element.getAttribute("waits")?.split(" ") ?? [],
         question: this.element.getAttribute("hold") ?? "", typed: this.element.getAttribute("typed") ?? "" }),
@@ -378,7 +385,7 @@ export class Bare extends View {
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
       pointsToQuestion: this.#rules.pointsToQuestion, isBranch: !!status?.offer?.steps?.isBranch,
       shownStep: this.#rules.shownStep, offersSteps: showsSteps ? hasOpenedSteps : !status?.offer?.hasNoSteps,
-      hasMovesAhead: this.#rules.hasMovesAhead,
+      hasMovesAhead: this.#rules.hasMovesAhead, hasWhatIf: !!this.#whatIf, whatIf: this.#rules.whatIf,
       steps: showsSteps ? status?.stops.map(({ title }) => title) ?? [] : null,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !showsSteps && (!!status?.endless || this.#isMachine),
@@ -502,6 +509,7 @@ export class Bare extends View {
     if (missing) return this.refuse(missing);
     const awaitsSimulator = this.#asked && !this.ready && !!this.still.folder && !this.#isMachine;
     if (cue && awaitsSimulator) this.#returnToRecording();
+    this.#lastCue = this.#whatIf && lastCueOf(this.element); // the page may still be growing
     this.#rules.noteCue(cue, plays);
     refreshOne(this);
   }
@@ -750,6 +758,7 @@ export class Bare extends View {
     } else if (!["size", "caption", "stops", "lines"].includes(name)) {
       this.close();
       this.keys = keys;
+      this.#whatIf = null;
       this.#rules = this.#newRules("");
       this.failure = "";
       this.#edited = true;

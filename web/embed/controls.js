@@ -1,5 +1,6 @@
 // The controls of a bare figure. Under the picture are its line, and a row with play, the bar of
-// time and the menu. Its moves and the control of its parameter lie over it.
+// time and the menu, and perhaps the question of a "What if". Its moves and the control of its
+// parameter lie over it.
 import { showTaught } from "../js/taught.js";
 import { create, keepKeysFromSlides, placeAt, setAttributes, setText, word } from "./basics.js";
 import { copyItem, Menu } from "./menu.js";
@@ -8,6 +9,7 @@ import { Slider } from "./slider.js";
 import { Stepping } from "./stepping.js";
 import { ValueControl } from "./value.js";
 import { Waiting } from "./waiting.js";
+import { WhatIfRow } from "./what-if.js";
 
 /**
  * @typedef {object} TimeActions
@@ -15,6 +17,7 @@ import { Waiting } from "./waiting.js";
  * @property {(share: number) => void} scrub to a share of the range
  * @property {(by: number) => boolean} step by stops; false if there is none in that direction
  * @property {() => void} toggleSteps
+ * @property {() => void} openWhatIf
  * @property {() => void} takeBack goes to the last decision or the reader's value, or starts a machine again
  * @property {(move: import("./engine.js").Move) => void} move
  * @property {() => void} goToFirstMove
@@ -33,6 +36,8 @@ import { Waiting } from "./waiting.js";
  * @property {boolean} pointsToQuestion the line says that one waits below
  * @property {boolean} offersSteps they can be opened or closed
  * @property {boolean} isBranch they are those of a "What if"
+ * @property {boolean} hasWhatIf its scene has a written branch
+ * @property {import("./rules.js").Rules["whatIf"]} whatIf that branch, while it is offered
  * @property {boolean} hasMovesAhead which the picture does not offer yet
  * @property {boolean} playing
  * @property {boolean} waiting to do what the reader asked
@@ -75,6 +80,7 @@ export class Controls {
   #timeBar = create("div", { className: "time" });
   #menu;
   #stepping;
+  #whatIf;
   #refusal = create("p", { className: "refusal", role: "alert" });
   #announced = create("p", { className: "announced", role: "status" });
   element = create("div", { className: "controls", role: "group" });
@@ -86,6 +92,7 @@ export class Controls {
   constructor(actions) {
     this.#menu = new Menu(actions.leave);
     this.#stepping = new Stepping(actions);
+    this.#whatIf = new WhatIfRow(actions.openWhatIf);
     this.timeline = new Slider(actions.scrub, actions.step);
     this.moves = new Moves(actions.move, actions.picture);
     this.overlay.append(this.#ahead, this.moves.element, this.#timeBar, this.moves.later.element);
@@ -107,8 +114,10 @@ export class Controls {
     row.append(this.#play, previous, next, this.timeline.element, counter, this.#share,
       this.#takeBack, opener, this.#menu.element);
     keepKeysFromSlides(row);
+    keepKeysFromSlides(this.#whatIf.element);
     keepKeysFromSlides(this.#timeBar);
-    this.element.append(this.#line, this.value.row, row, list, this.#refusal, this.#announced);
+    this.element.append(this.#line, this.value.row, row, this.#whatIf.element, list, this.#refusal,
+      this.#announced);
   }
 
   /** @param {string} text the result of the reader's action, for a screen reader */
@@ -120,7 +129,10 @@ export class Controls {
   /** @param {boolean} areOpen */
   focusSteps(areOpen) {
     const { next, opener } = this.#stepping;
-    (areOpen && !next.hidden ? next : opener).focus({ preventScroll: true });
+    const { button, wasPressed } = this.#whatIf;
+    const origin = wasPressed && !areOpen && !button.hidden ? button : opener;
+    (areOpen && !next.hidden ? next : origin).focus({ preventScroll: true });
+    this.#whatIf.wasPressed &&= areOpen;
   }
 
   /** @param {State} state */
@@ -135,6 +147,7 @@ export class Controls {
     setText(this.#refusal, state.refusal.replaceAll("`", ""));
     this.#showTime(state);
     this.#stepping.show(state);
+    this.#whatIf.show(state);
     this.#row.classList.toggle("stepped", !!state.steps);
     this.#row.classList.toggle("game", !!state.game);
     if (state.game?.level) this.#placeTaught();

@@ -95,7 +95,8 @@
  *   choice is empty if it still has that value
  * @property {(share: number, toOutcome: boolean) => void} [slide] which only the simulator can
  * @property {(lines: string[]) => void} [drag] likewise; a later call may replace its commands
- * @property {(line: string) => void} stepThrough opens the steps, closes them or follows one of their links
+ * @property {(line: string, ...more: string[]) => void} stepThrough opens the steps, closes them or
+ *   follows one of their links. Only the simulator takes more than one command
  * @property {() => void} close
  */
 

@@ -18,6 +18,13 @@ import { closeLine, openLine, StepTrail } from "./step-trail.js";
  * @property {string[]} waits the stops at which the reader decides, as its markup has them
  * @property {string} opening the stop of its still, or empty for the last
  * @property {string} typed the parameter whose value can be typed, or empty
+ * @property {WhatIf | null} whatIf
+ * @property {Cue | null} lastCue of the text that moves it
+ *
+ * @typedef {object} WhatIf the branch that its scene's author has written
+ * @property {string} name
+ * @property {string} question
+ * @property {string[]} choices the commands of the values that have it; the first stands in for any other
  *
  * @typedef {object} Memory what the reader has done with it
  * @property {Report} status
@@ -168,6 +175,38 @@ export class Rules {
       if (showsSteps && shownStep !== this.shownStep) this.#seek(shownStep);
       if (showsSteps && line !== closeLine) this.#trail.add(shownStep, line);
       this.#engine?.stepThrough(line);
+    });
+  }
+
+  /** Whether it rests at its end, or under a cue at the moment of its last one. */
+  get #isFinished() {
+    const { lastCue, reduced } = this.#traits;
+    if (!this.isCued) return this.hasEnded && (this.played || reduced);
+    const hasValue = (this.status?.control?.choice ?? "") === (lastCue?.choice || this.#usualChoice);
+    return !!lastCue && hasValue && !this.status?.playing && this.position === this.#indexOf(lastCue.stop);
+  }
+
+  /** The question under the figure. Any earlier than at its finish, it could give the story away. */
+  get whatIf() {
+    const { whatIf } = this.#traits;
+    if (!whatIf || this.showsSteps || !this.#isFinished) return null;
+    return { question: whatIf.question, value: this.#whatIfValue };
+  }
+
+  /** The value with which that branch opens, unless the present one has it. */
+  get #whatIfValue() {
+    const [control, choices] = [this.status?.control, this.#traits.whatIf?.choices ?? []];
+    if (!control || choices.includes(control.choice)) return undefined;
+    return control.positions.find(({ line }) => line === choices[0]);
+  }
+
+  /** A value that the branch needs is set in the steps, so closing them brings the reader's back. */
+  openWhatIf() {
+    const branch = `steps whatif=${this.#traits.whatIf?.name}`;
+    this.#figure.whenAble(branch, () => {
+      const lines = this.#whatIfValue ? [this.#whatIfValue.line, branch] : [branch];
+      this.#trail.beginInBranch(lines);
+      this.#engine?.stepThrough(openLine, ...lines);
     });
   }
 
@@ -738,7 +777,7 @@ export class Rules {
       return true;
     }
     if (by === -1 && this.shownStep === 0 && this.status?.offer?.steps?.isBranch) {
-      this.#stepThrough("steps back");
+      this.#stepThrough(this.#trail.beganInBranch ? closeLine : "steps back");
       return true;
     }
     const round = by > 0 ? Math.floor : Math.ceil;

@@ -156,8 +156,8 @@ export class Simulated {
     this.#sliding = lines ? this.#serial : 0;
   }
 
-  /** @param {string} line */
-  stepThrough(line) { this.run(line); }
+  /** @param {string[]} lines */
+  stepThrough(...lines) { this.run(...lines); }
 
   pause() { this.run("pause"); }
 

@@ -217,6 +217,12 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .row.stepped .next:not(.again):focus-visible { outline-color: #e8930c; }
 .row .counter { min-width: 64px; white-space: nowrap; text-decoration: underline dotted;
   text-underline-offset: 4px; }
+.what-if { display: flex; justify-content: center; box-sizing: border-box; height: 34px; padding-top: 3px; }
+.what-if button { position: relative; overflow: hidden; padding: 0 14px; border-radius: 16px; background: none;
+  border: 1.5px solid color-mix(in srgb, var(--accent) 45%, transparent); color: inherit; font: inherit;
+  font-weight: 600; line-height: 1; cursor: pointer; touch-action: manipulation; }
+.what-if button:hover { border-color: var(--accent); }
+@media (max-width: 520px) { .what-if { height: 46px; font-size: 13px; } }
 .steps { margin: 10px 0 0; padding-left: 32px; line-height: 1.45; }
 .steps li:last-child { font-weight: 600; }
 @media (max-width: 520px) {
@@ -224,6 +230,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
   .row.stepped .slider { display: none; }
   .row.stepped :is(.previous, .next) { min-width: 0; padding: 0 10px; }
   .row.stepped .next { flex: 1; padding: 0 4px; line-height: 1; white-space: normal; }
+  .row.stepped .next:lang(ru) { font-size: 12px; }
   .row.stepped .counter { min-width: 52px; font-size: 12px; }
   .row.stepped .opener { width: 32px; overflow: hidden; font-size: 0; text-decoration: none; }
   .row.stepped .opener::before { content: "×"; content: "×" / ""; display: block; font-size: 26px; }

@@ -250,3 +250,43 @@ func TestACardHasItsResultOnceThePictureHasShownIt(t *testing.T) {
 		}
 	})
 }
+
+func TestEveryWrittenBranchOpensFromUnderItsFigure(t *testing.T) {
+	forEachScene(t, func(t *testing.T, p *Player) {
+		require.NoError(t, p.Restart())
+		choices := []string{""}
+		if control := p.Report.Control; control != nil {
+			for _, position := range control.Positions {
+				choices = append(choices, position.Line)
+			}
+		}
+		opens := func(moment string) {
+			require.True(t, p.OffersWhatIf(), moment)
+			place := p.PlaceOf(p.Report.Stop)
+			p.OpenWhatIf()
+			require.Empty(t, p.Refusal, moment)
+			assert.Equal(t, p.WhatIf.Question, p.Report.Stops[0].Title, moment)
+			p.Step(-1)
+			assert.Equal(t, place, p.PlaceOf(p.Report.Stop), "back at %s", moment)
+		}
+		for _, choice := range choices {
+			require.NoError(t, p.Restart())
+			assert.False(t, p.OffersWhatIf(), "at the start")
+			stops := p.Report.StopIDs()
+			p.AskCue(&article.Cue{Stop: stops[len(stops)-1], From: stops[len(stops)-1],
+				Choice: choice})
+			if p.WhatIf != nil {
+				opens("the end with " + choice)
+				continue
+			}
+			branches, err := p.Session.History().WhatIfs(path.Base(p.Scene))
+			require.NoError(t, err)
+			assert.Empty(t, branches, "not offered")
+		}
+		if p.WhatIf != nil {
+			require.NotNil(t, p.LastCue)
+			p.Read(p.LastCue, false)
+			opens("the last cue")
+		}
+	})
+}

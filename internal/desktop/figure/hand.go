@@ -147,7 +147,7 @@ func (p *Player) Step(by int) {
 	}
 	p.act()
 	if p.leavesBranch(by) {
-		p.run("steps back")
+		p.leaveBranch()
 	} else if max(by, -by) == 1 && p.ShowsSteps() && !p.look.Reduced {
 		p.playStep(by)
 	} else {

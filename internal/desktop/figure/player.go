@@ -73,6 +73,8 @@ type Player struct {
 	contrasted bool
 	// isReturning is set if the step under way plays backwards.
 	isReturning bool
+	// openedInBranch is set if the steps were last opened by the question under the figure.
+	openedInBranch bool
 	// own is the last report of the figure itself, and not of steps that were opened in it.
 	own      bare.Report
 	found    found

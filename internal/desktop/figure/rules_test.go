@@ -82,8 +82,10 @@ func reportOf(traits, state words) bare.Report {
 		}
 	}
 	value := cmp.Or(state["n"], "2")
-	r.Control = &bare.Control{Choice: "set n=" + value, Value: value, ByMoves: traits.has("by-moves"),
-		Positions: []bare.Position{{Line: "set n=1"}, {Line: "set n=2"}, {Line: "set n=3"}},
+	r.Control = &bare.Control{Choice: "set n=" + value, Value: value,
+		ByMoves: traits.has("by-moves"),
+		Positions: []bare.Position{{Label: "1", Line: "set n=1"}, {Label: "2", Line: "set n=2"},
+			{Label: "3", Line: "set n=3"}},
 		Handle: &bare.Handle{Form: traits["form"], Preview: traits["preview"],
 			Awaited: traits.has("awaited"), Share: float32(strings.Index("123", value)) / 2}}
 	if traits.has("cards") {
@@ -149,6 +151,15 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 		"read-invitation": func() { p.Read(nil, false) },
 		"press-term":      func() { p.AskCue(cueOf(argument)) },
 
+		"what-if": p.OpenWhatIf,
+		"offer": func() {
+			if !p.OffersWhatIf() {
+				return
+			}
+			value := cmp.Or(p.WhatIfValue(), &bare.Position{})
+			s.commands = append(s.commands, strings.TrimSpace(p.WhatIf.Question+" "+value.Label))
+		},
+
 		"urged":    func() { s.noteIf(p.UrgesTakeBack(), "urged") },
 		"replaced": func() { s.noteIf(p.ReplacedValue() != "", p.ReplacedValue()) },
 		"line":     func() { s.noteIf(true, p.lineWith(s.lineOf)) },
@@ -178,6 +189,15 @@ func playRule(t *testing.T, traits words, rows string) {
 		PlaysThrough: traits.has("through")}
 	if traits.has("asks") {
 		live.Question = &article.Question{}
+	}
+	if traits.has("whatif") {
+		live.WhatIf = &article.WhatIf{Name: "w", Question: "question"}
+		for _, value := range traits["whatif"] {
+			live.WhatIf.Choices = append(live.WhatIf.Choices, "set n="+string(value))
+		}
+	}
+	if traits.has("last") {
+		live.LastCue = cueOf(traits["last"] + " n=" + traits["last-n"])
 	}
 	if traits.has("task") {
 		live.Task = &lesson.Task{}

@@ -25,6 +25,7 @@ func (p *Player) ToggleSteps() {
 		if p.IsCued() && p.Report.Playing { // its motion is cut short, but not its way
 			p.reading.due = &request{cue: p.reading.cue}
 		}
+		p.openedInBranch = false
 		p.run("steps on")
 	}
 }

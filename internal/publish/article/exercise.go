@@ -19,6 +19,7 @@ type exercise struct {
 	question *Question
 	hold     string   // the stop at which the figure waits for the answer
 	waits    []string // the stops at which it waits for a decision
+	whatIf   *WhatIf
 	task     *lesson.Task
 	typed    string // the parameter of the control, if the reader can type its value
 	lastStop string // of the lesson, in the range of a figure that shows steps

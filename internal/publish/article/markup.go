@@ -316,6 +316,7 @@ func (f *Figure) figure(p page) string {
 	attribute("hold", f.hold)
 	attribute("waits", strings.Join(f.waits, " "))
 	attribute("typed", f.typed)
+	attribute("what-if", f.whatIf.attribute())
 	b.WriteString(f.rowAttributes())
 	for _, key := range f.lineKeys() {
 		stop, _ := splitLineKey(key)

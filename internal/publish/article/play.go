@@ -203,6 +203,9 @@ func (d *Document) checkLesson(figures []*Figure, o Options) (*app.Session, erro
 			if err := d.checkOutcomes(f, s); err != nil {
 				return nil, err
 			}
+			if err := f.findWhatIf(s); err != nil {
+				return nil, err
+			}
 			if err := d.takeInventory(f, s, o); err != nil {
 				return nil, err
 			}
