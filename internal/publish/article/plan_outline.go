@@ -20,7 +20,7 @@ var (
 		`^(?:(title|heading|subheading)|listing(?:[\s\pZ]+([\w+-]+))?)[\s\pZ]*:(.*)$`)
 	outlineLevels = map[string]int{"title": sections.TitleLevel, "heading": sectionLevel,
 		"subheading": sectionLevel + 1}
-	bullet = regexp.MustCompile(`^(\s*)•[\s\pZ]+`)
+	bullet    = regexp.MustCompile(`^(\s*)•[\s\pZ]+`)
 	itemWords = regexp.MustCompile(`^(\s*(?:[-+*]|\d+[.)])\s+)([^\[\]]+?)\s*$`)
 	// fragile matches a code span, or a word that Markdown would hide or respell: <name>, --flag
 	// and __name.
