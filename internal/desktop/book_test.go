@@ -142,32 +142,19 @@ func TestEveryAsideHasASlideThatFits(t *testing.T) {
 	})
 }
 
-func TestAReaderWhoOnlyScrollsSeesEveryCueOfTheChapters(t *testing.T) {
+func TestAReaderWhoOnlyPagesSeesEveryCueOfTheChapters(t *testing.T) {
 	eachChapter(t, func(t *testing.T, u *user) {
-		p := u.book.page
+		if len(u.book.page.cues) == 0 {
+			assert.Equal(t, "design", u.book.page.chapter.ID)
+			return
+		}
 		u.unfoldAll()
-		for _, u.size = range []draw.Pt{laptop, phone} {
-			u.press("Home")
-			seen := map[*article.Cue]bool{}
-			for offset := float32(-1); offset < p.scroller.Offset; u.scrollBy(underPicture) {
-				offset = p.scroller.Offset
-				for i := range p.figures {
-					f := &p.figures[i]
-					if f.reached == nil || seen[f.reached] {
-						continue
-					}
-					seen[f.reached] = true
-					place := fmt.Sprint(u.size, " ", f.player.Scene, " ", *f.reached)
-					assert.True(t, p.scroller.Box.Holds(f.pin.picture, 1), place)
-					assert.Equal(t, f.reached.Stop, f.player.Report.Stop, place)
-					assert.Empty(t, f.player.Refusal, place)
-				}
-			}
-			for _, c := range p.cues {
-				f := &p.figures[c.cue.Figure]
-				isOff := u.size == phone && f.pin.place == crowdedOut
-				assert.True(t, seen[c.cue] || isOff, "%v %s %v", u.size, f.player.Scene, *c.cue)
-			}
+		u.size = laptop
+		for _, start := range []float32{0, 140, 270, 410} {
+			u.assertPagingShowsEveryMoment(start)
+		}
+		for _, u.size = range []draw.Pt{phone, lowWindow} {
+			u.assertEveryCueHasItsStill()
 		}
 	})
 }

@@ -148,7 +148,7 @@ func (a *App) formKey(chord string) bool {
 		if s.answer != nil {
 			area = &f.answer
 		}
-		scrollByKey(area, chord, 0)
+		scrollByKey(area, chord)
 	}
 	return true
 }

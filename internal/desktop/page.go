@@ -46,8 +46,6 @@ type page struct {
 
 	passages []passage
 	cues     []cuedParagraph
-	// leastEnd is where the frame that is being drawn must end, for its last cue to be reached.
-	leastEnd float32
 
 	figures []pageFigure
 	// checked is set once all figures are open and the mistakes, if any, are in problems.
@@ -274,6 +272,9 @@ func (a *App) rereadPage() {
 			fresh.figures[i].moment = old.figures[i].moment
 			fresh.figures[i].inTalk = old.figures[i].inTalk
 		}
+	}
+	for i := range min(len(old.cues), len(fresh.cues)) {
+		fresh.cues[i].still.box = old.cues[i].still.box
 	}
 	a.book.page, a.book.talk.slides = fresh, nil
 }

@@ -48,6 +48,30 @@ func BenchmarkChapterFigures(b *testing.B) {
 	}
 }
 
+// BenchmarkChapterStills is the time until a narrow window has the figures and the stills of a
+// chapter, and from a press on a still to its first frame.
+func BenchmarkChapterStills(b *testing.B) {
+	a := benchmarkedApp(b, Options{Lang: "ru"})
+	open := func() {
+		a.book.page = nil
+		require.NoError(b, a.openLink(defaultSite+"ru/articles/compaction-bug/"))
+		a.Frame(phone.X, phone.Y)
+		a.Wait()
+	}
+	b.Run("open", func(b *testing.B) {
+		for b.Loop() {
+			open()
+		}
+	})
+	b.Run("press", func(b *testing.B) {
+		open()
+		a.Frame(phone.X, phone.Y)
+		for b.Loop() {
+			require.NoError(b, a.book.page.cues[0].still.Play())
+		}
+	})
+}
+
 // BenchmarkFrame compares a chapter that is scrolled, while its figures play, with a lesson that
 // plays.
 func BenchmarkFrame(b *testing.B) {

@@ -72,18 +72,23 @@ func (v figureView) drawLink(b draw.Box, name, label string, press func()) {
 }
 
 func (v figureView) drawPlay(b draw.Box) {
-	const radius, iconSize, quiet = 14, 12, 0.45
-	t, icon, label := v.kit.T, ui.Play, v.say("embed.play")
+	icon, label := ui.Play, v.say("embed.play")
 	if v.Report.Playing {
 		icon, label = ui.Pause, v.say("embed.pause")
 	}
-	edge := t.Ink.Fade(quiet)
-	if v.offer(pageStop{id: v.id("play"), label: label, box: b, press: v.Toggle}) {
-		edge = t.Ink
+	v.drawPlaySign(b, icon,
+		v.offer(pageStop{id: v.id("play"), label: label, box: b, press: v.Toggle}))
+}
+
+func (c *column) drawPlaySign(b draw.Box, icon ui.Icon, hovered bool) {
+	const radius, iconSize, quiet = 14, 12, 0.45
+	edge := c.kit.T.Ink.Fade(quiet)
+	if hovered {
+		edge = c.kit.T.Ink
 	}
-	if v.visible(b) {
-		v.kit.Circle(b.Mid(), radius, draw.Edge(edge, 1.5))
-		v.kit.Icon(icon, b.Mid(), iconSize, t.Ink)
+	if c.visible(b) {
+		c.kit.Circle(b.Mid(), radius, draw.Edge(edge, 1.5))
+		c.kit.Icon(icon, b.Mid(), iconSize, c.kit.T.Ink)
 	}
 }
 

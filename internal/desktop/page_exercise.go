@@ -67,7 +67,7 @@ func (v figureView) exercise() {
 		return
 	}
 	v.y += controlsGap
-	v.onCard(v.kit.T.Panel, func(card pageColumn) {
+	v.page.figures[v.index].question = v.onCard(v.kit.T.Panel, func(card pageColumn) {
 		v.pageColumn = card
 		if v.Task != nil {
 			v.task()

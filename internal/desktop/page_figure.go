@@ -71,12 +71,7 @@ func (c pageColumn) figure(index int) { c.figureAsking(index, c) }
 // figureAsking is figure with the exercise in a given column, which may be the figure's own.
 func (c pageColumn) figureAsking(index int, asking pageColumn) {
 	f, top := &c.page.figures[index], c.y
-	defer func() {
-		f.height = c.y - top
-		if f.pin.place == pinnedBeside {
-			f.height -= f.pin.shift
-		}
-	}()
+	defer func() { f.height = c.y - top - f.pin.shift }()
 	f.pin.shift = 0
 	if f.player == nil {
 		c.awaited(index)
@@ -85,9 +80,7 @@ func (c pageColumn) figureAsking(index int, asking pageColumn) {
 	defer c.guardFigure(f)
 	v := figureView{pageColumn: c, Player: f.player, index: index}
 	exercise := figureView{pageColumn: asking, Player: f.player, index: index}
-	if f.pin.place == pinnedBeside {
-		f.pin.isAsked = asking.y+questionHead <= c.view.Bottom()
-	}
+	f.pin.isAsked = f.pin.isBeside && asking.y+questionHead <= c.view.Bottom()
 	if c.visible(draw.B(c.x, c.y, c.width, cmp.Or(f.height, awaitedHeight)+f.pin.travel)) {
 		f.player.SetLook(c.figureLook(v.layoutWidth()))
 	}
@@ -98,29 +91,19 @@ func (c pageColumn) figureAsking(index int, asking pageColumn) {
 	under := v.lineHeight() + controlsHeight + v.whatIfHeight()
 	v.picture = v.placePicture(f, under)
 	v.pinPicture(f, under)
-	f.box = f.pin.picture
-	f.box.H = max(f.box.H, c.y+under-f.box.Y)
+	f.box = v.picture
+	f.box.H += under
 	f.share = f.box.Meet(c.view).H / min(f.box.H, c.view.H)
-	if f.pin.place == pinnedBeside { // so that the pointer can lift its veil
-		v.register(f.box, v.id("place"), "", control{})
-	}
-	v.inPicture(f, func() {
-		v.drawPicture()
-		v.ringStandIn(index)
-	})
-	v.drawPinnedEdge(f)
+	v.drawPicture()
+	v.ringStandIn(index)
 	v.followSteps(f)
-
-	c.behindPicture(f, func(behind pageColumn) {
-		v.cover, exercise.cover = behind.cover, behind.cover
-		v.drawUnderPicture()
-		if v.Quiz != nil {
-			v.Quiz.InView = v.AsksFirst || asking.y+questionHead <= c.view.Bottom()
-		}
-		if !v.AsksFirst {
-			exercise.exercise()
-		}
-	})
+	v.drawUnderPicture()
+	if v.Quiz != nil {
+		v.Quiz.InView = v.AsksFirst || asking.y+questionHead <= c.view.Bottom()
+	}
+	if !v.AsksFirst {
+		exercise.exercise()
+	}
 }
 
 func (v figureView) drawUnderPicture() {
@@ -154,10 +137,8 @@ func (v figureView) placePicture(f *pageFigure, under float32) draw.Box {
 	switch {
 	case v.ShowsSteps():
 		least = leastSteppedScale
-	case f.pin.place == pinnedBeside:
+	case f.pin.isBeside:
 		least = leastScale
-	case f.pin.place == pinnedAbove:
-		scale = min(scale, v.heightOver(linesLeast)/f.toldHeight())
 	}
 	scale = min(scale, max((v.view.H-under-v.px)/v.Frame.H, least))
 	row := v.row(float32(int(v.Frame.H * scale)))
@@ -203,8 +184,7 @@ func (v figureView) drawLine(b draw.Box, w draw.Words) {
 		return
 	}
 	text := v.Line()
-	pin := v.page.figures[v.index].pin
-	isBelow := !v.isTalking() && (pin.place != pinnedBeside || !pin.isAsked)
+	isBelow := !v.isTalking() && !v.page.figures[v.index].pin.isAsked
 	if v.PointsToQuestion() && text != "" && isBelow {
 		text = v.say("embed.question-below") + " " + text
 	}

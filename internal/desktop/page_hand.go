@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/desktop/figure"
 	"highwater/internal/ui/scroll"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -43,8 +44,7 @@ type pageStop struct {
 	// movesOf is the id of the figure whose move it makes, if it does, and waits is set in a scene.
 	movesOf string
 	waits   bool
-	aside   bool    // it does not scroll with the text
-	cover   float32 // of the picture behind which it passes
+	aside   bool // it does not scroll with the text
 }
 
 // tie is an object of a figure, which terms point at.
@@ -78,10 +78,13 @@ func (h *pageHand) pointAt(at draw.Pt) bool {
 func (p *page) begin() {
 	p.hand.stops, p.hand.ties, p.hand.tip = p.hand.stops[:0], p.hand.ties[:0], ""
 	p.selection.paragraphs = p.selection.paragraphs[:0]
-	p.leastEnd = 0
+	for i := range p.cues {
+		p.cues[i].still.wanted = figure.Look{}
+	}
 	for i := range p.figures {
 		f := &p.figures[i]
-		f.share, f.reached, f.isPassed = 0, nil, false
+		f.share, f.reached, f.question = 0, nil, draw.Box{}
+		f.pin.isBeside, f.hasStillInView = false, false
 	}
 }
 
@@ -89,7 +92,6 @@ func (p *page) begin() {
 // and is one stop.
 func (c pageColumn) offerToKeyboard(stop pageStop) {
 	hand := &c.page.hand
-	stop.cover = c.cover
 	if n := len(hand.stops); n == 0 || hand.stops[n-1].id != stop.id {
 		hand.stops = append(hand.stops, stop)
 	}
@@ -221,7 +223,7 @@ func (a *App) pageKey(chord string) bool {
 	case a.isTalking():
 		return a.talkKey(chord)
 	default:
-		return scrollByKey(&p.scroller, chord, p.coverInView())
+		return scrollByKey(&p.scroller, chord)
 	}
 	return true
 }
@@ -239,17 +241,19 @@ func (a *App) tabInPage(p *page, step int) {
 	case strings.HasPrefix(stop.id, figurePrefix):
 		p.revealControl(stop)
 	default:
-		p.reveal(stop.box, stop.cover)
+		p.scroller.Reveal(stop.box)
 	}
 }
 
 // RepeatsPaging reports whether a held PgUp or PgDn goes on. In a talk, it turns one slide.
 func (a *App) RepeatsPaging() bool { return a.screen == pageScreen && !a.isTalking() }
 
-// scrollByKey scrolls as a key asks, and reports whether it does. A cover hides the view's top.
-func scrollByKey(area *scroll.Area, chord string, cover float32) bool {
-	const screenShare = 0.9
-	screen := (area.Box.H - cover) * screenShare
+// pageShare is how far PgDn scrolls, in heights of the view.
+const pageShare = 0.9
+
+// scrollByKey scrolls as a key asks, and reports whether it does.
+func scrollByKey(area *scroll.Area, chord string) bool {
+	screen := area.Box.H * pageShare
 	distance := map[string]float32{"PageDown": screen, "Space": screen, "PageUp": -screen,
 		"Shift+Space": -screen, "Home": -scrollEnd, "End": scrollEnd}[chord] + scrollKeys[chord]
 	area.By(distance)

@@ -22,6 +22,7 @@ func (a *App) followInPage(p *page, l *article.Link, words draw.Box) {
 	_, isTerm := a.linkedTerm(l.Address)
 	anchor, isAnchor := strings.CutPrefix(l.Address, "#")
 	switch {
+	case a.playStillAround(p, l):
 	case l.Address == "":
 		a.pointIntoFigure(p, l)
 	case isAnchor && p.goToAnchor(unescaped(anchor)):

@@ -32,10 +32,11 @@ type pageFigure struct {
 	hasOpenedSteps bool
 	pin            pin
 	press          press
-	// reached is the last of its cues that the reader had come to in the last frame, or nil. With
-	// isPassed, they had gone on from that to text without a cue.
-	reached  *article.Cue
-	isPassed bool
+	// reached is the last of its cues that the reader had come to in the last frame, or nil.
+	reached *article.Cue
+	// question is the card of its exercise. It and hasStillInView are as of the last frame.
+	question       draw.Box
+	hasStillInView bool
 	// earlier is its player in the other language, until the new one has taken over. It may be nil.
 	earlier *figure.Player
 }
@@ -66,14 +67,14 @@ func (a *App) articleOptions(lang string) article.Options {
 	return article.Options{Lessons: a.sources, Texts: assets.Texts, Lang: lang}
 }
 
-// loadFigure opens one more figure in the background, so that the text need not wait. Those in view
-// come first. After the last, it checks the links into them.
+// loadFigure opens one more figure or still in the background, so that the text need not wait.
+// Those in view come first. After the last figure, it checks the links into them.
 func (a *App) loadFigure() {
 	p := a.shownPage()
 	if p != nil && p.checked {
 		a.loadShop(p)
 	}
-	if p == nil || p.checked || a.book.loading {
+	if p == nil || a.book.loading || a.loadStill(p) || p.checked {
 		return
 	}
 	index := p.nextFigure()
@@ -103,7 +104,8 @@ func (a *App) load(work func() error, store func(error)) {
 // nextFigure is the first one that is not open, from those in view on, or -1. Those of a
 // chapter's closed asides wait; an author needs to learn of their mistakes.
 func (p *page) nextFigure() int {
-	from := max(slices.IndexFunc(p.figures, func(f pageFigure) bool { return f.share > 0 }), 0)
+	isInView := func(f pageFigure) bool { return f.share > 0 || f.hasStillInView }
+	from := max(slices.IndexFunc(p.figures, isInView), 0)
 	for i := range p.figures {
 		index := (from + i) % len(p.figures)
 		waits := p.chapter != nil && p.hides(p.doc.Figures[index].Aside)
@@ -138,6 +140,12 @@ func (a *App) tickFigures(elapsed time.Duration) {
 			a.tickFigure(p, f, elapsed)
 		}
 	}
+	if s := p.playingStill(); s != nil {
+		a.operateStill(s, func() error {
+			s.Tick(elapsed)
+			return nil
+		})
+	}
 }
 
 func (a *App) tickFigure(p *page, f *pageFigure, elapsed time.Duration) {
@@ -158,12 +166,13 @@ func (a *App) tickFigure(p *page, f *pageFigure, elapsed time.Duration) {
 	a.keepMoment(p, f)
 }
 
-// isPlaying reports whether a figure in view moves, or with cues is about to.
+// isPlaying reports whether a still or a figure in view moves, or with cues is about to.
 func (p *page) isPlaying(withCues bool) bool {
-	return p != nil && slices.ContainsFunc(p.figures, func(f pageFigure) bool {
+	moves := func(f pageFigure) bool {
 		movesInView := f.player != nil && f.share > 0 && f.player.Report.Playing
 		return movesInView || withCues && f.awaitsCue()
-	})
+	}
+	return p != nil && (p.playingStill() != nil || slices.ContainsFunc(p.figures, moves))
 }
 
 // recordScenes adds to the progress those of a chapter that have been in view for a while.

@@ -87,6 +87,7 @@ func (a *App) placeFigure(o *figureOpening, err error) {
 	}
 	f.saved = o.levels[o.player.Report.Lesson]
 	p.tieTerms(o.index, o.player.Live)
+	p.noteSharedCues()
 	if a.isTalking() && f.moment.isOwn && f == a.operatedFigure() {
 		a.book.talk.fresh = false // the speaker goes on
 	}

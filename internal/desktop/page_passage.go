@@ -7,16 +7,18 @@ import (
 	"highwater/viz/draw"
 )
 
-// passage is a heading with the text under it, which has exactly one figure, and that a scene. The
-// page keeps the scene in view while the text is read, as web/css/passage.css does. The numbers are
-// indices of the page's blocks, in this order. A folded heading stays outside.
+// passage is a heading with the text under it, which has exactly one figure, and that a scene. A
+// wide page keeps the scene beside the text, as web/css/passage.css does. The numbers are indices
+// of the page's blocks, in this order. A folded heading stays outside.
 type passage struct {
 	first, scene int
-	// lastCue is scene in a passage without cues, and end the first block after the passage.
-	lastCue, end int
+	// lastTold ends the text of the last cue, and is scene in a passage without cues.
+	lastTold int
+	// end is the first block after the passage.
+	end int
 }
 
-func (s passage) hasCues() bool { return s.lastCue > s.scene }
+func (s passage) hasCues() bool { return s.lastTold > s.scene }
 
 // findPassages returns them in order. In an author's article, only a section with a cue is one.
 func (p *page) findPassages() (list []passage) {
@@ -29,11 +31,12 @@ func (p *page) findPassages() (list []passage) {
 			s.first++
 		}
 		for j := s.first; j < s.end; j++ {
+			goesOn := s.hasCues() && s.lastTold == j-1 && isProse(&p.blocks[j])
 			if p.blocks[j].Kind == article.FigureBlock {
-				s.scene, s.lastCue = j, j
+				s.scene, s.lastTold = j, j
 				figures++
-			} else if figures > 0 && hasCue(p.blocks[j:j+1], p.blocks[s.scene].Figure) {
-				s.lastCue = j
+			} else if goesOn || figures > 0 && hasCue(p.blocks[j:j+1], p.blocks[s.scene].Figure) {
+				s.lastTold = j
 			}
 		}
 		isScene := figures == 1 && p.doc.Figures[p.blocks[s.scene].Figure].Scene() != ""
@@ -51,11 +54,22 @@ func hasCue(blocks []article.Block, figure int) (found bool) {
 	return found
 }
 
-// passageFrom returns the one that begins with a block, unless the column is already in it.
+// blockInView is the reader's block, or the scene whose cues are being read.
+func (p *page) blockInView() int {
+	for _, s := range p.passages {
+		if s.scene < p.place.block && p.place.block <= s.lastTold {
+			return s.scene
+		}
+	}
+	return p.place.block
+}
+
+// passageFrom returns the one that begins with a block, if its scene has room beside the text and
+// the column is not already in it.
 func (c pageColumn) passageFrom(b *article.Block) (s passage, found bool) {
 	p := c.page
 	i := slices.IndexFunc(p.passages, func(s passage) bool { return &p.blocks[s.first] == b })
-	if i < 0 || c.scene != nil {
+	if i < 0 || c.scene != nil || !c.spread.fits() {
 		return s, false
 	}
 	return p.passages[i], true
@@ -90,40 +104,23 @@ func (s spread) fits() bool { return s != spread{} }
 
 func (s spread) width() float32 { return s.textWidth + spreadGutter + s.sceneWidth }
 
-// passage draws one, and returns where each of its blocks begins.
+// The least room before the first cue, which lets the reader have the first go, in heights of the
+// view: from the end of the invitation and its question, and from its last paragraph's top.
+const underInvitation, fromInvitation = 0.4, 0.8
+
+// passage draws the text, with the scene's question, at the left of the scene. It returns where
+// each of its blocks begins.
 func (c pageColumn) passage(s passage, isFirst bool) (tops []float32) {
-	top, blocks := c.y, c.page.blocks
+	start, blocks := c.y, c.page.blocks
 	if !isFirst {
 		c.y += c.px * sectionGap
 	}
-	c.scene = &c.page.figures[blocks[s.scene].Figure]
-	if c.spread.fits() {
-		tops = c.passageBeside(s)
-	} else {
-		tops = c.passageInColumn(s)
-	}
-	tops[0] = top
-	return tops
-}
-
-// The room that lets the reader have the first go, and see the last cue, in heights of the view.
-const (
-	// underInvitation parts the invitation and its question from the text with the cues.
-	underInvitation = 0.4
-	// fromInvitation is the least distance of that text from the invitation's last paragraph.
-	fromInvitation = 0.7
-	// lastCueRead is how high the end of the last cue has risen when its scene begins to leave.
-	lastCueRead = 0.4
-	// betweenCues keeps a short paragraph from being skipped.
-	betweenCues = 0.06
-)
-
-// passageBeside draws the text, with the scene's question, at the left of the scene.
-func (c pageColumn) passageBeside(s passage) (tops []float32) {
-	f, blocks, top := c.scene, c.page.blocks, c.y
+	f, top := &c.page.figures[blocks[s.scene].Figure], c.y
+	c.scene, f.pin.isBeside = f, true
 	text := c.indented(0, c.x+c.width-c.spread.left-c.spread.textWidth)
-	text.cueGap = c.view.H * betweenCues
+	text.isFaint = f.player != nil && f.player.Cue() != nil
 	tops = text.blocks(blocks[s.first:s.scene])
+	text.isFaint = false
 	// A link to the scene leads to the words that invite the reader to it.
 	invitation := slices.Max(append(tops, top))
 	tops = append(tops, invitation)
@@ -131,56 +128,81 @@ func (c pageColumn) passageBeside(s passage) (tops []float32) {
 	stage := c.indented(0, 0)
 	stage.x = c.spread.left + c.spread.textWidth + spreadGutter
 	stage.width = c.spread.sceneWidth
-	f.pin.place = pinnedBeside
 	stage.figureAsking(blocks[s.scene].Figure, text)
 
+	c.y = top + f.height
 	if s.hasCues() {
-		text.y = max(text.y+c.view.H*underInvitation, invitation+c.view.H*fromInvitation)
-		tops = append(tops, text.blocks(blocks[s.scene+1:s.lastCue+1])...)
-		c.y = text.y + stage.pinnedTop(f.height) + f.height - c.view.H*lastCueRead
-		text.y += text.cueGap
+		text.skipTo(max(text.y+c.view.H*underInvitation, invitation+c.view.H*fromInvitation,
+			c.afterQuestion(f)))
+		told := blocks[s.scene+1 : s.lastTold+1]
+		if moments := c.momentsIn(told); moments != nil {
+			text.lastMoment = moments[len(moments)-1]
+		}
+		tops = append(tops, text.blocks(told)...)
+		c.y = text.y + f.pin.top + f.height // the picture leaves once that text has gone
 	}
-	tops = append(tops, text.restOf(s)...)
-	c.y = max(c.y, text.y, top+f.height)
-	c.setTravel(f, c.y-top-f.height)
-	stage.veil(f)
+	if rest := blocks[s.lastTold+1 : s.end]; len(rest) > 0 {
+		text.y += c.px * blockGap
+		tops = append(tops, text.blocks(rest)...)
+	}
+	c.y = max(c.y, text.y)
+	c.remember(&f.pin.travel, c.y-top-f.height)
+	tops[0] = start
 	return tops
 }
 
-// underPicture is how far under a picture that is pinned above the text a cue's paragraph takes
-// over, in points.
-const underPicture = 90
-
-// passageInColumn lets the text with the cues pass behind the picture, if that leaves it room.
-func (c pageColumn) passageInColumn(s passage) (tops []float32) {
-	const firstGo = 40 // points that the text rises under the stuck picture before the first cue
-	f, blocks := c.scene, c.page.blocks
-	f.pin.place = c.placeInColumn(s)
-	tops = c.blocks(blocks[s.first : s.scene+1])
-	if f.pin.place != pinnedAbove {
-		s.lastCue = s.scene
-		return append(tops, c.restOf(s)...)
+// remember takes a length that is known only once the text has been drawn, and draws that again.
+func (c pageColumn) remember(kept *float32, length float32) {
+	if max(length-*kept, *kept-length) > 1 {
+		*kept, c.dirty = length, true
 	}
-	foot := f.pin.picture.Y - f.pin.shift + f.pin.kept
-	c.y = max(c.y+c.px*blockGap, foot+underPicture+firstGo)
-	if f.player.Quiz != nil {
-		c.y += underPicture
-	}
-	c.behindPicture(f, func(text pageColumn) {
-		text.cueGap = c.px * blockGap
-		tops = append(tops, text.blocks(blocks[s.scene+1:s.lastCue+1])...)
-	})
-	c.setTravel(f, c.y-foot)
-	tops = append(tops, c.restOf(s)...)
-	c.veil(f)
-	return tops
 }
 
-// restOf draws what follows a passage's last cue.
-func (c pageColumn) restOf(s passage) (tops []float32) {
-	rest := c.page.blocks[s.lastCue+1 : s.end]
-	if len(rest) > 0 {
-		c.y += c.px * blockGap
+// pin is how the scene of a passage stays beside its text.
+type pin struct {
+	isBeside bool
+	// top is where it stays, from the top of the view.
+	top float32
+	// travel is how far it may move down the page with the reader, and shift how far it has.
+	travel, shift float32
+	// isAsked is set while the place of its question, at its left, is not below the view.
+	isAsked bool
+}
+
+// pinnedTop is where something of some height stays, from the top of the view. Of a scene that is
+// too high, the controls stay in view.
+func (c pageColumn) pinnedTop(height float32) float32 {
+	const least, usualHeight = 16, 620
+	return min(max(least, float32(int(c.view.H-usualHeight)/2)), c.view.H-height)
+}
+
+// shiftTo is how far something must move down from its place in the page, to stay at a top.
+func (c pageColumn) shiftTo(top, place, travel float32) float32 {
+	return float32(int(max(0, min(c.view.Y+top-place, travel))))
+}
+
+// pinPicture moves a picture to where it stays. The rows under it go with it, and take some height.
+func (v *figureView) pinPicture(f *pageFigure, under float32) {
+	if p := &f.pin; p.isBeside {
+		p.top = v.pinnedTop(v.picture.H + under)
+		p.shift = v.shiftTo(p.top, v.picture.Y, p.travel)
+		v.picture = v.picture.Shift(0, p.shift)
+		v.y += p.shift
 	}
-	return c.blocks(rest)
+}
+
+// revealFigure leaves the text where it is, if the figure is pinned in view.
+func (p *page) revealFigure(f *pageFigure) {
+	if f.pin.shift == 0 || !p.scroller.Box.Holds(f.box, 1) {
+		p.scroller.Reveal(f.box)
+	}
+}
+
+// revealControl shows a control of a figure, with as much of the picture as fits.
+func (p *page) revealControl(stop pageStop) {
+	f := p.figureOf(stop.id)
+	p.revealFigure(f)
+	if staysInView := f.pin.isBeside && f.box.Has(stop.box.Mid()); !staysInView {
+		p.scroller.Reveal(stop.box)
+	}
 }

@@ -1,7 +1,6 @@
 package desktop
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -9,12 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/desktop/prose"
-	"highwater/viz/app"
+	"highwater/internal/publish/article"
 	"highwater/viz/draw"
 )
 
 var (
-	laptop, phone = draw.P(1366, 650), draw.P(390, 750)
+	laptop, phone = draw.P(1366, 650), draw.P(390, 664)
+	lowWindow     = draw.P(760, 460)
 	filler        = strings.Repeat("These words only take room. ", 8)
 )
 
@@ -58,10 +58,16 @@ func (u *user) scrollBy(distance float32) {
 	u.look()
 }
 
-// read brings a paragraph just over the reading line of the first figure.
+// read turns the wheel until a paragraph has just come up to the middle of the view.
 func (u *user) read(beginning string) {
-	p := u.book.page
-	u.scrollBy(u.paragraph(beginning).Y - p.readingLine(&p.figures[0]) + 2)
+	const step = 40
+	view := &u.book.page.scroller.Box
+	isReached := func() bool { return u.paragraph(beginning).Y <= view.Mid().Y }
+	for i := 0; i < 500 && isReached(); i++ {
+		u.scrollBy(-step)
+	}
+	u.scrollBy(u.paragraph(beginning).Y - view.Mid().Y + 2)
+	require.True(u.t, isReached())
 }
 
 // shown names the first figure's moment.
@@ -80,13 +86,10 @@ func (u *user) countEdges(style draw.Style) (count int) {
 }
 
 func TestAParagraphMovesItsPinnedFigureAndScrollingBackRestoresIt(t *testing.T) {
-	for name, c := range map[string]struct {
-		size    draw.Pt
-		heading string
-	}{"wide": {laptop, "# Title"}, "narrow": {phone, "# Title"},
-		"wide aside": {laptop, "# Title\n\n### Why? {#why .folded}"}} {
+	for name, heading := range map[string]string{"section": "# Title",
+		"aside": "# Title\n\n### Why? {#why .folded}"} {
 		t.Run(name, func(t *testing.T) {
-			u := openSizedPost(t, cuedSection(c.heading), c.size)
+			u := openSizedPost(t, cuedSection(heading), laptop)
 			p := u.book.page
 			p.goToAnchor("why")
 			u.dirty = true
@@ -98,7 +101,7 @@ func TestAParagraphMovesItsPinnedFigureAndScrollingBackRestoresIt(t *testing.T) 
 				{"Early", "forgotten, set outage=2d"}} {
 				u.read(cue[0])
 				assert.Equal(t, cue[1], u.shown(), cue[0])
-				picture, text := p.figures[0].pin.picture, u.paragraph(cue[0])
+				picture, text := p.figures[0].box, u.paragraph(cue[0])
 				assert.True(t, p.scroller.Box.Holds(picture, 1), cue[0])
 				assert.True(t, picture.Meet(text).Empty(), cue[0])
 				assert.Empty(t, draw.Check(u.look()), cue[0])
@@ -111,12 +114,17 @@ func TestAParagraphMovesItsPinnedFigureAndScrollingBackRestoresIt(t *testing.T) 
 	}
 }
 
+// askingPost has a scene with a question, and one cue that answers it.
+func askingPost(t *testing.T) string {
+	stops := openBlock(t, "lesson: blocked-consumer\nscene: on-call").player(0).Report.StopIDs()
+	return "# Title\n\nInvitation.\n\n```highwater\nlesson: blocked-consumer\nscene: on-call\n" +
+		"ask: guess\nlines: titles\n```\n\n[](#cue=" + stops[len(stops)-1] + ")Early. " + filler
+}
+
 func TestNoCueComesWhileTheInvitationOrAQuestionIsRead(t *testing.T) {
-	post := "# Title\n\nInvitation.\n\n```highwater\nlesson: blocked-consumer\nscene: on-call\n" +
-		"ask: guess\nlines: titles\n```\n\n[](#cue=%s)Early. " + filler
-	last := openBlock(t, "lesson: blocked-consumer\nscene: on-call").player(0).Report.StopIDs()
-	for _, size := range []draw.Pt{laptop, {X: 1920, Y: 1200}, {X: 900, Y: 1100}} {
-		u := openSizedPost(t, strings.Replace(post, "%s", last[len(last)-1], 1), size)
+	post := askingPost(t)
+	for _, size := range []draw.Pt{laptop, {X: 1920, Y: 1200}} {
+		u := openSizedPost(t, post, size)
 		p, answers := u.book.page, u.player(0).Quiz.Answers
 		assert.False(t, u.player(0).IsCued(), size)
 		u.read("Early")
@@ -127,29 +135,113 @@ func TestNoCueComesWhileTheInvitationOrAQuestionIsRead(t *testing.T) {
 	}
 }
 
-func TestAWideSceneOutstaysItsLastCueAndDimsBesideOtherText(t *testing.T) {
+// inkOf is the colour of the text on screen that begins with a word.
+func (u *user) inkOf(word string) draw.RGBA {
+	u.t.Helper()
+	for _, op := range u.look().Ops {
+		if strings.HasPrefix(op.Text, word) {
+			return op.Fill
+		}
+	}
+	u.t.Fatalf("no %q in: %s", word, u.text())
+	return draw.RGBA{}
+}
+
+func TestTheTextOfACueStaysUntilTheNextReplacesIt(t *testing.T) {
+	u := openSizedPost(t, cuedSection("# Title"), laptop)
+	u.read("Early")
+	u.scrollBy(320)
+	held := u.paragraph("Early")
+	u.scrollBy(100)
+	assert.Equal(t, held, u.paragraph("Early"))
+	assert.Equal(t, u.kit.T.Ink, u.inkOf("Early"))
+	assert.Equal(t, u.kit.T.Mute, u.inkOf("Middle"))
+	u.read("Middle")
+	assert.Equal(t, u.kit.T.Mute, u.inkOf("Early"))
+	assert.Equal(t, u.kit.T.Ink, u.inkOf("Middle"))
+}
+
+func TestASceneStaysWholeUntilItsLastParagraphHasGone(t *testing.T) {
 	u := openSizedPost(t, cuedSection("# Title"), laptop)
 	p, f := u.book.page, &u.book.page.figures[0]
-	isVeiled := func() bool {
-		return slices.ContainsFunc(u.look().Ops, func(op draw.Op) bool {
-			return op.Fill.A < 255 && op.Fill.A > 0 && op.Box().Holds(f.box, 0)
+	u.read("Late")
+	for pinned := f.box; u.paragraph("Elsewhere").Bottom() > p.scroller.Box.Y; u.scrollBy(30) {
+		require.InDelta(t, pinned.Y, f.box.Y, 1)
+	}
+	u.scrollBy(100)
+	assert.Less(t, f.box.Y, p.scroller.Box.Y)
+}
+
+// pageThrough presses PgDn from an offset to the end of the page, and visits each pause.
+func (u *user) pageThrough(start float32, visit func()) {
+	area := &u.book.page.scroller
+	u.press("Home")
+	u.scrollBy(start)
+	for offset := float32(-1); offset < area.Offset; u.press("PageDown") {
+		offset = area.Offset
+		visit()
+	}
+}
+
+// textOf is the box of a cue's paragraph, in view or not.
+func (u *user) textOf(cue *article.Cue) (box draw.Box) {
+	p := u.book.page
+	eachBlock(p.blocks, func(b *article.Block) {
+		for _, text := range p.selection.paragraphs {
+			if b.Cue == cue && text.Text == p.layouts[&b.Spans[0]].Text {
+				box = draw.B(text.corner.X, text.corner.Y, text.Pieces[0].Box.W, text.Height)
+			}
+		}
+	})
+	require.False(u.t, box.Empty())
+	return box
+}
+
+// assertPagingShowsEveryMoment wants a pause at which the picture and its paragraph are both whole.
+func (u *user) assertPagingShowsEveryMoment(start float32) {
+	p, seen := u.book.page, map[*article.Cue]bool{}
+	u.pageThrough(start, func() {
+		for _, c := range p.cues {
+			f, view := &p.figures[c.cue.Figure], p.scroller.Box
+			isShown := f.player.IsCued() && f.player.Report.Stop == c.cue.Stop &&
+				f.player.Cue().Moment == c.cue.Moment && f.player.Refusal == "" &&
+				(c.cue.Choice == "" || c.cue.Choice == f.player.Report.Control.Choice)
+			if isShown && view.Holds(f.box, 1) && view.Holds(u.textOf(c.cue), 1) {
+				seen[c.cue] = u.textOf(c.cue).Right() < f.box.X
+			}
+		}
+	})
+	require.NotEmpty(u.t, p.cues)
+	for _, c := range p.cues {
+		assert.True(u.t, seen[c.cue], "from %v: %s %+v", start,
+			p.figures[c.cue.Figure].player.Scene, *c.cue)
+	}
+}
+
+func TestNoPageDownSkipsAMoment(t *testing.T) {
+	section := cuedSection("# Title")
+	for name, post := range map[string]string{
+		"paragraphs":  section,
+		"a long text": strings.Replace(section, "Early. ", "Early. "+strings.Repeat(filler, 4), 1),
+		"a list":      strings.ReplaceAll(section, "[](#cue", "- [](#cue"),
+		"a quote":     strings.ReplaceAll(section, "\n[](#cue", ">\n> [](#cue"),
+	} {
+		t.Run(name, func(t *testing.T) {
+			u := openSizedPost(t, post, laptop)
+			u.do("motion none")
+			for start := float32(0); start < laptop.Y; start += 50 {
+				u.assertPagingShowsEveryMoment(start)
+			}
 		})
 	}
-	u.read("Late")
-	pinnedAt := f.box.Y
-	assert.False(t, isVeiled())
-	u.scrollBy(u.paragraph("Late").Bottom() - p.scroller.Box.Mid().Y)
-	assert.InDelta(t, pinnedAt, f.box.Y, 1)
-	u.read("Elsewhere")
-	assert.True(t, isVeiled())
-	u.Pointer(f.box.X+1, f.box.Y+1, app.PointerMove)
-	assert.False(t, isVeiled())
 }
 
 func TestTheTermsOfTheParagraphLightUpAndMeanItsValue(t *testing.T) {
 	u := openSizedPost(t, cuedSection("# Title"), laptop)
 	u.read("Early")
 	assert.Zero(t, u.countEdges(prose.Cued))
+	u.scrollBy(u.paragraph("Middle").Bottom() - laptop.Y)
+	require.Equal(t, "forgotten, set outage=2d", u.shown())
 	u.click("that broker")
 	assert.Equal(t, "hole, set outage=2d", u.shown())
 	u.read("Middle")
@@ -169,41 +261,23 @@ func TestAPressHoldsUntilAnotherParagraphComes(t *testing.T) {
 	assert.Equal(t, "back, set outage=6h", u.shown())
 }
 
-func TestWhereNeitherLayoutFitsCuesAreOff(t *testing.T) {
-	u := openSizedPost(t, cuedSection("# Title"), draw.P(800, 500))
-	own, place := u.shown(), u.book.page.figures[0].box.Y
-	u.read("Early")
-	assert.Equal(t, own, u.shown())
-	assert.InDelta(t, place-u.book.page.scroller.Offset, u.book.page.figures[0].box.Y, 1)
-}
-
-func TestKeysAndSearchShowWhatAPinnedPictureWouldHide(t *testing.T) {
-	u := openSizedPost(t, cuedSection("# Title"), phone)
-	p, f := u.book.page, &u.book.page.figures[0]
-	u.read("Early")
-	unread := p.scroller.Offset + p.scroller.Box.H
-	u.press("PageDown")
-	assert.Less(t, p.scroller.Offset+f.cover(), unread, "a page skips no text")
-
+func TestSearchShowsTheTextOfAnotherMoment(t *testing.T) {
+	u := openSizedPost(t, cuedSection("# Title"), laptop)
 	u.read("Late")
 	u.press("Control+KeyF")
 	u.enter("Early")
-	assert.Greater(t, u.paragraph("Early").Y, f.pin.picture.Bottom())
-	u.press("Escape")
-
-	u.read("Late")
-	for _, label := range []string{u.say("embed.timeline"), "that broker"} {
-		u.tabToPage(label)
-		assert.InDelta(t, p.hand.focus.box.H, u.find(label).H, 1, "%s is whole", label)
-	}
+	assert.True(t, u.book.page.scroller.Box.Holds(u.paragraph("Early"), 1))
 }
 
-func TestATalkBeginsWithTheSceneThatIsPinned(t *testing.T) {
-	u := openSizedPost(t, cuedSection("# Title")+cuedSection("## Again"), laptop)
-	u.read("Late")
-	u.press("F5")
-	assert.Zero(t, u.currentSlide().Figure)
-	assert.False(t, u.player(0).IsCued())
+func TestATalkBeginsWithTheSceneThatIsBeingRead(t *testing.T) {
+	for _, size := range []draw.Pt{laptop, phone} {
+		u := openSizedPost(t, cuedSection("# Title")+cuedSection("## Again"), size)
+		u.read("Late")
+		u.press("F5")
+		assert.Zero(t, u.currentSlide().Figure, size)
+		assert.Len(t, u.book.talk.slides, 2, size)
+		assert.False(t, u.player(0).IsCued(), size)
+	}
 }
 
 func TestTheContentsYieldToTheTextBesideAScene(t *testing.T) {
@@ -211,7 +285,7 @@ func TestTheContentsYieldToTheTextBesideAScene(t *testing.T) {
 	assert.True(t, u.hasContents())
 	u.size = laptop
 	u.find("Contents")
-	assert.Equal(t, pinnedBeside, u.book.page.figures[0].pin.place)
+	assert.True(t, u.book.page.figures[0].pin.isBeside)
 }
 
 func TestAPressOutlastsALittleScrolling(t *testing.T) {

@@ -64,7 +64,6 @@ func (a *App) drawPage(area draw.Box) {
 			tops = append(tops, float32(int(top-area.Y+offset+0.5)))
 		}
 		text.ending()
-		c.y = max(c.y, p.leastEnd)
 	})
 	listed := p.section()
 	p.place.follow(tops, &p.scroller, offset)

@@ -24,7 +24,6 @@ type selection struct {
 type placedText struct {
 	*prose.Text
 	corner draw.Pt
-	cover  float32 // of the picture behind which it passes
 }
 
 // textPlace is an offset in the plain text of a paragraph.
@@ -86,7 +85,7 @@ func (s *selection) drag(at draw.Pt, first bool) {
 func (c pageColumn) place(text *prose.Text, corner draw.Pt) {
 	const opacity = 0.3
 	s := &c.page.selection
-	s.paragraphs = append(s.paragraphs, placedText{Text: text, corner: corner, cover: c.cover})
+	s.paragraphs = append(s.paragraphs, placedText{Text: text, corner: corner})
 	for _, b := range text.Boxes(s.within(len(s.paragraphs) - 1)) {
 		c.kit.Rect(b.Shift(corner.X, corner.Y), draw.Fill(c.kit.T.Focus.Fade(opacity)).MayCross())
 	}
@@ -119,8 +118,7 @@ func (p *page) find(from textPlace) {
 	s.anchor, s.caret = matches[max(next, 0)][0], matches[max(next, 0)][1]
 	found := s.paragraphs[s.anchor.paragraph]
 	for _, b := range found.Boxes(s.anchor.offset, s.caret.offset) {
-		around := (p.scroller.Box.H - found.cover) / 4
-		p.reveal(b.Shift(found.corner.X, found.corner.Y).Pad(0, -around), found.cover)
+		p.scroller.Reveal(b.Shift(found.corner.X, found.corner.Y).Pad(0, -p.scroller.Box.H/4))
 	}
 }
 

@@ -25,12 +25,12 @@ type pageColumn struct {
 	stress draw.RGBA
 
 	spread spread
-	// scene is that of the passage that is being drawn, or nil.
+	// scene is the figure beside the text that is being drawn, or nil.
 	scene *pageFigure
-	// cover is the height of a pinned picture, in the text that passes behind it.
-	cover float32
-	// cueGap is added under a paragraph with a cue.
-	cueGap float32
+	// moment is the cue whose text is being drawn there, and lastMoment the last. Both may be nil.
+	moment, lastMoment *cuedParagraph
+	// isFaint is set for text beside a scene that shows another moment.
+	isFaint bool
 }
 
 // The sizes of a page, in ems of its prose.
@@ -63,11 +63,11 @@ func (c pageColumn) blocks(list []article.Block) (tops []float32) {
 		default:
 			c.y += c.px * blockGap
 		}
-		if before != nil && before.Cue != nil {
-			c.y += c.cueGap
-		}
 		if s, isPassage := c.passageFrom(b); isPassage {
 			tops = append(tops, c.passage(s, before == nil)...)
+			b = &list[len(tops)-1]
+		} else if text := c.textOfMoment(list[len(tops):]); text != nil {
+			tops = append(tops, c.holdMoment(text)...)
 			b = &list[len(tops)-1]
 		} else if b.Folded {
 			tops = append(tops, c.y)
@@ -82,12 +82,10 @@ func (c pageColumn) blocks(list []article.Block) (tops []float32) {
 }
 
 func (c pageColumn) block(b *article.Block, first bool) {
-	t, top := c.kit.T, c.y
-	c.noteReading(b)
+	t := c.kit.T
 	switch b.Kind {
 	case article.Paragraph:
-		c.text(b.Spans, c.px, proseLeading, t.Ink)
-		c.markCue(b, top)
+		c.paragraphWithCue(b)
 	case article.RowOfLinks:
 		c.rowOfLinks(b.Spans)
 	case article.Heading:

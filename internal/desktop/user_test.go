@@ -65,6 +65,8 @@ func (u *user) look() *draw.Frame {
 	ticks := 100
 	if u.shownPage() != nil { // a figure begins once it has been drawn
 		u.Frame(u.size.X, u.size.Y)
+		u.Wait() // for the stills that this frame has wanted
+		u.Frame(u.size.X, u.size.Y)
 		u.tickFigures(0)
 		ticks = 600
 	}

@@ -134,16 +134,19 @@ func (p *Player) SetLook(look Look) {
 	}
 }
 
-func (p *Player) lookCommands() []string {
+func (p *Player) lookCommands() []string { return p.look.Commands(p.Theme) }
+
+// Commands give a session the look. A block may force a theme of its own.
+func (l Look) Commands(forcedTheme string) []string {
 	motion := "motion full"
-	if p.look.Reduced {
+	if l.Reduced {
 		motion = "motion none"
 	}
-	if p.Theme != "" {
-		return []string{motion, "theme " + p.Theme}
+	if forcedTheme != "" {
+		return []string{motion, "theme " + forcedTheme}
 	}
-	return []string{motion, "theme " + p.look.Theme,
-		fmt.Sprintf("colours text=%s ground=%s", p.look.Page.Text, p.look.Page.Ground)}
+	return []string{motion, "theme " + l.Theme,
+		fmt.Sprintf("colours text=%s ground=%s", l.Page.Text, l.Page.Ground)}
 }
 
 // run gives commands up to the first that is refused, and reports whether none was.

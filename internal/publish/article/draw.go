@@ -106,12 +106,18 @@ func (d *Document) drawFigures(o Options) {
 	}
 }
 
-// draw fills in the figure's drawing. It has a session of its own, so no other figure affects it.
-func (f *Figure) draw(o Options) error {
-	s, err := o.Sessions.open(f.source, o.Texts)
+// newSession has the figure's lesson.
+func (f *Figure) newSession(sessions *Sessions, texts string) (*app.Session, error) {
+	s, err := sessions.open(f.source, texts)
 	if err == nil && f.isOwn() {
 		err = s.OpenLesson(f.source.own)
 	}
+	return s, err
+}
+
+// draw fills in the figure's drawing. It has a session of its own, so no other figure affects it.
+func (f *Figure) draw(o Options) error {
+	s, err := f.newSession(o.Sessions, o.Texts)
 	if err != nil {
 		return err
 	}

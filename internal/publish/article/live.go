@@ -42,6 +42,9 @@ type Live struct {
 	LastCue *Cue
 
 	figure *Figure
+	// texts and spare give its stills their sessions.
+	texts string
+	spare Sessions
 }
 
 // Open checks one figure, and returns it ready to play. If its block has mistakes, the error is
@@ -63,12 +66,13 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 	if f.link == "" {
 		return nil, d.named(slices.Clone(f.problems))
 	}
+	d.gatherMomentsOf(f)
 	l := &Live{Session: session, Link: f.link + f.paceKey() + "&lang=" + f.lang, Source: f.Source,
 		IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
 		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
 		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), AsksFirst: f.asksFirst(),
 		IsStepped: f.IsStepped(), PlaysThrough: f.value("plays") != "", WhatIf: f.whatIf,
-		LastCue: d.lastCueOf(index), figure: f}
+		LastCue: d.lastCueOf(index), figure: f, texts: o.Texts}
 	if f.isOwn() && !l.IsInline {
 		l.File = f.source.own.Name
 	}

@@ -21,33 +21,36 @@ type Moment struct {
 // gatherMoments lists those of each figure that has cues. Playing a figure completes its cues and
 // its terms, so this is done again afterwards.
 func (d *Document) gatherMoments() {
-	lists := map[*Figure][]Moment{}
-	var before *cueLink
-	for _, c := range d.cues {
-		if c.Figure < 0 {
-			continue
-		}
-		f := d.Figures[c.Figure]
-		c.SharesStill = c.repeats(before)
-		if !c.SharesStill {
-			lists[f] = append(lists[f], Moment{Stop: c.Stop, Choice: c.Choice, From: c.From})
-		}
-		c.Moment = len(lists[f]) - 1
-		m := &lists[f][c.Moment]
-		m.Terms = append(m.Terms, d.termsBeside(c, f)...)
-		before = c
-	}
-	for f, list := range lists {
-		f.Moments = list
+	for _, f := range d.Figures {
+		d.gatherMomentsOf(f)
 	}
 }
 
-// repeats reports whether the cue of the paragraph right above shows the same.
+func (d *Document) gatherMomentsOf(f *Figure) {
+	var list []Moment
+	var before *cueLink
+	for _, c := range d.cues {
+		if c.Figure < 0 || d.Figures[c.Figure] != f {
+			continue
+		}
+		c.SharesStill = c.repeats(before)
+		if !c.SharesStill {
+			list = append(list, Moment{Stop: c.Stop, Choice: c.Choice, From: c.From})
+		}
+		c.Moment = len(list) - 1
+		m := &list[c.Moment]
+		m.Terms = append(m.Terms, d.termsBeside(c, f)...)
+		before = c
+	}
+	f.Moments = list
+}
+
+// repeats reports whether the figure's cue before it stands right above, and shows the same.
 func (c *cueLink) repeats(before *cueLink) bool {
 	if before == nil || c.paragraph.PreviousSibling() != before.paragraph {
 		return false
 	}
-	return c.Figure == before.Figure && c.Stop == before.Stop && c.Choice == before.Choice
+	return c.Stop == before.Stop && c.Choice == before.Choice
 }
 
 // termsBeside names the objects of a figure to which a cue's paragraph points.

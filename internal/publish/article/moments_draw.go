@@ -54,13 +54,17 @@ func (f *Figure) drawMoments(s *app.Session, o Options) error {
 	if o.Wide {
 		width = wideWidth
 	}
+	lineOf := f.recordedLine
+	if o.Images != "" {
+		lineOf = f.shownLine
+	}
 	f.moments = nil
 	for _, m := range f.Moments {
 		if err := f.openMoment(s, m); err != nil {
 			return err
 		}
 		view := picture.Illustrate(s, width)
-		drawn := drawnMoment{line: f.momentLine(s, m, o), width: width}
+		drawn := drawnMoment{line: momentLine(s, m, lineOf), width: width}
 		var err error
 		if o.Images != "" {
 			drawn.image, err = momentImage(view.Frame(s, m.Terms...))
@@ -95,11 +99,7 @@ func valueInWords(s *app.Session, m Moment, view picture.Illustration) string {
 	return markup.Plain(control.Label + ": " + control.Value)
 }
 
-func (f *Figure) momentLine(s *app.Session, m Moment, o Options) string {
-	lineOf := f.recordedLine
-	if o.Images != "" {
-		lineOf = f.shownLine
-	}
+func momentLine(s *app.Session, m Moment, lineOf func(*lesson.Run, *lesson.Stop) string) string {
 	run, line := s.History(), ""
 	at := slices.IndexFunc(run.Stops, func(stop lesson.Stop) bool { return stop.ID == m.Stop })
 	if at >= 0 {
