@@ -144,10 +144,6 @@ func TestEveryAsideHasASlideThatFits(t *testing.T) {
 
 func TestAReaderWhoOnlyPagesSeesEveryCueOfTheChapters(t *testing.T) {
 	eachChapter(t, func(t *testing.T, u *user) {
-		if len(u.book.page.cues) == 0 {
-			assert.Equal(t, "design", u.book.page.chapter.ID)
-			return
-		}
 		u.unfoldAll()
 		u.size = laptop
 		for _, start := range []float32{0, 140, 270, 410} {

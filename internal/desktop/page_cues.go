@@ -1,7 +1,6 @@
 package desktop
 
 import (
-	"math"
 	"slices"
 
 	"highwater/internal/desktop/prose"
@@ -20,9 +19,8 @@ type cuedParagraph struct {
 	links []*article.Link
 	// sharesMoment is a copy of the cue's SharesStill, which opening its figure may change.
 	sharesMoment bool
-	// textHeight is that of its moment's text beside the scene, in the last frame.
-	textHeight float32
-	still      pageStill
+	text         heldText
+	still        pageStill
 }
 
 // findCues returns those without a mistake in their figure's name, in the order of the text.
@@ -49,8 +47,12 @@ func (p *page) cueIndex(cue *article.Cue) int {
 
 // noteSharedCues must not run while a figure is being opened.
 func (p *page) noteSharedCues() {
-	for i := range p.cues {
-		p.cues[i].sharesMoment = p.cues[i].cue.SharesStill
+	hasChanged := func(c cuedParagraph) bool { return c.sharesMoment != c.cue.SharesStill }
+	if !slices.ContainsFunc(p.cues, hasChanged) {
+		return
+	}
+	for i, c := range p.cues {
+		p.cues[i].sharesMoment, p.cues[i].text = c.cue.SharesStill, heldText{}
 	}
 }
 
@@ -58,71 +60,6 @@ func (p *page) noteSharedCues() {
 func (p *page) paragraphLinking(l *article.Link) int {
 	return slices.IndexFunc(p.cues,
 		func(c cuedParagraph) bool { return slices.Contains(c.links, l) })
-}
-
-// momentsIn returns the cues in some blocks that begin a moment of the scene beside them.
-func (c pageColumn) momentsIn(blocks []article.Block) (list []*cuedParagraph) {
-	p := c.page
-	eachBlock(blocks, func(b *article.Block) {
-		i := p.cueIndex(b.Cue)
-		if i >= 0 && !p.cues[i].sharesMoment && &p.figures[b.Cue.Figure] == c.scene {
-			list = append(list, &p.cues[i])
-		}
-	})
-	return list
-}
-
-// isProse is false for a block whose height changes when the reader operates it.
-func isProse(b *article.Block) bool {
-	return b.Kind != article.QuestionBlock && b.Kind != article.Ending
-}
-
-// textOfMoment is nil unless the first of some blocks holds one moment of the scene beside them.
-// Its text goes on up to the next moment.
-func (c pageColumn) textOfMoment(list []article.Block) []article.Block {
-	if c.scene == nil || c.moment != nil || len(c.momentsIn(list[:1])) != 1 {
-		return nil
-	}
-	end := 1
-	for end < len(list) && isProse(&list[end]) && c.momentsIn(list[end:end+1]) == nil {
-		end++
-	}
-	return list[:end]
-}
-
-// travelOfText is how far a moment's text of some height stays in view. It is then whole, and has
-// the scene, for longer than PgDn scrolls. A text that is higher than the view does not stay.
-func (c pageColumn) travelOfText(height float32, isLast bool) float32 {
-	const spare = 8
-	if height > c.view.H {
-		return 0
-	}
-	firstTop := min(c.view.H/2, c.view.H-height)
-	lastBottom := c.pinnedTop(height) + height
-	if !isLast { // the next text takes the scene in the middle of the view
-		lastBottom = max(lastBottom, c.view.H/2)
-	}
-	return float32(int(c.view.H*pageShare + spare + lastBottom - firstTop - height))
-}
-
-// holdMoment draws its text, which stays beside the scene until the next one pushes it out. It
-// returns where each block would begin if it did not stay.
-func (c pageColumn) holdMoment(text []article.Block) (tops []float32) {
-	m, f, place := c.momentsIn(text[:1])[0], c.scene, c.y
-	if place <= c.view.Mid().Y {
-		f.reached = m.cue
-	}
-	c.moment, c.isFaint = m, f.player != nil && f.player.Cue() != m.cue
-	isLast := m == c.lastMoment
-	shift := c.shiftTo(c.pinnedTop(m.textHeight), place, c.travelOfText(m.textHeight, isLast))
-	c.y += shift
-	for _, top := range c.blocks(text) {
-		tops = append(tops, top-shift)
-	}
-	height := float32(math.Round(float64(c.y - shift - place)))
-	c.remember(&m.textHeight, height)
-	c.y = place + height + c.travelOfText(height, isLast)
-	return tops
 }
 
 // paragraphWithCue draws any paragraph. Its cue has a still, or a bar while it has its figure.
@@ -142,7 +79,7 @@ func (c pageColumn) paragraphWithCue(b *article.Block) {
 	c.text(b.Spans, c.px, proseLeading, ink)
 	if hasStill {
 		c.drawStill(i)
-	} else if isBeside && !c.isFaint && c.scene.player != nil {
+	} else if isBeside && c.moment != nil && !c.isFaint && c.scene.player != nil {
 		bar := draw.B(c.x-barApart, top, barWidth, c.y-top).Pad(0, barInset)
 		c.kit.Rect(bar, draw.Fill(prose.Cued.Edge).Round(barWidth/2.0))
 	}

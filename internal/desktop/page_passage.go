@@ -146,16 +146,11 @@ func (c pageColumn) passage(s passage, isFirst bool) (tops []float32) {
 		tops = append(tops, text.blocks(rest)...)
 	}
 	c.y = max(c.y, text.y)
-	c.remember(&f.pin.travel, c.y-top-f.height)
+	if travel := c.y - top - f.height; max(travel-f.pin.travel, f.pin.travel-travel) > 1 {
+		f.pin.travel, c.dirty = travel, true
+	}
 	tops[0] = start
 	return tops
-}
-
-// remember takes a length that is known only once the text has been drawn, and draws that again.
-func (c pageColumn) remember(kept *float32, length float32) {
-	if max(length-*kept, *kept-length) > 1 {
-		*kept, c.dirty = length, true
-	}
 }
 
 // pin is how the scene of a passage stays beside its text.

@@ -223,8 +223,10 @@ func TestNoPageDownSkipsAMoment(t *testing.T) {
 	for name, post := range map[string]string{
 		"paragraphs":  section,
 		"a long text": strings.Replace(section, "Early. ", "Early. "+strings.Repeat(filler, 4), 1),
-		"a list":      strings.ReplaceAll(section, "[](#cue", "- [](#cue"),
-		"a quote":     strings.ReplaceAll(section, "\n[](#cue", ">\n> [](#cue"),
+		"more than fits": strings.Replace(section, "[](#cue=back)",
+			strings.Repeat(filler+"\n\n", 8)+"[](#cue=back)", 1),
+		"a list":  strings.ReplaceAll(section, "[](#cue", "- [](#cue"),
+		"a quote": strings.ReplaceAll(section, "\n[](#cue", ">\n> [](#cue"),
 	} {
 		t.Run(name, func(t *testing.T) {
 			u := openSizedPost(t, post, laptop)

@@ -19,6 +19,8 @@ type pagePlace struct {
 	nudge float32
 	// tops are where the blocks began in the last frame, measured from the top of the page.
 	tops []float32
+	// isBeside says that scenes stood beside the text then.
+	isBeside bool
 }
 
 func (p *pagePlace) goTo(block int, within float32) {
@@ -46,6 +48,26 @@ func (p *pagePlace) follow(tops []float32, area *scroll.Area, offset float32) {
 	after, _ := slices.BinarySearch(tops, area.Offset+1)
 	p.block = max(after-1, 0)
 	p.within, p.sought = area.Offset-tops[p.block], false
+}
+
+// keepPlaceIn takes the layout of a new frame. A cue takes other room in the other layout, so the
+// reader then returns to the beginning of the paragraph that was being read.
+func (p *page) keepPlaceIn(s spread) {
+	hasChanged := s.fits() != p.place.isBeside
+	p.place.isBeside = s.fits()
+	if !hasChanged || p.place.sought || p.scroller.Offset == 0 || len(p.passages) == 0 {
+		return
+	}
+	scene := p.blocks[p.blockInView()]
+	p.place.goTo(p.place.block, 0)
+	if scene.Kind != article.FigureBlock || p.figures[scene.Figure].player == nil {
+		return
+	}
+	cue := p.figures[scene.Figure].player.Cue()
+	isRead := func(b article.Block) bool { return cue != nil && b.Cue == cue }
+	if block := slices.IndexFunc(p.blocks, isRead); block >= 0 {
+		p.place.goTo(block, 0)
+	}
 }
 
 // continueAnchor names the first section that has not been read.

@@ -53,6 +53,7 @@ func (a *App) drawPage(area draw.Box) {
 	if isAmple && area.H >= largeHeight {
 		px = proseSize
 	}
+	p.keepPlaceIn(spread)
 	offset := p.scroller.Offset
 	var tops []float32
 	a.register(area, "page/text", "", control{drag: p.selection.drag})

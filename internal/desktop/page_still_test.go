@@ -32,7 +32,7 @@ func (u *user) assertEveryCueHasItsStill() {
 		assert.Empty(u.t, draw.Check(u.look()), "%v at %v", u.size, p.scroller.Offset)
 		for i, c := range p.cues {
 			f := &p.figures[c.cue.Figure]
-			require.False(u.t, f.player.IsCued())
+			require.False(u.t, f.share > 0 && f.player.IsCued())
 			if c.cue.SharesStill || c.still.box.Meet(p.scroller.Box).Empty() {
 				continue
 			}
@@ -79,7 +79,9 @@ func TestOnlyAFigureThatIsNotBesideItsTextHasStills(t *testing.T) {
 	u := openSizedPost(t, cuedSection("# Title"), laptop)
 	assert.Nil(t, u.still(0).LiveStill)
 	u.read("Middle")
+	u.scrollBy(400)
 	u.size = lowWindow
+	assert.InDelta(t, toolbarHeight, u.paragraph("Middle").Y, 2, "the reader keeps the place")
 	u.assertEveryCueHasItsStill()
 
 	twoFigures := cuedSection("# Title\n\n" + machinePost)

@@ -66,8 +66,8 @@ func (c pageColumn) blocks(list []article.Block) (tops []float32) {
 		if s, isPassage := c.passageFrom(b); isPassage {
 			tops = append(tops, c.passage(s, before == nil)...)
 			b = &list[len(tops)-1]
-		} else if text := c.textOfMoment(list[len(tops):]); text != nil {
-			tops = append(tops, c.holdMoment(text)...)
+		} else if c.beginsMoment(list[len(tops):]) {
+			tops = append(tops, c.holdMoment(list[len(tops):])...)
 			b = &list[len(tops)-1]
 		} else if b.Folded {
 			tops = append(tops, c.y)
