@@ -69,9 +69,21 @@ func ring(f *draw.Frame, names []string) {
 	for _, part := range vector.AppendNames(nil, f) {
 		if slices.ContainsFunc(strings.Fields(part.Names), isWanted) {
 			box := draw.B(part.X.Points(), part.Y.Points(), part.W.Points(), part.H.Points())
-			pen.Rect(box, draw.Edge(termColour, termRingWidth).Round(termRingRadius))
+			pen.Rect(underLabels(box, f), draw.Edge(termColour, termRingWidth).Round(termRingRadius))
 		}
 	}
+}
+
+// underLabels lowers the top of a ring that would strike through a label on that edge of its part.
+func underLabels(ring draw.Box, f *draw.Frame) draw.Box {
+	for _, op := range f.Ops {
+		label := op.Box()
+		isOnEdge := label.Mid().Y < ring.Y && !label.Meet(ring.Inset(-termRingWidth/2)).Empty()
+		if op.Kind == draw.KindText && isOnEdge {
+			_, ring = ring.CutTop(label.Bottom()+termRingWidth/2-ring.Y, 0)
+		}
+	}
+	return ring
 }
 
 func (i Illustration) shownOps(f *draw.Frame) []draw.Op {
