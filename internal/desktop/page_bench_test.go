@@ -48,24 +48,25 @@ func BenchmarkChapterFigures(b *testing.B) {
 	}
 }
 
-// BenchmarkChapterStills is the time until a narrow window has the figures and the stills of a
-// chapter, and from a press on a still to its first frame.
+// BenchmarkChapterStills is the time until a chapter has its figures, and in a narrow window its
+// stills too, and from a press on a still to its first frame.
 func BenchmarkChapterStills(b *testing.B) {
 	a := benchmarkedApp(b, Options{Lang: "ru"})
-	open := func() {
+	open := func(width float32) {
 		a.book.page = nil
 		require.NoError(b, a.openLink(defaultSite+"ru/articles/compaction-bug/"))
-		a.Frame(phone.X, phone.Y)
+		a.Frame(width, laptop.Y)
 		a.Wait()
 	}
-	b.Run("open", func(b *testing.B) {
-		for b.Loop() {
-			open()
-		}
-	})
+	for name, width := range map[string]float32{"wide": laptop.X, "narrow": phone.X} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				open(width)
+			}
+		})
+	}
 	b.Run("press", func(b *testing.B) {
-		open()
-		a.Frame(phone.X, phone.Y)
+		open(phone.X)
 		for b.Loop() {
 			require.NoError(b, a.book.page.cues[0].still.Play())
 		}

@@ -75,6 +75,13 @@ func TestWhereTheSceneCannotStandBesideTheTextEachCueHasAStill(t *testing.T) {
 	}
 }
 
+func TestCuesThatDifferOnlyInAMoveHaveAStillEach(t *testing.T) {
+	u := openSizedPost(t, "# Title\n\n```highwater\nlesson: basics-replicas\nscene: takeover\n```"+
+		"\n\n[](#cue=back)One.\n\n[](#cue=back&move=follower)Another.\n", phone)
+	u.assertEveryCueHasItsStill()
+	assert.NotEqual(t, u.still(0).Value, u.still(1).Value)
+}
+
 func TestOnlyAFigureThatIsNotBesideItsTextHasStills(t *testing.T) {
 	u := openSizedPost(t, cuedSection("# Title"), laptop)
 	assert.Nil(t, u.still(0).LiveStill)
