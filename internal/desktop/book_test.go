@@ -48,15 +48,13 @@ func TestEveryChapterIsWholeAndLegibleAtEverySize(t *testing.T) {
 		for i, size := range []draw.Pt{{X: 1440, Y: 900}, {X: 800, Y: 600}, {X: 390, Y: 844}} {
 			u.size = size
 			u.do("theme " + themes[i])
-			u.press("Home")
-			for offset := float32(-1); offset < p.scroller.Offset; u.press("PageDown") {
-				offset = p.scroller.Offset
-				assert.Empty(t, draw.Check(u.look()), "%v at %v", size, offset)
-			}
+			u.pageThrough(0, func() {
+				assert.Empty(t, draw.Check(u.look()), "%v at %v", size, p.scroller.Offset)
+			})
 		}
 		u.size = draw.P(800, 30000)
-		u.press("Home")
-		shown := strings.ReplaceAll(letters(u.text()), "→", "")
+		shown := ""
+		u.pageThrough(0, func() { shown += strings.ReplaceAll(letters(u.text()), "→", "") })
 		for _, b := range p.blocks {
 			assert.Contains(t, shown, letters(article.PlainText(b.AllSpans())))
 		}
