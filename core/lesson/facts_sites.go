@@ -30,6 +30,8 @@ func siteFact(w *world.World, who, what string) (value, bool) {
 		return records(w.AtRisk(0).Records)
 	case "only-b":
 		return records(w.AtRisk(1).Records)
+	case "stranded":
+		return records(w.Outcome().Stranded)
 	case "deleted":
 		return records(deletedRecords(w))
 	case "reread":
@@ -41,7 +43,7 @@ func siteFact(w *world.World, who, what string) (value, bool) {
 }
 
 // deletedRecords counts the lost records that are on no disk. Those that a stopped mirror has left
-// behind are lost too, but their site still has them.
+// behind in a site that is down are lost too, but that site still has them.
 func deletedRecords(w *world.World) (count int64) {
 	for t, topic := range w.Topics() {
 		for p := range topic.Parts {

@@ -45,6 +45,8 @@ var recountThemes = [][]string{
 	{ // mirrors
 		"add-mirror; wait 5s", "kill 2BROKER", "restart MEMBER on=1",
 		"add-mirror; wait 5s; network cut 1 2; wait 5s; mirror a-to-b stop; wait 9s; restart p on=2",
+		"add-mirror; wait 5s; network cut 1 2; wait 5s; outage begin on=1; mirror a-to-b stop; " +
+			"wait 9s; outage end on=1; wait 9s",
 		"add-mirror; restart MEMBER on=2 auto.offset.reset=RESET",
 		"add-mirror; consumer d t group=k enable.auto.commit=false; wait 5s; close d; wait 5s; " +
 			"restart d on=2",

@@ -19,7 +19,7 @@ func worldAfter(t *testing.T, commands string) *world.World {
 }
 
 // The destination's own marker has the offset and the leader epoch of the source's first record.
-func TestAMirrorThatStopsBeforeItCopiesLosesEverything(t *testing.T) {
+func TestAMirrorThatStopsBeforeItCopiesStrandsEverything(t *testing.T) {
 	const (
 		sandbox = "cluster brokers=3 latency=300ms mirror.version=1 racks=(a, b, c) version=%s; " +
 			"topic t partitions=2 replicas=3 segment.ms=4000; producer p acks=1 retries=0; " +
@@ -29,17 +29,19 @@ func TestAMirrorThatStopsBeforeItCopiesLosesEverything(t *testing.T) {
 	)
 	for name, c := range map[string]struct {
 		commands string
-		lost     int64
+		stranded int64
 	}{
 		"after an election": {"cluster brokers=3; topic t replicas=3; elect t next; wait 1s; " +
 			"producer p; produce p t count=3 every=1s; add-mirror; ", 3},
 		"after a reassignment (seed 18129339526209)": {fmt.Sprintf(sandbox, "3.9") +
 			"reassign t replicas=(b1, b3); wait 7s; add-mirror; consumer c t group=h on=2; " +
-			"wait 200ms; network cut b1; wait 700ms; alter t min.insync.replicas=2; wait 7s; ", 14},
+			"wait 200ms; network cut b1; wait 700ms; alter t min.insync.replicas=2; wait 7s; ", 15},
 		"after a crash (seed 16969168269519)": {fmt.Sprintf(sandbox, "4.2") +
-			"kill b1 losing=3; wait 700ms; add-mirror; wait 5s; ", 13},
+			"kill b1 losing=3; wait 700ms; add-mirror; wait 5s; ", 16},
 	} {
-		assert.Equal(t, c.lost, worldAfter(t, c.commands+failover).Counters().Lost, name)
+		o := worldAfter(t, c.commands+failover).Outcome()
+		assert.Equal(t, c.stranded, o.Stranded, name)
+		assert.Zero(t, o.Lost, name)
 	}
 }
 

@@ -34,6 +34,10 @@ type recount struct {
 	logs, before map[clientPartition]*decodedLog
 	// written are the records that were reported as written, until they are lost or expired.
 	written map[recordID]place
+	// sources has the cluster that each record was in before a failover. missed are those that count
+	// as lost because that cluster has no leader.
+	sources map[recordID]int
+	missed  map[recordID]place
 	// expired are the records that retention removed.
 	expired map[recordID]place
 	// compacted are the records that a cleaner removed.
@@ -121,7 +125,8 @@ func newRecount(w *world.World) *recount {
 	return &recount{w: w, groupRecount: newGroupRecount(), clients: map[api.NodeID]*clientResults{},
 		logs: map[clientPartition]*decodedLog{}, written: map[recordID]place{},
 		expired: map[recordID]place{}, compacted: map[api.TP]map[recordID][]recordAt{},
-		stored: map[recordID]bool{}, damaged: map[damagedRecord]int{}}
+		stored: map[recordID]bool{}, damaged: map[damagedRecord]int{},
+		sources: map[recordID]int{}, missed: map[recordID]place{}}
 }
 
 func (r *recount) client(id api.NodeID) *clientResults {
@@ -190,6 +195,9 @@ func (r *recount) handOver(e event.Event, tp api.TP) {
 				delete(r.written, id)
 			}
 		case at.tp == tp && e.From != e.To && mirror.State(e.To) == mirror.Stopped:
+			if at.cluster != e.Peer.Cluster() {
+				r.sources[id] = at.cluster
+			}
 			at.cluster = e.Peer.Cluster()
 			r.written[id] = at
 		}
@@ -327,7 +335,30 @@ func (r *recount) decodeLogs() {
 	}
 }
 
+// returnToSource makes a record's source keep it again, if that serves it. It reports whether the
+// source has a leader, and whether it has the record.
+func (r *recount) returnToSource(id recordID, at place) (isLed, isServed bool) {
+	at.cluster = r.sources[id]
+	leader, _ := r.w.ActiveLeader(at.cluster, at.tp)
+	if leader == 0 || !r.log(leader, at.tp).has[id] {
+		return leader != 0, false
+	}
+	r.written[id] = at
+	delete(r.sources, id)
+	return true, true
+}
+
 func (r *recount) findLosses() {
+	for id, at := range r.missed {
+		isLed, isServed := r.returnToSource(id, at)
+		if isServed {
+			r.Lost--
+			r.damaged[damagedRecord{"lost", at.tp, at.offset, id.String()}]--
+		}
+		if isLed {
+			delete(r.missed, id)
+		}
+	}
 	for id, acked := range r.written {
 		gone, expired := r.expired[id]
 		missing, start := !r.stored[id], int64(0)
@@ -335,10 +366,21 @@ func (r *recount) findLosses() {
 			l := r.log(leader, acked.tp)
 			start = l.start
 			missing = !l.has[id] && !slices.ContainsFunc(r.compacted[acked.tp][id], l.covers)
+			if !missing {
+				delete(r.sources, id)
+			}
 		}
 		if expired && gone.offset < start && (missing || acked.offset < start) {
 			delete(r.written, id)
 		} else if missing && !r.onItsWay(id) {
+			if _, hasFailedOver := r.sources[id]; hasFailedOver {
+				isLed, isServed := r.returnToSource(id, acked)
+				if isServed {
+					continue
+				} else if !isLed {
+					r.missed[id] = acked
+				}
+			}
 			r.Lost++
 			r.damage("lost", acked.tp, acked.offset, id)
 			delete(r.written, id)

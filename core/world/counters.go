@@ -14,7 +14,7 @@ import (
 type Counters struct {
 	// Acknowledged records were confirmed by a broker, which excludes acks=0. Lost records were
 	// reported as written, under any acks, but reached no log, or a later leader lacked them, or a
-	// mirror's destination at failover.
+	// mirror's destination at failover while their source does not serve them.
 	Acknowledged, Lost int64
 	// Duplicated records were appended again by a producer's retry, or by MirrorMaker 2. Reordered
 	// ones were appended behind a record that the producer sent later.

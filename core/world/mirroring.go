@@ -16,6 +16,8 @@ type Mirroring struct {
 	Source, Target int
 	// Stopped is set if a mirror has been stopped for all its partitions.
 	Stopped bool
+	// StoppedEarly is set if records that are stranded in the source were acknowledged before that.
+	StoppedEarly bool
 	// Loops is set while two running MirrorMakers copy a topic into each other, without end.
 	Loops bool
 	// CanFailOver is set while clients wait for a partition that is offline in the source, and has
@@ -110,11 +112,16 @@ func (w *World) addRoute(m *Mirroring, r *route) {
 		m.Stopped = m.Stopped && p.Obstacle.Reason == mirrorStopped
 		if p.StrandedInSource > 0 {
 			m.StrandedBy = p.Obstacle
+			m.StoppedEarly = m.StoppedEarly || w.isStoppedEarly(&p)
 		}
 		if w.isOffline(p.Source) && w.leaderOf(p.Target) != 0 && clients.runIn(r.source.cluster) {
 			m.CanFailOver = true
 		}
 	}
+}
+
+func (w *World) isStoppedEarly(p *MirroredPartition) bool {
+	return p.Obstacle.Reason == mirrorStopped && audit.HasLeftBehind(&w.observed.audit, p.Source)
 }
 
 func (c *MirrorCounts) add(more MirrorCounts) {

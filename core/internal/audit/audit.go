@@ -28,6 +28,7 @@ type Audit struct {
 	streams   []stream
 	unwritten []unwritten
 	written   []writtenRange
+	misses    []miss
 	groups    []groupReads
 	readers   []reader
 	resumes   []resume
@@ -68,7 +69,7 @@ func (a Audit) Clone() Audit {
 	a.processes, a.streams = slices.Clone(a.processes), slices.Clone(a.streams)
 	a.unwritten, a.written = slices.Clone(a.unwritten), slices.Clone(a.written)
 	a.routes, a.makerBatches = slices.Clone(a.routes), slices.Clone(a.makerBatches)
-	a.passes = slices.Clone(a.passes)
+	a.passes, a.misses = slices.Clone(a.passes), slices.Clone(a.misses)
 	a.groups = slices.Clone(a.groups)
 	for i := range a.groups {
 		g := &a.groups[i]

@@ -104,7 +104,7 @@ const (
 	uncleanForced    Reason = "unclean-forced"     // the operator's unclean election
 	lastKnownLeader  Reason = "last-known-leader"  // the ISR and the ELR were empty
 	electedAfterLoss Reason = "elected-after-loss" // Leader lacked them, but counted as in sync
-	failover         Reason = "failover"           // the mirror had not copied them
+	failover         Reason = "failover"           // uncopied, and their source does not serve them
 	failback         Reason = "failback"           // the cluster became a mirror, and truncated
 )
 

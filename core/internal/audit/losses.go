@@ -15,6 +15,8 @@ type writtenRange struct {
 	cluster, origin int
 	// failedOver is set from a failover until the destination's leader is seen.
 	failedOver bool
+	// leftBehind records were missing at a failover, so their origin is responsible again.
+	leftBehind bool
 	// deposed records came from a broker that was no longer the leader. Until a leader is seen to
 	// have them, a log that starts behind them is no evidence that they merely expired.
 	deposed bool
@@ -85,7 +87,8 @@ func (a *Audit) watch(next writtenRange) {
 // isLike reports whether two ranges were written to the same log and in the same way.
 func (r *writtenRange) isLike(other *writtenRange) bool {
 	return r.isIn(other.cluster, other.TP, other.Epoch) && r.origin == other.origin &&
-		r.deposed == other.deposed && r.unanswered == other.unanswered
+		r.deposed == other.deposed && r.unanswered == other.unanswered &&
+		r.leftBehind == other.leftBehind
 }
 
 func (r *writtenRange) isIn(cluster int, tp api.TP, epoch int32) bool {
@@ -127,10 +130,12 @@ type Leader struct {
 	Mirrors bool
 }
 
-// FindLosses counts, once, the records that were reported as written and that leaders lack.
+// FindLosses counts, once, the records that were reported as written and that leaders lack. What a
+// destination lacks at a failover counts only until its source is seen to serve it.
 func (a *Audit) FindLosses(now api.Time, leaderOf func(cluster int, tp api.TP) Leader) {
 	remaining := a.written[:0]
 	var duplicates []writtenRange
+	misses := a.reopenMisses(leaderOf)
 	for _, r := range a.written {
 		if leader := leaderOf(r.cluster, r.TP); leader.Log != nil {
 			l := leader.Log
@@ -142,7 +147,8 @@ func (a *Audit) FindLosses(now api.Time, leaderOf func(cluster int, tp api.TP) L
 				missing.From = r.From
 			}
 			if missing.From < missing.To {
-				duplicates = append(duplicates, a.lose(now, &r, missing, leader)...)
+				survivors, missed := a.lose(now, &r, missing, leader)
+				duplicates, misses = append(duplicates, survivors...), append(misses, missed...)
 			}
 			r.failedOver = false
 			r.From, r.To = max(r.From, l.LogStart), missing.From
@@ -153,12 +159,15 @@ func (a *Audit) FindLosses(now api.Time, leaderOf func(cluster int, tp api.TP) L
 		remaining = append(remaining, r)
 	}
 	a.written = append(remaining, duplicates...)
+	for _, m := range misses {
+		a.settle(m, leaderOf(m.write.Cluster, m.TP).Log)
+	}
 }
 
 // lose counts the missing part of a range, except for the records that the leader has from another
-// attempt. It returns where those are.
+// attempt, and those that a failover has missed. It returns both.
 func (a *Audit) lose(now api.Time, r *writtenRange, missing Range,
-	leader Leader) (survivors []writtenRange) {
+	leader Leader) (survivors []writtenRange, misses []miss) {
 	for _, w := range a.writesIn(r.TP, missing.From, missing.To) {
 		if w.Epoch != r.Epoch || w.Cluster != r.origin {
 			continue
@@ -170,21 +179,26 @@ func (a *Audit) lose(now api.Time, r *writtenRange, missing Range,
 				Range: Range{r.TP, from + shift, to + shift, other.Epoch}})
 			continue
 		}
-		var cause Cause
+		own := Range{TP: r.TP, From: from, To: to, Epoch: w.Epoch}
 		switch {
 		case r.failedOver && r.cluster != r.origin:
-			cause = Cause{Reason: failover, Broker: api.Controller(r.origin)}
+			misses = append(misses, miss{Range: own, write: w, destination: r.cluster,
+				unanswered: r.unanswered, foundAt: now})
 		case leader.Mirrors:
-			cause = Cause{Reason: failback}
+			a.countLost(now, r.cluster, own, w, Cause{Reason: failback})
 		default:
-			cause = a.history(r.cluster, r.TP).lossCause(w, leader.ID)
+			a.countLost(now, r.cluster, own, w, a.history(r.cluster, r.TP).lossCause(w, leader.ID))
 		}
-		a.Lost, cause.Acks = a.Lost+to-from, w.Acks
-		a.report(Damage{Kind: Lost, Cluster: r.cluster, TP: r.TP, Cause: cause, At: now,
-			Count: to - from, From: from, To: to}, w.Epoch,
-			func(room int64) []Record { return w.records(from, room) })
 	}
-	return survivors
+	return survivors, misses
+}
+
+// countLost counts some records of a write as lost.
+func (a *Audit) countLost(now api.Time, cluster int, r Range, w *Write, cause Cause) {
+	a.Lost, cause.Acks = a.Lost+r.To-r.From, w.Acks
+	a.report(Damage{Kind: Lost, Cluster: cluster, TP: r.TP, Cause: cause, At: now,
+		Count: r.To - r.From, From: r.From, To: r.To}, r.Epoch,
+		func(room int64) []Record { return w.records(r.From, room) })
 }
 
 // find returns a write of a batch that a log has, or nil.
@@ -196,27 +210,10 @@ func (a *Audit) find(s *stream, batch api.BatchID, l *log.Log) *Write {
 	return w
 }
 
-// FailedOver makes a mirror's destination responsible for what was written so far.
-func (a *Audit) FailedOver(tp api.TP, destination int) {
-	for i := range a.written {
-		if a.written[i].TP == tp {
-			a.written[i].cluster, a.written[i].failedOver = destination, true
-		}
-	}
-}
-
-// MirrorRestarted undoes FailedOver: the destination may now truncate what it had copied, so the
-// cluster that wrote those records is responsible for them again.
-func (a *Audit) MirrorRestarted(tp api.TP, destination int) {
-	for i := range a.written {
-		if r := &a.written[i]; r.TP == tp && r.cluster == destination {
-			r.cluster, r.failedOver = r.origin, false
-		}
-	}
-}
-
 // TopicDeleted stops tracking records that were deleted on purpose.
 func (a *Audit) TopicDeleted(cluster int, topic int32) {
+	a.misses = slices.DeleteFunc(a.misses,
+		func(m miss) bool { return m.write.Cluster == cluster && m.Topic == topic })
 	a.written = slices.DeleteFunc(a.written, func(r writtenRange) bool {
 		gone := r.cluster == cluster && r.Topic == topic
 		if gone {

@@ -95,6 +95,7 @@ func TestUnderAMirrorAGroupHasOneProgress(t *testing.T) {
 		{"or skips", "restart c on=2 auto.offset.reset=latest; wait 4s",
 			"2 skipped: other-cluster"},
 		{"a marker takes the place of an uncopied record",
-			"network cut 1 2; produce shop orders; mirror ab stop; wait 3s", "1 lost: failover"},
+			"network cut 1 2; produce shop orders; outage begin; mirror ab stop; wait 3s",
+			"1 lost: failover"},
 	})
 }

@@ -99,13 +99,34 @@ func (l *Ledger) noteMirrorState(w *world.World, e *event.Event) {
 
 // StoppedBehind is the obstacle that was in a mirror's way at the failover which has caused some
 // damage. It is empty unless all the entries come from a failover and have the same obstacle.
-func (t *Table) StoppedBehind(entries []world.Damage) (obstacle string) {
-	for i, d := range entries {
-		own := t.stoppedBehind[Place{Cluster: d.Cluster, TP: d.TP}]
-		if d.Cause.Reason != "failover" || i > 0 && own != obstacle {
+func (t *Table) StoppedBehind(entries []world.Damage) string {
+	var copies []Place
+	for _, d := range entries {
+		if d.Cause.Reason != "failover" {
 			return ""
 		}
-		obstacle = own
+		copies = append(copies, Place{Cluster: d.Cluster, TP: d.TP})
+	}
+	return t.commonObstacle(copies)
+}
+
+// StrandedBehind is the same for the partitions in which a mirror has left stranded records.
+func (t *Table) StrandedBehind(m *world.Mirroring) string {
+	var copies []Place
+	for _, p := range m.Partitions {
+		if p.StrandedInSource > 0 {
+			copies = append(copies, Place(p.Target))
+		}
+	}
+	return t.commonObstacle(copies)
+}
+
+func (t *Table) commonObstacle(copies []Place) (obstacle string) {
+	for i, at := range copies {
+		if i > 0 && t.stoppedBehind[at] != obstacle {
+			return ""
+		}
+		obstacle = t.stoppedBehind[at]
 	}
 	return obstacle
 }

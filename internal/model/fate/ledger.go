@@ -226,6 +226,7 @@ func (l *Ledger) Close(end *world.World) *Table {
 			}
 		}
 	}
+	l.markStranded(end)
 	l.findStaleValues(end)
 	l.closeAbortedInputs(end)
 	l.findUnheard()
@@ -254,6 +255,7 @@ func (l *Ledger) closeRows(end *world.World) {
 
 // Some kinds of damage, as the world names them.
 const (
+	lostHarm        = "lost"
 	duplicatedHarm  = "duplicated"
 	reorderedHarm   = "reordered"
 	rereadHarm      = "reread"

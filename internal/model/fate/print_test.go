@@ -177,6 +177,11 @@ func (p *printer) printNotes() {
 		p.line("! note:", e.Kind, when(e.Node.IsClient(), p.World.Name(e.Node)), reason(e.Why))
 	}
 	p.printDamage(p.World.Damage())
+	for _, m := range p.World.Mirroring() {
+		if m.StoppedEarly {
+			p.line("! stopped early:", words(m.Name, p.StrandedBehind(&m)))
+		}
+	}
 	if p.TimedOut > 0 {
 		p.line("! timed out:", p.TimedOut)
 	}

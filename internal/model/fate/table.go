@@ -58,7 +58,8 @@ type Row struct {
 	Step   int
 	At     api.Time
 	Answer Answer
-	// Harms are the kinds of damage that the audit has counted for it, and perhaps StaleHarm.
+	// Harms are the kinds of damage that the audit has counted for it, and perhaps StaleHarm and
+	// StrandedHarm.
 	Harms   []string
 	Journey Journey
 	// SkewMS is how far its timestamp lay after its call, or 0 if that was less than a second, or

@@ -84,10 +84,14 @@ func (w Words) uncopied(m *world.Mirroring) (list []cost) {
 		return w.say(key, append(args, "source", cluster.Letter(m.Source),
 			"target", cluster.Letter(m.Target))...)
 	}
+	areStranded := !slices.ContainsFunc(m.Partitions,
+		func(p world.MirroredPartition) bool { return p.Lag > p.StrandedInSource })
 	for _, b := range backlogs {
 		key := "cost.uncopied"
 		if slices.Contains(afterCopying, string(b.Obstacle.Reason)) {
 			key = "cost.missing"
+		} else if areStranded {
+			key = "cost.stranded"
 		}
 		c := cost{text: say(key, "n", w.real(b.Records),
 			"parts", w.partitions(b.Partitions))}

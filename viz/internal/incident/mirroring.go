@@ -51,6 +51,9 @@ func (w Words) differing(m *world.Mirroring) (sentences []string) {
 		add("outcome.only-in", "n", w.real(m.OnlyInSource),
 			"cluster", cluster.Letter(m.Source))
 	}
+	if m.StoppedEarly {
+		sentences = append(sentences, w.EarlyStop(m))
+	}
 	if o := m.StrandedBy; o.Reason != "" {
 		sentences = append(sentences, w.obstacle(o))
 	}
@@ -61,6 +64,12 @@ func (w Words) differing(m *world.Mirroring) (sentences []string) {
 		add("outcome.uncounted", "group", group)
 	}
 	return sentences
+}
+
+// EarlyStop says why a mirror that was stopped early has left records behind.
+func (w Words) EarlyStop(m *world.Mirroring) string {
+	return w.say("damage.lost.failover", "source", cluster.Letter(m.Source),
+		"letter", cluster.Letter(m.Target))
 }
 
 // sites says in which cluster the running clients are.

@@ -81,6 +81,7 @@ func causesOf(w *world.World) (list []cause) {
 	add(o.Dropped > noise, bufferDropped, "dropped")
 	for _, m := range o.Mirroring {
 		add(m.StrandedInTarget > 0, leftInTarget, "stranded")
+		add(m.StoppedEarly, stoppedEarly, "stranded")
 		add(m.StrandedInSource > 0, string(m.StrandedBy.Reason), "stranded")
 		add(len(m.Uncounted) > 0, copyUnread, "skipped")
 	}

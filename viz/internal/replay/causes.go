@@ -86,6 +86,7 @@ const (
 	sendRejected    = "send-rejected"
 	standbyReady    = "standby-ready"
 	leftInTarget    = "left-in-target"
+	stoppedEarly    = "stopped-early"
 	copyUnread      = "copy-unread"
 	bufferDropped   = "buffer-dropped"
 	deletedUnread   = "deleted-unread"
@@ -153,6 +154,7 @@ var causes = []struct {
 	{standbyReady, []cure{failOver}},
 	{"mirror-failed", []cure{recoverMirror}},
 	{"mirror-throttled", []cure{raiseThrottle}},
+	{stoppedEarly, []cure{drainMirror, rescueRecords}},
 	{"mirror-stopped", []cure{moveTogether, rescueRecords}},
 	{"maker-copy-lost maker-source-truncated", []cure{rescueRecords, cleanElection}},
 	{"maker-passed maker-copy-deleted maker-source-recreated", []cure{rescueRecords}},

@@ -30,7 +30,8 @@ func TestTheAdviceForTwoSites(t *testing.T) {
 	scenario.Check(t, scenario.Mirrored, advice, []scenario.Row{
 		{"a level copy needs none", "", ""},
 		{"a standby is ready", "outage begin", "fail-over"},
-		{"a running source could have been drained", uncopied + stop, "drain-mirror"},
+		{"a running source could have been drained", uncopied + stop,
+			"drain-mirror rescue-records move-together"},
 		{"a dead one could not", uncopied + "outage begin; outage begin on=2", ""},
 		{"the producer has stayed", stop + "produce shop orders", "move-together rescue-records"},
 		{"a mirror can copy back", stop + leftInB, "copy-back rescue-records"},

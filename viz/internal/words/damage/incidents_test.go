@@ -85,7 +85,8 @@ var incidents = []struct {
 			"stop b2; stop b3; kill b1; wipe b1 orders; wait 12s; start b1; wait 5s",
 		[]string{"offset 0 (`alice=v1`)",
 			"Broker 1 had a wiped disk, but still counted as in sync"}},
-	{"failover", mirrored + "network cut 1 2;" + two + "mirror a-to-b stop; wait 20s",
+	{"failover", mirrored + "network cut 1 2;" + two +
+		"outage begin on=1; mirror a-to-b stop; wait 20s",
 		[]string{"orders-0 were lost: offsets 1–2", "failover to cluster B",
 			"from cluster A"}},
 	{"failback", mirrored + "mirror a-to-b stop; wait 20s;" + two +

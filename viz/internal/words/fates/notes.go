@@ -54,8 +54,8 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 	for cost, cause := range incident.Costs(w.incident()) {
 		notes = append(notes, fateview.Note{Text: cost, Detail: cause, Tone: fateview.Warn})
 	}
-	notes = slices.Concat(notes, w.uncommitted(sections), w.failures(), w.failedUploads(),
-		w.recognisedRetries(sections), w.stableStarts())
+	notes = slices.Concat(notes, w.earlyStops(), w.uncommitted(sections), w.failures(),
+		w.failedUploads(), w.recognisedRetries(sections), w.stableStarts())
 	for wait, cause := range incident.Delays(w.incident()) {
 		notes = append(notes, fateview.Note{Text: wait, Detail: cause})
 	}
@@ -89,6 +89,19 @@ func (w Words) copyObstacle(reason string) string {
 		return w.say(key)
 	}
 	return ""
+}
+
+// earlyStops says why records that were acknowledged before a failover are stranded.
+func (w Words) earlyStops() (notes []fateview.Note) {
+	for _, m := range w.World.Mirroring() {
+		if m.StoppedEarly {
+			cause := w.incident().EarlyStop(&m) + " " + w.copyObstacle(w.StrandedBehind(&m))
+			text := w.say("fate.stopped-early", "name", m.Name, "target", cluster.Letter(m.Target))
+			notes = append(notes,
+				fateview.Note{Tone: fateview.Warn, Text: text, Detail: strings.TrimSpace(cause)})
+		}
+	}
+	return notes
 }
 
 func (w Words) gaps() (notes []fateview.Note) {

@@ -1,6 +1,7 @@
 package fates
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -227,7 +228,12 @@ func (w Words) records(line fate.Line) fateview.Cell {
 		c.Note = joined(c.Note, w.say("fate.repeats"))
 	}
 	for _, harm := range row.Harms {
-		if harm != "reread" { // a consumer's cell says that
+		switch harm {
+		case "reread": // a consumer's cell says that
+		case fate.StrandedHarm:
+			c.Note = joined(c.Note, w.say("fate.harm-"+harm))
+			c.Tone = cmp.Or(c.Tone, fateview.Warn)
+		default:
 			c.Note, c.Tone = joined(c.Note, w.say("fate.harm-"+harm)), fateview.Bad
 		}
 	}

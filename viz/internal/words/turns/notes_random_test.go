@@ -314,6 +314,19 @@ var claims = map[string]func(v *evidence, text string, m []string){
 			return f.Offset >= 0 && (f.mostWrites > 1 || !isCopied)
 		})
 	},
+	`^(\d+) acknowledged records? of .* stranded in cluster A`: func(v *evidence, text string,
+		m []string) {
+		marked := slices.DeleteFunc(v.fates(),
+			func(f fateOf) bool { return !slices.Contains(f.Harms, fate.StrandedHarm) })
+		assert.Len(v, marked, number(m[1]), text)
+		v.each(text, m[1], func(f fateOf) bool {
+			return f.Answer.Told == fate.OK && !slices.Contains(f.states[1], fate.Readable)
+		})
+	},
+	`^Mirror m was stopped while`: func(v *evidence, _ string, _ []string) {
+		before, _, _ := strings.Cut(v.commands, "mirror m stop")
+		assert.Contains(v, before, "send ")
+	},
 	`^Cluster B never got`: func(v *evidence, text string, _ []string) {
 		v.each(text, "", func(f fateOf) bool { return f.is(fate.Removed) && f.is(fate.Never) })
 	},

@@ -307,7 +307,15 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "a failover names the pause before it",
 		commands: twoMirror + "wait 5s; mirror m pause topics=(t); wait 5s; " +
 			"produce p t records=(a=1); mirror m stop topics=(t); wait 5s",
-		says: "was lost|the mirror was paused"},
+		says: "is stranded in cluster A|was stopped while|the mirror was paused", never: "lost"},
+	{rule: "so does one from a dead source",
+		commands: twoMirror + "wait 5s; mirror m pause topics=(t); wait 5s; " +
+			"produce p t records=(a=1); kill b1; mirror m stop topics=(t); wait 5s",
+		says: "was lost|the mirror was paused", never: "stranded"},
+	{rule: "what a source serves again is no longer lost",
+		commands: twoMirror + "wait 5s; network cut 1 2; produce p t records=(a=1); kill b1; " +
+			"mirror m stop topics=(t); wait 15s; start b1; wait 15s",
+		says: "is stranded in cluster A|the link between the clusters was cut", never: "lost"},
 	{rule: "acks=0 hides a rejection",
 		commands: "cluster; topic t max.message.bytes=500; producer p acks=0; " +
 			"produce p t key=big size=900 count=1; wait 1s",
