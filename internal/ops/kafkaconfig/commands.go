@@ -159,7 +159,7 @@ func (r *lineReader) arguments(t tool, args arguments, s scope) bool {
 		case expansion.MatchString(a.name):
 			r.hide(s, a.line, expansion.FindString(a.name))
 		case isFile:
-			r.put(entry{scope: s, line: a.line, action: actionInclude, value: a.value})
+			r.put(entry{scope: s, line: a.line, action: actionInclude, value: a.path})
 		case a.is(t.set):
 			r.pair(s, a.line, a.value)
 		case a.is(t.setList):

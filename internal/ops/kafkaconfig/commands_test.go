@@ -76,6 +76,15 @@ func TestAlterCommands(t *testing.T) {
 	require.ErrorContains(t, err, "use log.retention.ms")
 }
 
+func TestAWindowsPathKeepsItsBackslashes(t *testing.T) {
+	for _, path := range []string{` conf\file1`, ` "conf\file1"`, `='..\conf\file1'`,
+		` C:\kafka\file1`, ` \"conf\file1\"`} {
+		r, err := resolve("orders", alterOrders+"--add-config-file"+path, "retention.ms=5")
+		require.NoError(t, err, path)
+		require.Equal(t, "file1:1", r.Get("retention.ms").Source, path)
+	}
+}
+
 func TestACommandsFileAppliesOnlyToItsTopic(t *testing.T) {
 	script := "kafka-topics --create --topic visits\n" + alterOrders + "--add-config-file /a/file1"
 	_, err := resolve("orders", script)

@@ -1,6 +1,7 @@
 package kafkaconfig
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,6 +14,8 @@ var (
 	continuation = regexp.MustCompile("(?m)(\\\\| [`^])[ \t]*$")
 	redirection  = regexp.MustCompile(`^\d?>+`)
 	unquote      = strings.NewReplacer(`"`, "", `'`, "", `\`, "")
+	// unquotePath keeps the backslashes that part the folders of a Windows path.
+	unquotePath  = strings.NewReplacer(`\"`, "", `\'`, "", `"`, "", `'`, "")
 	assignment   = regexp.MustCompile(`^(?:--env=|-e)?["']?(KAFKA_\w+)=(.*)`)
 	containerRun = regexp.MustCompile(`\b(?:docker|podman|nerdctl)(?: container)? (?:run|create)\s`)
 )
@@ -26,7 +29,9 @@ func commandContinues(line string) bool {
 // argument is an option without its dashes, or a positional argument if name is empty.
 type argument struct {
 	name, value string
-	line        int
+	// path is the value as the name of a file.
+	path string
+	line int
 }
 
 type arguments []argument
@@ -45,13 +50,16 @@ func parseArguments(text string, line int, switches string, short bool) (args ar
 			args = append(args, argument{name: ">"})
 			wantsValue = strings.HasSuffix(token, ">")
 		case wantsValue && !strings.HasPrefix(word, "--"):
-			args[len(args)-1].value, wantsValue = word, false
+			last := &args[len(args)-1]
+			last.value, last.path, wantsValue = word, unquotePath.Replace(token), false
 		case len(word) > 1 && word[0] == '-':
 			name, value, hasValue := strings.Cut(strings.TrimLeft(word, "-"), "=")
 			if short && word[1] != '-' && len(word) > 2 {
 				name, value, hasValue = word[1:2], strings.TrimPrefix(word[2:], "="), true
 			}
-			args = append(args, argument{name: name, value: value, line: line})
+			_, path, _ := strings.Cut(unquotePath.Replace(token), "=")
+			args = append(args,
+				argument{name: name, value: value, path: cmp.Or(path, value), line: line})
 			wantsValue = !hasValue && !slices.Contains(strings.Fields(switches), name)
 		case word != "":
 			args = append(args, argument{value: word, line: line})
