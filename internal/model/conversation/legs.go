@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/network"
 	"highwater/core/world"
 )
 
@@ -87,13 +88,23 @@ func (ch *chooser) staysWhole(message *Turn, earlier, told []*Turn) bool {
 	case !isRunning(message.World, message.From):
 		return false
 	case departure == nil: // it left before the conversation, so any earlier press is on its way
-		return len(told) > 0 && told[0] == message
+		return len(told) > 0 && told[0] == message && !ch.beginsAmongOthers(message)
 	case !ch.told[message]: // an opened fold shows every turn, so any turn can be on its way
 		return len(earlier) == 0 || byAddress(earlier[len(earlier)-1], departure) <= 0
 	}
 	isToldNext := told[indexAfter(told, departure)] == message
 	isQuick := message.At < departure.At.Add(shortPause)
 	return isToldNext && isQuick
+}
+
+// beginsAmongOthers reports whether a write is one of several that its producer has in flight when
+// the conversation begins. To tell it as sent then would put it ahead of them, or hide them.
+func (ch *chooser) beginsAmongOthers(message *Turn) bool {
+	isWrite := func(m *network.Message) bool { return m.Request.Kind == api.Produce && !m.Answer }
+	return isWrite(message.Wire) && slices.ContainsFunc(ch.turns, func(t *Turn) bool {
+		isOther := t != message && t.Kind == Message && t.From == message.From
+		return isOther && t.departure == nil && isWrite(t.Wire)
+	})
 }
 
 // pressOfLeaving is the turn whose press shows a split message leave, or nil. A told request gets

@@ -48,8 +48,11 @@ func (s *Stepper) journeys() (list []journey) {
 		for _, t := range s.companionsOf(i) {
 			if !seen[t.Wire.ID] {
 				seen[t.Wire.ID] = true
-				list = append(list,
-					s.completed(journey{told: &press{Turn: t}, arrival: t, departs: i}))
+				companion := journey{told: &press{Turn: t}, arrival: t, departs: i}
+				if j.departs == 0 && cluster.MessageNamed(s.presses[0].After, t.Wire.ID) != nil {
+					companion.departs = 0 // both are on their way when the steps begin
+				}
+				list = append(list, s.completed(companion))
 			}
 		}
 	}
