@@ -16,8 +16,9 @@ func (ch *chooser) follow(c *Choice) *Record {
 		return nil
 	}
 	row := ch.fates.Row(c.ID)
-	failure, asksForFailure := first(ch.turns, called(Fail, CallFails)), c.ID == (fate.ID{})
-	if asksForFailure && failure != nil && failure.Records.Count > 0 {
+	failure := first(ch.turns,
+		func(t *Turn) bool { return called(Fail, CallFails)(t) && t.Records.Count > 0 })
+	if asksForFailure := c.ID == (fate.ID{}); asksForFailure && failure != nil {
 		row = ch.fates.Row(failure.Records.Named[0].ID)
 	}
 	if row == nil {
