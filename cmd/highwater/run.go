@@ -8,6 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"runtime/debug"
 	"slices"
 	"strings"
 
@@ -178,8 +179,12 @@ func runLessons(args []string, out io.Writer) (int, error) {
 	return exitOK, nil
 }
 
+// runMemory is where the collector begins to work harder. Only the longest histories get there.
+const runMemory = 640 << 20
+
 // runRun plays a lesson and prints its trace.
 func runRun(args []string, out io.Writer) (int, error) {
+	debug.SetMemoryLimit(runMemory)
 	f := newFlags("run")
 	variant := f.String("variant", "", "variant")
 	link := f.String("link", "", "link copied from the page")

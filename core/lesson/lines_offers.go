@@ -119,5 +119,6 @@ func (v *review) remarkOn(command scripted) (remark proofread.Remark) {
 
 func isPastLimit(e *Error) bool {
 	refused, isLine := errors.AsType[*line.Error](e)
-	return errors.Is(e, ErrTooSlow) || isLine && refused.Key == line.ErrManySteps
+	isFull := isLine && refused.Key == line.ErrManySteps || hasTooManyChanges(e)
+	return errors.Is(e, ErrTooSlow) || isFull
 }

@@ -97,8 +97,9 @@ func (r *runner) playBlocks() error {
 		r.Outputs, r.Ends = append(r.Outputs, out), append(r.Ends, r.player.Len())
 		exceeded := r.checkLimits()
 		found.add(b.At, exceeded)
-		// Without a cluster, or with no steps left, every later command would fail too.
-		stuck := err != nil && (r.player.Len() == 0 || r.player.Len() >= trace.StepsMax)
+		// Without a cluster, or with no room left, every later command would fail too.
+		stuck := err != nil && (r.player.Len() == 0 || r.player.Len() >= trace.StepsMax ||
+			hasTooManyChanges(err))
 		arrived := r.until != "" && len(r.Stops) > 0 && r.Stops[len(r.Stops)-1].ID == r.until
 		if arrived {
 			r.resolveCasts()
@@ -155,6 +156,11 @@ func (r *runner) checkLimits() error {
 		return checkTextSize(s.Say, s.Watch, s.WhyQuestion, s.WhyAnswer)
 	}
 	return nil
+}
+
+func hasTooManyChanges(err error) bool {
+	refused, isLine := errors.AsType[*line.Error](err)
+	return isLine && refused.Key == line.ErrManyChanges
 }
 
 // cost is what counts towards workMax.

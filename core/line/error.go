@@ -94,6 +94,7 @@ const (
 	ErrManyBytes        = "many-bytes"
 	ErrManySent         = "many-sent"
 	ErrManySteps        = "many-steps"
+	ErrManyChanges      = "many-changes"
 	ErrManyLines        = "many-lines"
 	ErrManyBrokers      = "many-brokers"
 	ErrNotMember        = "not-member"
@@ -166,6 +167,7 @@ var sentences = [...]struct{ key, says string }{
 	{ErrNotCut, "the link is not cut"},
 	{ErrNotTransactional, "this producer has no transactional.id"},
 	{ErrNoGroup, "a consumer with a group is needed here"},
+	{"not-for-maker", "{got} is a MirrorMaker 2, and this command does not apply to it"},
 	{ErrNotProducer, "{got} is a consumer, but this command needs a producer"},
 	{ErrEnded, "client {got} has stopped; use restart to start it"},
 	{ErrNoTransaction, "no transaction is open in this partition"},
@@ -201,6 +203,8 @@ var sentences = [...]struct{ key, says string }{
 	{ErrManyBytes, "too many bytes for one command: {n}"},
 	{ErrManySent, "the scenario would exceed its data limit: {n} bytes"},
 	{ErrManySteps, "this scenario has too many steps (shorten its waits, or send less often)"},
+	{ErrManyChanges, "this scenario changes its partitions' leaders and replicas too often " +
+		"(use fewer partitions, or fewer restarts and elections)"},
 	{ErrManyLines, "this scenario has too many commands"},
 	{ErrManyBrokers, "too many brokers"},
 	{ErrNotMember, "{got} is not a group member; start one with consumer"},
@@ -236,12 +240,13 @@ const (
 	FormAction  = "action"  // a verb that acts on the world
 	FormSigns   = "signs"   // what can be printed
 	FormWithout = "without" // the line without Want
+	FormCreated = "created" // a topic that exists, since a client creates none
 )
 
 // Forms returns every form that an Error can have.
 func Forms() []string {
 	return []string{FormNumber, FormLeast, FormMost, FormSpan, FormBroker, FormMessage, FormName,
-		FormClient, FormVerb, FormAction, FormSigns, FormWithout}
+		FormClient, FormVerb, FormAction, FormSigns, FormWithout, FormCreated}
 }
 
 // Keys returns every key that an Error can have.
@@ -268,7 +273,7 @@ func (e *Error) Error() string {
 	if want := e.want(); want != "" {
 		s += "; expected " + want
 	}
-	if e.Hint != "" {
+	if e.Hint != "" && e.Hint != e.Got {
 		s += "; did you mean " + e.Hint + "?"
 	}
 	return s
@@ -299,6 +304,9 @@ func (e *Error) want() string {
 		return "a command that acts on the cluster"
 	case FormSigns:
 		return "printable characters"
+	case FormCreated:
+		return "a topic that exists: here a client creates none, " +
+			"unlike in Kafka with its default auto.create.topics.enable=true"
 	case FormWithout:
 		return "the command without " + e.Want
 	default:

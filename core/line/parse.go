@@ -88,8 +88,12 @@ func (v *Verb) match(a Arg, given []bool) (int, error) {
 	if v.Free || v.Settings && isSetting(a.Key) {
 		return -1, nil
 	}
-	return 0, &Error{Key: ErrUnknownArg, Col: a.Col, Got: clip(a.Key), Want: v.Usage(),
+	unknown := &Error{Key: ErrUnknownArg, Col: a.Col, Got: clip(a.Key), Want: v.Usage(),
 		Hint: v.hint(a.Key)}
+	if slices.ContainsFunc(v.Args, func(s Spec) bool { return s.Kind == IsFlag && s.Name == a.Key }) {
+		unknown.Got, unknown.Hint = clip(a.Key+"="+a.Text()), a.Key // its value is the mistake
+	}
+	return 0, unknown
 }
 
 // isSetting tells Kafka's names, most of which have a dot, from arguments of a verb.
@@ -104,8 +108,14 @@ func isSetting(key string) bool {
 func (v *Verb) hint(got string) string {
 	var names []string
 	for i := range v.Args {
-		if !v.Args[i].Place {
-			names = append(names, v.Args[i].Name)
+		switch s := &v.Args[i]; {
+		case s.Place:
+		case s.Name != got:
+			names = append(names, s.Name)
+		case s.Kind == IsFlag:
+			return ""
+		default: // only its value is missing
+			return s.usage()
 		}
 	}
 	return Nearest(got, names)

@@ -24,7 +24,7 @@ import (
 func (s *step) consume(c *world.Command) error {
 	tp, err := s.tp(c.Topic, c.Part)
 	if err != nil {
-		return err
+		return withoutAutoCreation(err)
 	}
 	b, r, err := s.replica(c.Topic, c.Part)
 	isEarly := err != nil && s.hearsOfElection(tp)

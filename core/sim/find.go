@@ -1,6 +1,8 @@
 package sim
 
 import (
+	"errors"
+
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/line"
@@ -48,6 +50,15 @@ func (s *step) topic(name string) (int32, error) {
 		}
 	}
 	return -1, &line.Error{Key: line.ErrNoTopic, Got: name, Hint: line.Nearest(name, names)}
+}
+
+// withoutAutoCreation adds to the error of a missing topic that Kafka would have created it for a
+// client. It returns any other error as it is.
+func withoutAutoCreation(err error) error {
+	if e, isLine := errors.AsType[*line.Error](err); isLine && e.Key == line.ErrNoTopic {
+		e.Form = line.FormCreated
+	}
+	return err
 }
 
 func (s *step) partition(topic, part int32) error {
@@ -148,6 +159,8 @@ func (s *step) noClient(name string) error {
 		return &line.Error{Key: line.ErrNotProducer, Got: name}
 	case s.w.Producer(name) != nil:
 		return &line.Error{Key: line.ErrEnded, Got: name}
+	case s.w.Maker(name) != nil:
+		return &line.Error{Key: "not-for-maker", Got: name}
 	}
 	return &line.Error{Key: line.ErrNoClient, Got: name,
 		Hint: line.Nearest(name, s.clientNames())}

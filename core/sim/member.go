@@ -58,7 +58,7 @@ func (s *step) applicationTopic(name string) (int32, error) {
 	if err == nil && s.topics()[topic].Internal() {
 		err = &line.Error{Key: line.ErrInternalTopic, Got: name}
 	}
-	return topic, err
+	return topic, withoutAutoCreation(err)
 }
 
 func (s *step) startMember(m *world.Member) {

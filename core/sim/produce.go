@@ -98,7 +98,7 @@ func (s *step) target(c *world.Command) (*world.Producer, int32, error) {
 	}
 	topic, err := s.topic(c.Topic)
 	if err != nil {
-		return nil, 0, err
+		return nil, 0, withoutAutoCreation(err)
 	}
 	return p, topic, s.partition(topic, c.Part)
 }

@@ -39,6 +39,8 @@ type Timeline struct {
 	pinned    int // steps that are never folded
 	// boundaries are the times at which a clock step ends even after folding.
 	boundaries []api.Time
+	// snapshotBytes is about what the snaps take, or more once some have been dropped.
+	snapshotBytes int64
 }
 
 // parsedEntry has either a command, which never changes, or the length of a clock step. It is small
@@ -150,6 +152,7 @@ func NewPlayer(t *Timeline, i int) *Player {
 	p.t.journal.Lines = t.journal.Lines[:entry:entry]
 	p.t.commands = t.commands[:entry:entry]
 	p.t.boundaries = t.boundariesUpTo(i)
+	p.t.snapshotBytes = t.snapshotBytes
 	p.work, p.checked = p.t.snaps[snaps-1].run.Work, i
 	return p
 }
@@ -206,6 +209,9 @@ func (p *Player) give(c world.Command, e Entry, max int) error {
 	if len(p.t.steps) >= StepsMax {
 		return &line.Error{Key: line.ErrManySteps, Form: line.FormMost, High: StepsMax}
 	}
+	if err := checkMetadata(p.run.W); err != nil {
+		return err
+	}
 	e.At = len(p.t.steps)
 	if before := p.retracing; !p.takeOver(c, e, max) {
 		s, err := sim.Do(p.run, c)
@@ -259,6 +265,9 @@ func (p *Player) snapshot() {
 		kept.run = p.run.Clone()
 	}
 	p.t.snaps = append(p.t.snaps, kept)
+	if p.extraSnaps == 0 {
+		p.t.chargeSnapshot()
+	}
 }
 
 // Len returns the number of steps so far.

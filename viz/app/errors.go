@@ -2,6 +2,7 @@ package app
 
 import (
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -47,7 +48,8 @@ func isHistoryLimit(err error) bool {
 		return r.key == "error.clock-limit" || r.key == "error.too-much-work"
 	}
 	e, ok := errors.AsType[*line.Error](err)
-	return ok && (e.Key == line.ErrManySteps || e.Key == line.ErrManyLines)
+	return ok && slices.Contains(
+		[]string{line.ErrManySteps, line.ErrManyLines, line.ErrManyChanges}, e.Key)
 }
 
 // words tells an error in the session's language.
@@ -77,7 +79,7 @@ func (s *snapshot) words(err error) string {
 	if want != "" {
 		out += " " + s.say("line.want", "want", want)
 	}
-	if e.Hint != "" {
+	if e.Hint != "" && e.Hint != e.Got {
 		out += " " + s.say("line.hint", "hint", e.Hint)
 	}
 	return out

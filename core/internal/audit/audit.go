@@ -89,3 +89,14 @@ func (a Audit) Clone() Audit {
 	}
 	return a
 }
+
+// ListedEntries counts what Clone copies, in entries of a few numbers each.
+func ListedEntries(a *Audit) int {
+	const perHistory = 4
+	n := len(a.streams) + len(a.unwritten) + len(a.written) + len(a.misses) + len(a.passes) +
+		len(a.resumes) + len(a.flows) + len(a.fetches) + len(a.progress)
+	for i := range a.histories {
+		n += perHistory + len(a.histories[i].commits) + len(a.histories[i].served)
+	}
+	return n
+}

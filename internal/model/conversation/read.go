@@ -41,20 +41,34 @@ func Read(tl *trace.Timeline, first, last int, q Question, goOn func(api.Time) b
 	if q.Walker == nil {
 		q.Walker = fate.NewWalker(tl.World(c.Last))
 	}
-	r := reader{Question: &q, timeline: tl, first: c.First, start: c.Start, kept: c.Start,
+	r := c.replay(&q, goOn)
+	if late := r.lateRecord(c); late != nil {
+		c.Start, c.all, q.Since = tl.World(c.First-1), nil, late.At
+		r = c.replay(&q, goOn)
+		r.toldFrom = late.At
+	}
+	if r.isAbandoned {
+		return nil
+	}
+	r.answer(c)
+	return c
+}
+
+// replay cuts the steps into turns, and completes the conversation unless the reader is abandoned.
+func (c *Conversation) replay(q *Question, goOn func(api.Time) bool) *reader {
+	tl := c.timeline
+	r := &reader{Question: q, timeline: tl, first: c.First, start: c.Start, kept: c.Start,
 		end: tl.World(c.Last), goOn: goOn, flights: map[int64]flight{},
 		requests: map[*api.Request]*Turn{}, arrived: map[int64]*Turn{},
 		leaders: map[route]api.NodeID{}, waits: map[route]*Turn{}, seen: map[pattern]int{},
 		reads: map[route]Records{}, turnOf: map[chain.Ref]*Turn{}, typed: map[fate.ID]bool{},
 		dated: map[fate.ID]bool{}, ledger: fate.NewLedger(q.Walker, c.Start)}
 	tl.Observe(c.First, c.Last, r.before, r.after)
-	if r.isAbandoned {
-		return nil
+	if !r.isAbandoned {
+		r.turns = append(r.turns, r.repeats...)
+		c.Start, c.all, c.Fates = r.start, r.turns, r.ledger.Close(r.end)
 	}
-	r.turns = append(r.turns, r.repeats...)
-	c.Start, c.all, c.Fates = r.start, r.turns, r.ledger.Close(r.end)
-	r.answer(c)
-	return c
+	return r
 }
 
 // Find returns the press that has or folds an address, or else the nearest. It is -1 without any.
@@ -67,6 +81,7 @@ type reader struct {
 	first       int // the step
 	goOn        func(api.Time) bool
 	isAbandoned bool
+	budget
 
 	turns []*Turn
 	at    Address
@@ -121,7 +136,7 @@ func (r *reader) before(h trace.Happening, w *world.World) bool {
 		r.command = nil
 	}
 	r.at = (Address{Step: h.Step, Happening: h.Index})
-	if h.At < r.Since {
+	if h.At < r.Since || r.isSpent() {
 		return true
 	}
 	if r.Since > r.start.Now {
@@ -149,7 +164,7 @@ func (r *reader) needsPriorWorld(h *trace.Happening) bool {
 
 func (r *reader) after(h trace.Happening, w *world.World) bool {
 	r.ledger.Note(&h, w)
-	if h.At < r.Since {
+	if h.At < r.Since || r.isSpent() {
 		return true
 	}
 	r.noteSends(&h, w)
@@ -261,6 +276,8 @@ func (r *reader) keep(h *trace.Happening, turns []*Turn) {
 		isNews = isNews || r.seen[p] <= r.repeatsMax(p)
 	}
 	if isNews {
+		r.charge(r.repeats)
+		r.charge(turns)
 		r.turns = append(r.turns, r.repeats...)
 		r.turns = append(r.turns, turns...)
 		r.repeats = nil

@@ -57,10 +57,12 @@ func (ch *chooser) conclude(c *Conversation) (results []*Turn) {
 		return t
 	}
 	main := add(Outcome{Harm: ch.harmOf(c.Followed)})
+	ch.noteLimits(main)
 	if main.Outcome.Harm != nil {
 		ch.findFate(main, &main.Outcome.Harm[0])
 	} else {
 		ch.findCaveat(main)
+		ch.findStranding(main)
 	}
 	if c.Followed != nil {
 		ch.endWithRow(main, ch.fates.Row(c.Followed.ID))
@@ -86,6 +88,13 @@ func (ch *chooser) findCaveat(result *Turn) {
 	result.follow(first(ch.turns, isCaveat))
 }
 
+// findStranding gives a result the stop of a mirror that has left the followed record behind.
+func (ch *chooser) findStranding(result *Turn) {
+	if ch.followed != nil {
+		result.follow(first(ch.turns, ch.carrying(called(MirrorEnds))))
+	}
+}
+
 // leavesLogsApart reports whether two logs that should agree give different records after a turn.
 func (t *Turn) leavesLogsApart() bool {
 	// A mirror that stops aborts the open transactions, which its source may still commit.
@@ -101,6 +110,8 @@ func (ch *chooser) tellHarmed(result *Turn) {
 			ch.tellNews(func(t *Turn) bool { return ch.concerns(t, record) })
 			if c.Harm != nil {
 				ch.findFate(own, c.Harm)
+			} else {
+				ch.findStranding(own)
 			}
 			result.after = append(result.after, own.after...)
 		}

@@ -9,6 +9,7 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/eventview"
 )
 
 // Shortcut is a simplification that docs/differences.md lists, and that a history has run into.
@@ -29,6 +30,7 @@ const (
 	Rebootstrap     Shortcut = "rebootstrap"
 	MirrorPrototype Shortcut = "mirror-prototype"
 	Coordinated     Shortcut = "coordinated"
+	noAutoCreation  Shortcut = "no-auto-creation"
 )
 
 // realJoin is how much later than a simulated consumer a real one was measured to get its
@@ -89,6 +91,9 @@ func (t *Table) closeShortcuts(end *world.World) {
 	if t.spansRecreatedTopic(end) {
 		t.take(RecreatedInTxn)
 	}
+	if t.usesDeletedTopic(end) {
+		t.take(noAutoCreation)
+	}
 	const brokersOfSlowRebootstrap = 3
 	for _, wait := range end.Waits() {
 		c := &end.Clusters[clusterOfClient(end, wait)]
@@ -103,6 +108,26 @@ func (t *Table) closeShortcuts(end *world.World) {
 			}
 		}
 	}
+}
+
+// usesDeletedTopic reports whether a running client has used a topic that is gone, and that Kafka's
+// default would let it create again. A history that sets the config gets a warning instead.
+func (t *Table) usesDeletedTopic(end *world.World) bool {
+	isGone := func(cluster int, topic int32) bool {
+		image := end.Clusters[cluster].Image()
+		return topic >= 0 && image.TopicIndex(image.Topics[topic].Name) < 0
+	}
+	isSet := slices.ContainsFunc(t.Warnings, func(e event.Event) bool {
+		return eventview.ConfigWarning(&e).Setting == "auto.create.topics.enable"
+	})
+	isRead := slices.ContainsFunc(end.Members,
+		func(m world.Member) bool { return m.Running && isGone(m.Cluster, m.Topic) })
+	isWritten := slices.ContainsFunc(t.Rows, func(row *Row) bool {
+		p := end.Producer(end.Name(row.ID.Producer))
+		runs := p != nil && !p.Client.Closed && p.Cluster == row.Cluster
+		return runs && isGone(row.Cluster, row.Partition.Topic)
+	})
+	return !isSet && (isRead || isWritten)
 }
 
 // spansRecreatedTopic reports whether one transaction has written to a topic, and then to a new one

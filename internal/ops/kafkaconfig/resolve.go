@@ -226,7 +226,7 @@ func (r *resolver) delete(key string, deletion *entry) {
 }
 
 func (r *resolver) unknown(e *entry) error {
-	if intended(e.key) != "" && !e.generated {
+	if intended(e.key) != "" && e.correction() != e.key && !e.generated {
 		return e.invalid(fmt.Errorf("unknown setting; did you mean %s?", e.correction()))
 	}
 	if e.level == levelOverride {

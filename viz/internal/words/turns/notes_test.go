@@ -316,6 +316,12 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: twoMirror + "wait 5s; network cut 1 2; produce p t records=(a=1); kill b1; " +
 			"mirror m stop topics=(t); wait 15s; start b1; wait 15s",
 		says: "is stranded in cluster A|the link between the clusters was cut", never: "lost"},
+	{rule: "Kafka would create a deleted topic that is still in use",
+		commands: oneBroker + "produce p t records=(a=1); delete-topic t; wait 5s",
+		says:     "auto.create.topics.enable=true"},
+	{rule: "but not one that its producer has left",
+		commands: oneBroker + "produce p t records=(a=1); crash p; delete-topic t; wait 5s",
+		says:     "deleted with the topic", never: "auto.create"},
 	{rule: "acks=0 hides a rejection",
 		commands: "cluster; topic t max.message.bytes=500; producer p acks=0; " +
 			"produce p t key=big size=900 count=1; wait 1s",

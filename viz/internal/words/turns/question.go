@@ -100,6 +100,10 @@ func (c *Told) askHistory() {
 	for _, group := range q.Harms {
 		q.Harmed = append(q.Harmed, q.ChoiceOf(&group[0]))
 	}
+	isEarly := func(m world.Mirroring) bool { return m.StoppedEarly }
+	if end := c.Table.World; slices.ContainsFunc(end.Mirroring(), isEarly) {
+		q.Harmed = append(q.Harmed, q.Stranded(end))
+	}
 	for i := range c.Table.Sections {
 		for _, conflict := range c.Table.Sections[i].Conflicts() {
 			q.Harmed = append(q.Harmed, c.choiceOf(conflict.Rows[0]))

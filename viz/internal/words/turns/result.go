@@ -60,6 +60,16 @@ func (c *Told) result(t *conversation.Turn) (headline, explanation string) {
 	return said[0], sentences(said[1:]...)
 }
 
+// untold says which steps a history that is too long has left out.
+func (c *Told) untold(t *conversation.Turn) (said []string) {
+	for _, limit := range []string{"told-from", "told-until"} {
+		if at := api.Time(t.Number(limit)); at != 0 {
+			said = append(said, c.say("turn.result-"+limit, "time", at.Since().MS()))
+		}
+	}
+	return said
+}
+
 func (c *Told) caveat(t *conversation.Turn) (headline, explanation string) {
 	action, reason := c.stay(t)
 	return cmp.Or(c.textOf(t, "-result", c.args(t)), action), reason

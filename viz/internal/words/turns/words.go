@@ -60,6 +60,7 @@ func (c *Told) Words(t *conversation.Turn) Words {
 		w.Explanation = c.pause(t)
 	case t.Kind == conversation.Result:
 		w.Headline, w.Explanation = c.result(t)
+		w.Explanation = sentences(append(c.untold(t), w.Explanation)...)
 	case t.Kind == conversation.Message:
 		c.message(t, &w, args)
 	case t.Kind == conversation.Action && t.Event.Kind == event.None &&
