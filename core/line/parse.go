@@ -90,7 +90,8 @@ func (v *Verb) match(a Arg, given []bool) (int, error) {
 	}
 	unknown := &Error{Key: ErrUnknownArg, Col: a.Col, Got: clip(a.Key), Want: v.Usage(),
 		Hint: v.hint(a.Key)}
-	if slices.ContainsFunc(v.Args, func(s Spec) bool { return s.Kind == IsFlag && s.Name == a.Key }) {
+	isItsFlag := func(s Spec) bool { return s.Kind == IsFlag && s.Name == a.Key }
+	if slices.ContainsFunc(v.Args, isItsFlag) {
 		unknown.Got, unknown.Hint = clip(a.Key+"="+a.Text()), a.Key // its value is the mistake
 	}
 	return 0, unknown

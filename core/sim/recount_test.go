@@ -34,8 +34,8 @@ type recount struct {
 	logs, before map[clientPartition]*decodedLog
 	// written are the records that were reported as written, until they are lost or expired.
 	written map[recordID]place
-	// sources has the cluster that each record was in before a failover. missed are those that count
-	// as lost because that cluster has no leader.
+	// sources has the cluster that each record was in before a failover. missed are those that
+	// count as lost because that cluster has no leader.
 	sources map[recordID]int
 	missed  map[recordID]place
 	// expired are the records that retention removed.

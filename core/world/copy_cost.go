@@ -40,7 +40,8 @@ func (w *World) CopyCost(earlier *World) int64 {
 		}
 	}
 	for i, m := range w.Makers {
-		for n := 0; (i >= len(earlier.Makers) || m != earlier.Makers[i]) && n < len(m.Clients); n++ {
+		hasChanged := i >= len(earlier.Makers) || m != earlier.Makers[i]
+		for n := 0; hasChanged && n < len(m.Clients); n++ {
 			cost += producerCost(&m.Clients[n])
 		}
 	}

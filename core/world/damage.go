@@ -96,19 +96,11 @@ func (w *World) blocked(cluster int, tp api.TP) (d Damage, ok bool) {
 
 // transactionCause names the producer of a partition's open transaction, and what will end it.
 func (w *World) transactionCause(cluster int, open *log.Producer) audit.Cause {
-	for _, b := range w.Clusters[cluster].Brokers {
-		if !b.Up || b.Txn == nil {
-			continue
-		}
-		for _, shard := range b.Txn.Shards {
-			for _, t := range shard.Txns {
-				if t.ProducerID == open.ID && (t.State == txn.Ongoing ||
-					t.State == txn.PrepareAbort || t.State == txn.PrepareCommit) {
-					return audit.Cause{Reason: audit.OpenTransaction,
-						Client: w.producerWith(t.ID, open),
-						Config: "transaction.timeout.ms", Value: itoa(int64(t.TimeoutMS))}
-				}
-			}
+	for _, t := range w.transactions(cluster) {
+		if t.ProducerID == open.ID && (t.State == txn.Ongoing ||
+			t.State == txn.PrepareAbort || t.State == txn.PrepareCommit) {
+			return audit.Cause{Reason: audit.OpenTransaction, Client: w.producerWith(t.ID, open),
+				Config: "transaction.timeout.ms", Value: itoa(int64(t.TimeoutMS))}
 		}
 	}
 	return audit.Cause{Reason: audit.NoMarker}

@@ -239,16 +239,9 @@ func (w *World) unanswered(client api.NodeID, r *api.Request) bool {
 
 // openTransaction returns the coordinator's state of a producer's open transaction, or nil.
 func (w *World) openTransaction(p *Producer) *txn.Metadata {
-	for _, b := range w.Clusters[p.Cluster].Brokers {
-		if !b.Up || b.Txn == nil {
-			continue
-		}
-		for _, shard := range b.Txn.Shards {
-			for i, t := range shard.Txns {
-				if t.ID == p.Client.Config.TransactionalID && t.State == txn.Ongoing {
-					return &shard.Txns[i]
-				}
-			}
+	for _, t := range w.transactions(p.Cluster) {
+		if t.ID == p.Client.Config.TransactionalID && t.State == txn.Ongoing {
+			return t
 		}
 	}
 	return nil

@@ -38,6 +38,7 @@ func (w *World) SampleStalls(from, to api.Time) {
 				w.sampleBatch(p, b, Period{From: from, To: to})
 			}
 		}
+		w.sampleBlockedSend(p, Period{From: from, To: to}, seen)
 	}
 	for i := range w.Groups {
 		g := &w.Groups[i]
@@ -68,7 +69,7 @@ func (w *World) sampleBatch(p *Producer, b *producer.Batch, sampled Period) {
 		audit.Lingered(w.EditAudit(), flow, sampled.To)
 		return
 	}
-	obstacle := cmp.Or(w.writeObstacle(p, b.TP), w.staleLeader(p, b.TP))
+	obstacle := cmp.Or(w.writeObstacle(p, b.TP), w.staleLeader(p, b.TP), w.producerObstacle(p, b))
 	span := api.Span(sampled.To - sampled.From)
 	w.EditAudit().Waiting(flow, b.CreatedAt, sampled.To, span, obstacle)
 	sampled.From = max(sampled.From, b.CreatedAt)
@@ -303,7 +304,9 @@ func (w *World) readObstacle(g *consumer.Group, o consumer.Offset) (int64, Obsta
 	case consumer.NoLeader:
 		return offset, Obstacle{Reason: "cut"}
 	case consumer.OpenTransaction:
-		return offset, Obstacle{Reason: audit.OpenTransaction}
+		return offset, w.transactionObstacle(g.Cluster, r.Log)
+	case consumer.UnstableOffset:
+		return offset, w.unstableOffset(m)
 	}
 	return offset, Obstacle{Reason: audit.Reason(wait), Client: m.Name}
 }

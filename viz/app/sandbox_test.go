@@ -209,8 +209,11 @@ func TestPresetsDoWhatTheirCaptionsSay(t *testing.T) {
 func TestHastyFailoverDoesNotSolveTheChallenge(t *testing.T) {
 	s := operate(t, "variant challenge-failover; mirror a-to-b stop topics=(orders); 15s; "+
 		"restart app on=2; 10s")
-	assert.Positive(t, s.playhead.World().Counters().Lost)
+	outcome := s.playhead.World().Outcome()
+	assert.Positive(t, outcome.Stranded)
+	assert.Zero(t, outcome.Lost)
 	assert.False(t, s.goals()[0].Done)
+	assert.Regexp(t, "can no longer be completed.*stranded in A", s.goals()[0].Feedback)
 }
 
 func BenchmarkSandboxFrame(b *testing.B) {

@@ -245,6 +245,17 @@ func (r *reader) qualify(t *Turn, h *trace.Happening, w *world.World) {
 	switch t.Name {
 	case Retry, Fail, Renumber, BumpWanted, Timeout:
 		r.noteAttempt(t, h.Events, w)
+	case SendBlocks:
+		p := w.Producer(w.Name(e.Node))
+		awaitsMetadata := e.Why == why.WaitMetadata && p != nil && len(p.Client.Calls) > 0
+		if awaitsMetadata && p.HasDroppedMetadata(p.Client.Calls[0].TP.Topic) {
+			t.Case = droppedMetadata
+		}
+	case Refuse:
+		p := w.Producer(w.Name(e.Peer))
+		if e.Why == why.TxnNotVerified && p != nil && w.AwaitsMarkers(p) {
+			t.Case = awaitsMarkers
+		}
 	case Up, Down:
 		t.partOf = r.command // one of many that a command starts or stops
 	case Clean, Map:

@@ -247,3 +247,9 @@ const (
 	LeaderIsDown Case = "down"
 	OfDuplicate  Case = "duplicate"
 )
+
+// The cases of a send that waits.
+const (
+	droppedMetadata Case = "dropped-metadata" // its producer has had it, until a rebootstrap
+	awaitsMarkers   Case = "awaits-markers"   // the previous transaction is not complete
+)

@@ -111,7 +111,7 @@ func (t *Table) StoppedBehind(entries []world.Damage) string {
 }
 
 // StrandedBehind is the same for the partitions in which a mirror has left stranded records.
-func (t *Table) StrandedBehind(m *world.Mirroring) string {
+func StrandedBehind(t *Table, m *world.Mirroring) string {
 	var copies []Place
 	for _, p := range m.Partitions {
 		if p.StrandedInSource > 0 {

@@ -29,6 +29,8 @@ type Error struct {
 	Ousting Ousting
 	// Rows are those of the failed sends.
 	Rows []*Row
+	// AfterRebootstrap says that the producer had dropped the metadata that the send waited for.
+	AfterRebootstrap bool
 	// Command is the verb of an operator's command that was rejected, or empty.
 	Command string
 }
@@ -135,6 +137,9 @@ func (l *Ledger) explainSend(w *world.World, failed *Error) {
 	if e.Why == why.FailDeadline {
 		failed.LastAttempt = l.retried[batchOf(e)]
 	}
+	if e.Why == why.MaxBlockMetadata {
+		failed.AfterRebootstrap = w.Producer(w.Name(e.Node)).HasDroppedMetadata(e.Topic)
+	}
 	if e.Why == why.FailRetries {
 		failed.Retries = int64(w.Producer(w.Name(e.Node)).Client.Config.Retries)
 	}
@@ -155,7 +160,7 @@ func (e Error) isLike(other Error) bool {
 		detailOf(a) == detailOf(b)
 	isSameCause := a.Why == b.Why && e.Cause.Why == other.Cause.Why && e.Ousting == other.Ousting
 	isSameEnd := a.Code == b.Code && e.LastAttempt == other.LastAttempt &&
-		e.Retries == other.Retries
+		e.Retries == other.Retries && e.AfterRebootstrap == other.AfterRebootstrap
 	return isSameCall && isSameCause && isSameEnd
 }
 

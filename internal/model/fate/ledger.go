@@ -29,6 +29,7 @@ type Ledger struct {
 	latest         map[sender]*Row
 	oustings       map[api.NodeID]Ousting
 	staged         map[transactor][]stagedOffset
+	due            []dueLog
 	// abortedBy has the reason for each producer ID's latest abort, and abortOf each marker's.
 	abortedBy map[transactor]why.Why
 	abortOf   map[*Row]why.Why
@@ -111,6 +112,7 @@ func (l *Ledger) Note(h *trace.Happening, w *world.World) {
 		l.table.noteShortcut(w, e)
 		l.noteEvent(w, h.Step, e)
 	}
+	l.noteReprieves(w)
 }
 
 func (l *Ledger) noteEvent(w *world.World, step int, e *event.Event) {
@@ -130,6 +132,8 @@ func (l *Ledger) noteEvent(w *world.World, step int, e *event.Event) {
 		delete(l.oustings, e.Node)
 	case e.Kind == event.ConfigWarning && !slices.Contains(l.table.Warnings, *e):
 		l.table.Warnings = append(l.table.Warnings, *e)
+	case e.Kind == event.ConfigSet, e.Kind == event.ConfigDeleted:
+		l.noteConfigChange(w, e)
 	case e.Kind == event.MirrorState:
 		l.noteMirrorState(w, e)
 	case e.Kind == event.TxnState:

@@ -179,7 +179,7 @@ func (p *printer) printNotes() {
 	p.printDamage(p.World.Damage())
 	for _, m := range p.World.Mirroring() {
 		if m.StoppedEarly {
-			p.line("! stopped early:", words(m.Name, p.StrandedBehind(&m)))
+			p.line("! stopped early:", words(m.Name, fate.StrandedBehind(p.Table, &m)))
 		}
 	}
 	if p.TimedOut > 0 {

@@ -30,12 +30,16 @@ const (
 	Rebootstrap     Shortcut = "rebootstrap"
 	MirrorPrototype Shortcut = "mirror-prototype"
 	Coordinated     Shortcut = "coordinated"
+	patientPoll     Shortcut = "patient-poll"
 	noAutoCreation  Shortcut = "no-auto-creation"
 )
 
 // realJoin is how much later than a simulated consumer a real one was measured to get its
 // partitions.
 const realJoin = 3 * api.Second
+
+// apiTimeout is the default of a real consumer's default.api.timeout.ms.
+const apiTimeout = api.Minute
 
 func (t *Table) take(s Shortcut) {
 	if !slices.Contains(t.Shortcuts, s) {
@@ -100,6 +104,8 @@ func (t *Table) closeShortcuts(end *world.World) {
 		switch reason := wait.Obstacle.Reason; {
 		case reason == "unclean-due":
 			t.take(WholeInterval)
+		case reason == "unstable-offset" && api.Span(wait.To-wait.From) >= apiTimeout:
+			t.take(patientPoll)
 		case reason == "no-coordinator" && hasOneCoordinator(c):
 			t.take(OneCoordinator)
 		case reason == "no-broker" && !wait.Reads && len(c.Brokers) >= brokersOfSlowRebootstrap:

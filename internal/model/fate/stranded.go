@@ -28,7 +28,8 @@ func (t *Table) markUncopied(source *replica, target int) {
 		row := own.row
 		isPromised := row.Answer.Told == OK || row.Answer.Told == Unacknowledged
 		isKept := own.IsThere() && own.State != Aborted
-		isCounted := slices.Contains(row.Harms, lostHarm) || slices.Contains(row.Harms, StrandedHarm)
+		isCounted := slices.Contains(row.Harms, lostHarm) ||
+			slices.Contains(row.Harms, StrandedHarm)
 		if isPromised && isKept && !isCounted && !t.hasReached(target, row) {
 			row.Harms = append(row.Harms, StrandedHarm)
 		}

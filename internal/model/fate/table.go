@@ -44,6 +44,7 @@ type Table struct {
 	routes         []route
 	idle           map[memberAt]Idle
 	abortedCommits []abortedCommit
+	reprieves      []Reprieve
 	// stoppedBehind has the obstacle of each copy when its mirror was last stopped.
 	stoppedBehind map[Place]string
 }

@@ -195,6 +195,9 @@ func (w Words) delayCause(d delay) string {
 	return strings.Join(sentences, " ")
 }
 
+// hasNoLimit reports whether a wait's obstacle names no time after which it ends.
+func hasNoLimit(wait world.Wait) bool { return !strings.HasSuffix(wait.Obstacle.Config, ".ms") }
+
 // Delays lists the longest times for which a client has made no progress, in the order of their
 // beginnings. Each has a sentence and its causes.
 func Delays(w Words) iter.Seq2[string, string] {
@@ -215,7 +218,11 @@ func Delays(w Words) iter.Seq2[string, string] {
 			if d.hasOthers {
 				text += " " + w.say("cost.other-waits")
 			}
-			if !yield(text, w.delayCause(d)) {
+			cause := w.delayCause(d)
+			if !d.parts[0].Reads && slices.ContainsFunc(d.parts, hasNoLimit) {
+				cause += " " + w.say("cost.write-limit")
+			}
+			if !yield(text, cause) {
 				return
 			}
 		}

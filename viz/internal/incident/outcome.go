@@ -272,7 +272,11 @@ func (w Words) obstacle(o world.Obstacle) string {
 }
 
 func (w Words) obstacleName(o world.Obstacle) string {
-	return w.say("obstacle."+string(o.Reason),
+	key := "obstacle." + string(o.Reason)
+	if timed := "obstacle-until." + string(o.Reason); o.Config != "" && w.Texts.Has(timed) {
+		key = timed
+	}
+	return w.say(key,
 		"broker", int64(o.Broker.Local()), "client", o.Client, "n", o.Value,
 		"exception", o.Exception,
 		"setting", o.Config+"="+strconv.FormatInt(o.Value, 10))

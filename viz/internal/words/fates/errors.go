@@ -104,6 +104,8 @@ func (w Words) causeOf(failed fate.Error) string {
 		return strings.TrimSpace(w.rejection(failed) + " " + retries)
 	case failed.Cause.Why != why.None:
 		return w.rejection(failed)
+	case failed.AfterRebootstrap:
+		return w.why(e) + " " + w.say("fate.error-rebootstrap")
 	case e.Why != why.None:
 		return w.why(e)
 	}

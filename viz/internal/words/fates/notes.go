@@ -55,7 +55,7 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 		notes = append(notes, fateview.Note{Text: cost, Detail: cause, Tone: fateview.Warn})
 	}
 	notes = slices.Concat(notes, w.earlyStops(), w.uncommitted(sections), w.failures(),
-		w.failedUploads(), w.recognisedRetries(sections), w.stableStarts())
+		w.failedUploads(), w.recognisedRetries(sections), w.stableStarts(), w.reprieves())
 	for wait, cause := range incident.Delays(w.incident()) {
 		notes = append(notes, fateview.Note{Text: wait, Detail: cause})
 	}
@@ -95,7 +95,8 @@ func (w Words) copyObstacle(reason string) string {
 func (w Words) earlyStops() (notes []fateview.Note) {
 	for _, m := range w.World.Mirroring() {
 		if m.StoppedEarly {
-			cause := w.incident().EarlyStop(&m) + " " + w.copyObstacle(w.StrandedBehind(&m))
+			cause := w.incident().EarlyStop(&m) + " " +
+				w.copyObstacle(fate.StrandedBehind(w.Table, &m))
 			text := w.say("fate.stopped-early", "name", m.Name, "target", cluster.Letter(m.Target))
 			notes = append(notes,
 				fateview.Note{Tone: fateview.Warn, Text: text, Detail: strings.TrimSpace(cause)})
@@ -240,6 +241,17 @@ func (w Words) recognisedRetries(sections []fate.Section) []fateview.Note {
 	}
 	return []fateview.Note{{Detail: w.say("fate.recognised-rule"),
 		Text: w.say("fate.recognised", "records", w.named(rows), "n", min(len(rows), 2))}}
+}
+
+// reprieves names the records that a change of config has saved from the next retention check.
+func (w Words) reprieves() (notes []fateview.Note) {
+	for _, r := range fate.Reprieves(w.Table) {
+		notes = append(notes, fateview.Note{
+			Text: w.say("fate.reprieve", "records", w.named(r.Rows), "n", min(len(r.Rows), 2),
+				"part", w.place(r.Place), "clock", incident.Clock(r.At)),
+			Detail: w.say("fate.reprieve-rule", "time", r.CheckEvery.MS())})
+	}
+	return notes
 }
 
 func (w Words) stableStarts() (notes []fateview.Note) {

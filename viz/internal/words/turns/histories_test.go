@@ -40,6 +40,11 @@ const (
 var longKey = strings.Repeat("k", 70)
 
 var sentences = []struct{ rule, commands, follow, says, never string }{
+	{rule: "a rejection names the unfinished commit", commands: halfCommitted, follow: "a",
+		says: "previous transaction is unfinished"},
+	{rule: "a blocked send names the rebootstrap", says: "has dropped its metadata",
+		commands: oneBroker + "produce p t records=(a=1); stop b1; send p t records=(b=1); " +
+			"wait 100s; send p t records=(c=1); wait 5s"},
 	{rule: "an ISR below its minimum stops writes",
 		commands: threeBrokers + "min.insync.replicas=3; producer p; kill b3; " +
 			"send p t records=(a=1); wait 20s",

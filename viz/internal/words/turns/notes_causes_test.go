@@ -66,6 +66,8 @@ var causes = []struct {
 	{`unfinished transaction was committing`, commanded("txn x offsets")},
 	{`writes aborted records as ordinary`, commanded("mirrormaker")},
 	{`broker \d went silent|no broker left|no replica left|no leader`, brokerFault},
+	{`previous transaction was unfinished|coordinator of this producer`, brokerFault},
+	{`had no metadata for|dropped its (earlier )?metadata`, happened(event.ClientBlocked)},
 	{`had been empty`, happened(event.RebalanceStarted)},
 	{`had been given the partition`, commanded("protocol=classic")},
 	{`The cause was the same`, func(v *evidence) bool { return len(v.table.Errors) > 1 }},

@@ -35,6 +35,10 @@ const (
 	lostResponse = "drop-response p; send p t records=(k=1); wait 1s; "
 	outbox       = "cluster; topic t; producer p keep=outbox request.timeout.ms=2000 " +
 		"delivery.timeout.ms=2500; produce p t count=1; drop-response p; send p t records=(a=1); "
+	halfCommitted = "cluster brokers=2 transaction.state.log.replication.factor=1 " +
+		"transaction.state.log.min.isr=1; topic t assignment=(b1, b2); " +
+		"producer p transactional.id=x; txn p init; txn p begin; produce p t partition=1; " +
+		"stop b2; txn p commit; txn p begin; send p t partition=0 records=(a=1); wait 30s"
 	slowBatch = oneBroker + "produce p t count=3; consumer c t" + fromStart +
 		" max.poll.interval.ms=5000 processing=3s group.protocol="
 )
@@ -316,6 +320,40 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: twoMirror + "wait 5s; network cut 1 2; produce p t records=(a=1); kill b1; " +
 			"mirror m stop topics=(t); wait 15s; start b1; wait 15s",
 		says: "is stranded in cluster A|the link between the clusters was cut", never: "lost"},
+	{rule: "a purge between two retention checks deletes nothing",
+		commands: oneBroker + "produce p t records=(a=1, b=2); wait 1min; " +
+			"alter t retention.ms=1000; wait 1min; alter t delete=(retention.ms); wait 10min",
+		says: "a=1 and 1 more|already due for deletion|2:00|" +
+			"log.retention.check.interval.ms, here 5 min"},
+	{rule: "another config saves no record",
+		commands: oneBroker + "produce p t records=(a=1); wait 1min; alter t retention.ms=1000; " +
+			"wait 1min; alter t max.message.bytes=5000; wait 10min",
+		says: "deleted", never: "already due"},
+	{rule: "a producer that has written says why it has no metadata",
+		commands: oneBroker + "produce p t records=(a=1); stop b1; send p t records=(b=1); " +
+			"wait 100s; send p t records=(c=1); wait 80s",
+		says: "within max.block.ms|had dropped its earlier metadata|no broker left|" +
+			"metadata.recovery.strategy=rebootstrap|max.block.ms=60000|delivery.timeout.ms"},
+	{rule: "a new one has had none to drop",
+		commands: "cluster; topic t; stop b1; producer p; send p t records=(a=1); wait 30s",
+		says:     "had no metadata|max.block.ms=60000", never: "rebootstrap"},
+	{rule: "a send waits for the markers of the previous transaction",
+		commands: halfCommitted,
+		says:     "previous transaction was unfinished|delivery.timeout.ms"},
+	{rule: "or for a coordinator",
+		commands: "cluster brokers=2 transaction.state.log.replication.factor=1 " +
+			"transaction.state.log.min.isr=1; topic t assignment=(b2); " +
+			"producer p transactional.id=x; txn p init; txn p begin; stop b1; send p t; wait 20s",
+		says: "no running broker was the coordinator"},
+	{rule: "or for a long backoff",
+		commands: "cluster; topic t; producer p retry.backoff.ms=20000 " +
+			"retry.backoff.max.ms=20000 request.timeout.ms=1000; produce p t; drop-response p; " +
+			"send p t; wait 30s",
+		says: "retry.backoff.max.ms=20000"},
+	{rule: "the timeout of an open transaction ends its reader's wait",
+		commands: inTransaction + "consumer c t isolation.level=read_committed" + fromStart +
+			"; wait 20s",
+		says: "aborts it after transaction.timeout.ms=60000"},
 	{rule: "Kafka would create a deleted topic that is still in use",
 		commands: oneBroker + "produce p t records=(a=1); delete-topic t; wait 5s",
 		says:     "auto.create.topics.enable=true"},
