@@ -39,7 +39,9 @@ const (
 		`виж|вид|оф+сет|\pL*коммит|обраб`
 	mirrorWords = `mirror|mm2|target|source|fail ?over|cop(y|ie)|clusters|data ?cent|dc\b|dr\b|` +
 		`replicat(es|ing|or)|(other|second|backup|standby|remote|new) cluster|checkpoint|зеркал|` +
-		`при[её]мник|источник|переключ|копи[яиюр]|кластерами|цод|реплицир|резервн|друг\pL+ кластер`
+		`при[её]мник|источник|переключ|копи[яиюр]|кластерами|цод|реплицир|резервн|друг\pL+ кластер|` +
+		`region|sites?\b|translat|migrat|регион|площадк|трансл|миграц|` +
+		`(cluster|кластер\pL*) [a-c1-3аб]` + endOfWord
 	stopWords = negation + `|stop|fail|halt|hang|block|stuck|stall|time[sd]? ?out|перест|встал|` +
 		`останов|останавл|прекрат|завис|таймаут`
 
@@ -125,18 +127,23 @@ func setupFacts() []fact {
 			causes: []string{"key-overwritten", "missed-commit", "missed-abort", "missed-marker",
 				"missed-tombstone", "key-missing"}},
 		{key: "no-transactions",
-			stated: []*regexp.Regexp{beginning(`(without|no|(not|n['’]t) us(e|ing)) transactions|` +
-				`(non-?|not )transactional|без транзакций|не использу\pL+ транзакци|` +
-				`транзакци\pL+ (нет|не использу)`)},
+			stated: []*regexp.Regexp{beginning(`(without|us(e|ing) no|\w*(not|n['’]t) us(e|ing)) ` +
+				`transactions|no transactions(,|\.?$| are used)|(non-?|not )transactional|` +
+				`без транзакций|не использу\pL+ транзакци|транзакци\pL+ (нет|не использу)`)},
+			// An open transaction is easily missed, and a comparison names both cases.
+			veto:     beginning(`with (them|transactions)|с транзакци|с ними|открыт`),
 			symptoms: []string{"transaction"},
 			causes: []string{"open-transaction", "hanging-transaction", "aborted-run", "fenced",
 				"missed-marker", "missed-commit", "missed-abort", "transaction-log", "isolation"}},
 		{key: "idempotent",
 			stated: []*regexp.Regexp{beginning(`idempoten\w+ (is )?(enabled|on\b|turned on)|` +
-				`(enabled|with|an|our|my) idempoten|идемпотентность (\pL+ ){0,2}включена|` +
-				`включ\pL+ идемпотентность|идемпотентн\pL+ продюсер`)},
-			veto: beginning(`(not|never|n['’]t) (\w+ )?(enabled|an|idempoten)|disabled|` +
-				`off\b|false|не включ|(вы|от)ключ`),
+				`(enabled|with) idempoten[ct][ey]|(an|our|my) idempotent producer|` +
+				`идемпотентность (\pL+ ){0,2}включена|включ(ил\pL*|ена) идемпотентность|` +
+				`идемпотентн\pL+ продюсер`)},
+			// A reader who lacks it, or asks about it, needs just these causes.
+			veto: beginning(`(not|never|\w*n['’]t|cannot) (\w+ )?(enabled|an\b|idempoten)|` +
+				`disabled|off\b|false|without|need|should|would|if\b|не включ|(вы|от)ключ|` +
+				`нуж[не]|(без|ли|если)` + endOfWord),
 			causes: []string{"retry-duplicates", "retry-overtaken", "one-in-flight"}},
 	}
 }

@@ -30,3 +30,16 @@ func TestFactsNameWhatExistsAndLeaveEverySymptomACause(t *testing.T) {
 		}
 	}
 }
+
+func TestWordsThatOnlyResembleAFactStateNone(t *testing.T) {
+	for _, row := range []struct{ sentence, fact string }{
+		{"No transactions can be committed since a broker went down", "no-transactions"},
+		{"We are stuck although there are no transactions in progress", "no-transactions"},
+		{"It is fast without transactions and hangs with them", "no-transactions"},
+		{"Do I need an idempotent producer to stop duplicates?", "idempotent"},
+		{"Нужно ли включить идемпотентность, чтобы не было дубликатов?", "idempotent"},
+		{"We produce to cluster A, but the topic never appears in cluster B", "client"},
+	} {
+		assert.NotContains(t, FactsIn([]string{row.sentence}), row.fact, row.sentence)
+	}
+}
