@@ -72,7 +72,7 @@ func (r *round) mix(k *key.Key) {
 }
 
 func (u *upkeep) mix(k *key.Key) {
-	k.Bool(u.lacksCopy)
+	k.Int(key.Flag(u.lacksCopy) | key.Flag(u.hasTried)<<1)
 	for _, names := range [][]string{u.missing, u.unseen} {
 		k.Int(int64(len(names)))
 		for _, name := range names {

@@ -78,6 +78,12 @@ func (p *properties) config(source, target string) Config {
 	seconds := func(key string, otherwise int64) api.Span {
 		return p.span(key, connector(key, itoa(otherwise)), api.Second)
 	}
+	// A negative interval turns the round off (Scheduler.scheduleRepeating).
+	const syncInterval = "sync.topic.configs.interval.seconds"
+	var syncConfigsEvery api.Span
+	if p.number(syncInterval, connector(syncInterval, "600")) >= 0 {
+		syncConfigsEvery = seconds(syncInterval, 600)
+	}
 	return Config{Source: source, Target: target,
 		Topics: p.filter(connector("topics", ".*"),
 			connector("topics.exclude", `mm2.*\.internal, .*\.replica, __.*`)),
@@ -94,8 +100,9 @@ func (p *properties) config(source, target string) Config {
 		Compression:        p.codec(target + ".producer.compression.type"),
 		MaxRequestSize: p.size("max.request.size", p.get(flow+"producer.override.max.request.size",
 			p.get(target+".producer.max.request.size", "1048576"))),
-		syncsConfigs:     connector("sync.topic.configs.enabled", "true") == "true",
-		syncConfigsEvery: seconds("sync.topic.configs.interval.seconds", 600),
+		syncsConfigs: connector("sync.topic.configs.enabled", "true") == "true" &&
+			syncConfigsEvery > 0,
+		syncConfigsEvery: syncConfigsEvery,
 		identity:         p.isIdentity(connector(keyPolicy, defaultPolicy)),
 		SyncGroups:       connector("sync.group.offsets.enabled", "false") == "true",
 		SyncGroupsEvery:  seconds("sync.group.offsets.interval.seconds", 60)}

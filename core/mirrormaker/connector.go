@@ -14,6 +14,8 @@ type upkeep struct {
 	// source's topics that have no copy at all.
 	lacksCopy bool
 	missing   []string
+	// hasTried is set if a look has asked for what is lacking. Another would fare no better.
+	hasTried bool
 	// stale are the source's topics whose copies have other configs, with the changes for those.
 	stale []Topic
 	// configs is the round that makes these changes, and syncsAt when its last turn began.
@@ -33,10 +35,11 @@ func (w *Worker) StirTopics(now api.Time, at *Topics) {
 	}
 }
 
-// StirCopies says which topics both clusters have now, and with which configs.
+// StirCopies says which topics both clusters have now, and with which configs. It also says that a
+// change which the target has refused is worth asking for again.
 func (w *Worker) StirCopies(now api.Time, source, target *Topics) {
 	u := &w.upkeep
-	u.lacksCopy, u.missing, u.stale = false, nil, nil
+	u.lacksCopy, u.hasTried, u.missing, u.stale = false, false, nil, nil
 	_, topics := w.toCopy(source)
 	for _, t := range topics {
 		i := slices.IndexFunc(target.Topics, named(w.Config.Remote(t.Name)))
@@ -97,17 +100,19 @@ func (w *Worker) HasStaleConfigs(topic string) bool {
 	return slices.ContainsFunc(w.upkeep.stale, named(topic))
 }
 
+func (u *upkeep) wantsLook() bool { return u.lacksCopy && !u.hasTried }
+
 // connectorWake is when the connector has something to do.
 func (w *Worker) connectorWake() api.Time {
 	looks := w.looks
-	looks.idle = looks.idle && !w.upkeep.lacksCopy
+	looks.idle = looks.idle && !w.upkeep.wantsLook()
 	return min(looks.wake(), w.upkeep.configs.wake())
 }
 
 // connectorDue does what is due in the connector.
 func (w *Worker) connectorDue(now api.Time) {
 	u := &w.upkeep
-	if u.lacksCopy && w.looks.at <= now {
+	if u.wantsLook() && w.looks.at <= now {
 		w.looks.idle = false
 	}
 	if w.looks.begin(now) {
@@ -128,6 +133,7 @@ func (w *Worker) assignTopics(now api.Time, at *Topics) {
 	was := w.known
 	w.known = found
 	w.upkeep.unseen, w.upkeep.seenAt = w.upkeep.missing, w.looks.at
+	w.upkeep.hasTried = true
 	if !w.hasLooked {
 		w.hasLooked = true
 		w.syncConfigs(now)
@@ -160,12 +166,14 @@ func (w *Worker) syncConfigs(now api.Time) {
 	if !w.Config.syncsConfigs {
 		return
 	}
-	u.configs = round{at: now.Add(w.Config.syncConfigsEvery), idle: u.stale == nil}
+	u.configs = round{at: now.Add(w.Config.syncConfigsEvery), idle: true}
 	for _, t := range u.stale {
 		isSeen := u.syncsAt > u.seenAt || !slices.Contains(u.unseen, t.Name)
 		if isSeen && slices.Contains(w.known, Partition{Topic: t.Name}) {
 			t.Name = w.Config.Remote(t.Name)
 			w.tell(Target, &AlterTopic{t})
+		} else {
+			u.configs.idle = false
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/group"
+	"highwater/core/key"
 	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/mirrormaker"
@@ -115,7 +116,7 @@ func (s *step) stirMakers(cluster int) {
 func (s *step) stirConnector(i int) {
 	m := s.w.Makers[i]
 	source, target := m.Ends[mirrormaker.Source], m.Ends[mirrormaker.Target]
-	partitions, revision := s.partitions(source), s.topicRevision(source)+s.topicRevision(target)
+	partitions, revision := s.partitions(source), s.connectorRevision(source, target)
 	if partitions == m.Partitions && revision == m.TopicRevision {
 		return
 	}
@@ -127,6 +128,18 @@ func (s *step) stirConnector(i int) {
 	m.Worker.StirCopies(s.w.Now, topics, listTopics(&s.w.Clusters[target]))
 	m.Partitions, m.TopicRevision = partitions, revision
 	s.alarm(m.ID)
+}
+
+// connectorRevision changes with the topics of two clusters, and with what can make the target take
+// a change that it has refused: its quorum, and a restart of a broker.
+func (s *step) connectorRevision(source, target int) int {
+	const states = 32 // more than a cluster has brokers, with and without a quorum
+	state := 0
+	for _, r := range s.w.Clusters[target].Image().Brokers {
+		state += int(key.Flag(r.Active()))
+	}
+	state = state<<1 | int(key.Flag(s.noQuorum(target)))
+	return (s.topicRevision(source)+s.topicRevision(target))*states + state
 }
 
 // topicRevision changes with each topic, partition or config that a cluster gains or loses.
@@ -206,7 +219,9 @@ func (s *step) ready(m *world.MirrorMaker, e *world.Errand) bool {
 			!slices.ContainsFunc(b.Records, func(r mirrormaker.Record) bool {
 				return s.w.Clusters[at].Image().TopicIndex(r.Topic) < 0
 			})
-	case *mirrormaker.CreateTopic, *mirrormaker.AlterTopic:
+	case *mirrormaker.CreateTopic:
+		return s.reachesRunning(m, at) && s.w.Clusters[at].Controller.CanPlace()
+	case *mirrormaker.AlterTopic:
 		return s.reachesRunning(m, at)
 	case *mirrormaker.InitTransactions:
 		if s.w.Clusters[at].Image().TopicIndex(metadata.TransactionState) < 0 { // it creates that
@@ -297,8 +312,10 @@ func (s *step) carry(m *world.MirrorMaker, e *world.Errand) {
 		s.noteMakerTopic(m, &b.Topic)
 		s.startCopyReaders()
 	case *mirrormaker.AlterTopic:
-		// It fails only if the topic has gone, and then there is nothing to change.
-		_ = s.alter(&world.Command{Topic: b.Name, Settings: b.Settings})
+		if !s.noQuorum(s.at) {
+			// It fails only if the topic has gone, and then there is nothing to change.
+			_ = s.alter(&world.Command{Topic: b.Name, Settings: b.Settings})
+		}
 	case *mirrormaker.ListGroups:
 		e.Answer = &mirrormaker.Groups{Groups: s.groups()}
 	case *mirrormaker.FetchOffsets:

@@ -3,6 +3,7 @@ package sim_test
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,6 +13,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/check"
+	"highwater/core/metadata"
 	"highwater/core/record"
 	"highwater/core/sim"
 	"highwater/core/world"
@@ -144,6 +146,34 @@ func TestMirrorMakerAfterADeletionOrATruncation(t *testing.T) {
 				"network heal 1 2; wait 5s",
 			"a@0 b@1 c@2 d@3; RUNNING"},
 	})
+}
+
+func TestMirrorMakerSyncsConfigsOnlyWhileItCan(t *testing.T) {
+	const altered = "alter orders cleanup.policy=compact; wait 21min; "
+	policy := func(w *world.World) string {
+		image := w.Clusters[1].Image()
+		isPolicy := func(s metadata.Setting) bool { return s.Key == "cleanup.policy" }
+		settings := image.Topics[image.TopicIndex("A.orders")].Settings
+		return fmt.Sprint("synced: ", slices.ContainsFunc(settings, isPolicy))
+	}
+	scenario.Check(t, twoTopics, policy, []scenario.Row{
+		{"a negative interval turns that off",
+			maker + "sync.topic.configs.interval.seconds=-1; wait 5s; " + altered, "synced: false"},
+		{"a target without a quorum takes no change",
+			runs + "quorum down on=2; " + altered, "synced: false"},
+		{"until it has one again",
+			runs + "quorum down on=2; " + altered + "quorum up on=2; wait 11min", "synced: true"},
+	})
+}
+
+func TestMirrorMakerRestsWhileItsTargetCannotTakeAChange(t *testing.T) {
+	const sites = "cluster brokers=1 remote.log.storage.system.enable=true; cluster brokers=1; " +
+		"topic orders; " + runs
+	for _, change := range []string{"alter orders remote.storage.enable=true",
+		"topic tiered remote.storage.enable=true", "alter orders retention.ms=-1; kill 2b1"} {
+		w := scenario.Play(t, sim.NewRun(), sites+change+"; wait 1h")
+		assert.Equal(t, api.Never, w.Maker("mm").Worker.Wake(), change)
+	}
 }
 
 func TestAFailedTaskLeavesNoOpenTransaction(t *testing.T) {

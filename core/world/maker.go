@@ -25,7 +25,8 @@ type MirrorMaker struct {
 	Ledgers [2]int64
 	// Partitions is how many the source had then.
 	Partitions int
-	// TopicRevision tells the topics and configs that both ends had then from any others.
+	// TopicRevision tells the topics and configs that both ends had then from any others, and so
+	// the target's quorum and number of active brokers.
 	TopicRevision int
 
 	kept key.Kept
