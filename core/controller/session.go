@@ -165,10 +165,19 @@ func (c *Controller) unfence(r metadata.Registration, e *effect.Effects) {
 	c.Image = c.Image.WithBroker(r)
 	tell(e, event.Unfenced, r.ID).Why = why.CaughtUpWithMetadata
 	c.eachPartition(func(tp api.TP, p *metadata.Partition) {
-		if p.Leader == 0 {
+		switch {
+		case awaitsFirstLeader(p) && slices.Contains(p.Replicas, r.ID):
+			c.change(tp, change{isr: []api.NodeID{r.ID}}, e)
+		case p.Leader == 0:
 			c.change(tp, change{isr: p.ISR}, e)
 		}
 	})
+}
+
+// awaitsFirstLeader reports whether a partition was created while no broker was active. Kafka
+// creates such an internal topic or copy only once one is, so the first to return may lead it.
+func awaitsFirstLeader(p *metadata.Partition) bool {
+	return p.Leader == 0 && p.LeaderEpoch == 0 && len(p.ISR) == 0
 }
 
 // shutDown moves the leaderships of a broker away, and tells whether it may go: it leads nothing,

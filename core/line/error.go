@@ -217,6 +217,8 @@ var sentences = [...]struct{ key, says string }{
 	{ErrQuoted, "a value with spaces goes in parentheses, not in quotes"},
 	{ErrNoRack, "no broker has the rack {got}"},
 	{ErrMaintenance, "a rolling restart or the removal of a broker is still in progress"},
+	{"all-fenced", "the controller refuses the topic with {got}: " +
+		"all brokers that could lead a partition are fenced or shutting down"},
 	{ErrNoQuorum, "the request times out: the controller quorum has no majority"},
 	{ErrFewBrokers, "too few brokers would remain for the replication factor of topic {got} " +
 		"(INVALID_REPLICATION_FACTOR)"},

@@ -141,6 +141,22 @@ func (s *step) makeTopic(c *world.Command) error {
 	return s.makeTopicAt(c, s.home().Image().Place(c.Topic))
 }
 
+// requireLeaders refuses a topic with a partition that no broker could lead
+// (ReplicationControlManager.createTopic).
+func (s *step) requireLeaders(c *world.Command, replicas []api.NodeID) error {
+	code := errcode.InvalidReplicationFactor
+	if len(c.Replicas) > 0 {
+		code = errcode.InvalidReplicaAssignment
+	}
+	isActive := func(id api.NodeID) bool { return s.home().Image().Broker(id).Active() }
+	for assigned := range slices.Chunk(replicas, int(c.Factor)) {
+		if !slices.ContainsFunc(assigned, isActive) {
+			return &line.Error{Key: "all-fenced", Got: code.String()}
+		}
+	}
+	return nil
+}
+
 // makeTopicAt creates a topic under a given number.
 func (s *step) makeTopicAt(c *world.Command, index int32) error {
 	cluster := s.home()
@@ -165,6 +181,9 @@ func (s *step) makeTopicAt(c *world.Command, index int32) error {
 	if err != nil {
 		s.refuseConfig(plain(event.ConfigRefused, 0), c.Settings[at], err)
 		return nil
+	}
+	if err := s.requireLeaders(c, replicas); err != nil {
+		return err
 	}
 	s.createTopic(index, metadata.Topic{Name: c.Topic,
 		Config: cfg.Frozen(), Settings: c.Settings}, c.Factor, replicas)
