@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	lessonfile "highwater/core/lesson"
+	"highwater/internal/testutil/released"
 )
 
 // captureDownloads keeps the last download in window.saved instead of writing it to disk.
@@ -90,6 +91,19 @@ func TestShareDialog(t *testing.T) {
 	p.fromMenu("#menu-share")
 	assert.Contains(t, p.sharedText("element"), "variant=article")
 	assert.Contains(t, p.sharedText("element"), "hole.article.svg", "an unlisted variant has one")
+}
+
+func TestAReplayInTheSandboxExportsItsImage(t *testing.T) {
+	p := newTab(t, setup{before: captureDownloads})
+	p.open("en/sandbox/")
+	p.say("link " + released.ReadBrowser(t, released.Dir63d0f311).Again)
+	p.fromMenu("#menu-share")
+	p.click("#share-dialog [data-id=image]")
+	p.do(`const choice = document.querySelector("#share-dialog select");
+		choice.value = "png:"; choice.dispatchEvent(new Event("change"))`)
+	still, err := png.DecodeConfig(bytes.NewReader(p.download("#share-dialog")))
+	require.NoError(t, err)
+	assert.Equal(t, 1520, still.Width)
 }
 
 func TestMakeAFigure(t *testing.T) {
