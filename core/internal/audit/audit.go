@@ -28,6 +28,7 @@ type Audit struct {
 	streams   []stream
 	unwritten []unwritten
 	written   []writtenRange
+	misses    []miss
 	groups    []groupReads
 	readers   []reader
 	resumes   []resume
@@ -68,7 +69,7 @@ func (a Audit) Clone() Audit {
 	a.processes, a.streams = slices.Clone(a.processes), slices.Clone(a.streams)
 	a.unwritten, a.written = slices.Clone(a.unwritten), slices.Clone(a.written)
 	a.routes, a.makerBatches = slices.Clone(a.routes), slices.Clone(a.makerBatches)
-	a.passes = slices.Clone(a.passes)
+	a.passes, a.misses = slices.Clone(a.passes), slices.Clone(a.misses)
 	a.groups = slices.Clone(a.groups)
 	for i := range a.groups {
 		g := &a.groups[i]
@@ -87,4 +88,15 @@ func (a Audit) Clone() Audit {
 		a.progress[i] = a.progress[i].clone()
 	}
 	return a
+}
+
+// ListedEntries counts what Clone copies, in entries of a few numbers each.
+func ListedEntries(a *Audit) int {
+	const perHistory = 4
+	n := len(a.streams) + len(a.unwritten) + len(a.written) + len(a.misses) + len(a.passes) +
+		len(a.resumes) + len(a.flows) + len(a.fetches) + len(a.progress)
+	for i := range a.histories {
+		n += perHistory + len(a.histories[i].commits) + len(a.histories[i].served)
+	}
+	return n
 }

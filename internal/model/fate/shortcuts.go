@@ -9,6 +9,7 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/why"
 	"highwater/core/world"
+	"highwater/internal/eventview"
 )
 
 // Shortcut is a simplification that docs/differences.md lists, and that a history has run into.
@@ -29,11 +30,16 @@ const (
 	Rebootstrap     Shortcut = "rebootstrap"
 	MirrorPrototype Shortcut = "mirror-prototype"
 	Coordinated     Shortcut = "coordinated"
+	patientPoll     Shortcut = "patient-poll"
+	noAutoCreation  Shortcut = "no-auto-creation"
 )
 
 // realJoin is how much later than a simulated consumer a real one was measured to get its
 // partitions.
 const realJoin = 3 * api.Second
+
+// apiTimeout is the default of a real consumer's default.api.timeout.ms.
+const apiTimeout = api.Minute
 
 func (t *Table) take(s Shortcut) {
 	if !slices.Contains(t.Shortcuts, s) {
@@ -89,12 +95,17 @@ func (t *Table) closeShortcuts(end *world.World) {
 	if t.spansRecreatedTopic(end) {
 		t.take(RecreatedInTxn)
 	}
+	if t.usesDeletedTopic(end) {
+		t.take(noAutoCreation)
+	}
 	const brokersOfSlowRebootstrap = 3
 	for _, wait := range end.Waits() {
 		c := &end.Clusters[clusterOfClient(end, wait)]
 		switch reason := wait.Obstacle.Reason; {
 		case reason == "unclean-due":
 			t.take(WholeInterval)
+		case reason == "unstable-offset" && api.Span(wait.To-wait.From) >= apiTimeout:
+			t.take(patientPoll)
 		case reason == "no-coordinator" && hasOneCoordinator(c):
 			t.take(OneCoordinator)
 		case reason == "no-broker" && !wait.Reads && len(c.Brokers) >= brokersOfSlowRebootstrap:
@@ -103,6 +114,26 @@ func (t *Table) closeShortcuts(end *world.World) {
 			}
 		}
 	}
+}
+
+// usesDeletedTopic reports whether a running client has used a topic that is gone, and that Kafka's
+// default would let it create again. A history that sets the config gets a warning instead.
+func (t *Table) usesDeletedTopic(end *world.World) bool {
+	isGone := func(cluster int, topic int32) bool {
+		image := end.Clusters[cluster].Image()
+		return topic >= 0 && image.TopicIndex(image.Topics[topic].Name) < 0
+	}
+	isSet := slices.ContainsFunc(t.Warnings, func(e event.Event) bool {
+		return eventview.ConfigWarning(&e).Setting == "auto.create.topics.enable"
+	})
+	isRead := slices.ContainsFunc(end.Members,
+		func(m world.Member) bool { return m.Running && isGone(m.Cluster, m.Topic) })
+	isWritten := slices.ContainsFunc(t.Rows, func(row *Row) bool {
+		p := end.Producer(end.Name(row.ID.Producer))
+		runs := p != nil && !p.Client.Closed && p.Cluster == row.Cluster
+		return runs && isGone(row.Cluster, row.Partition.Topic)
+	})
+	return !isSet && (isRead || isWritten)
 }
 
 // spansRecreatedTopic reports whether one transaction has written to a topic, and then to a new one

@@ -84,10 +84,14 @@ func (w Words) uncopied(m *world.Mirroring) (list []cost) {
 		return w.say(key, append(args, "source", cluster.Letter(m.Source),
 			"target", cluster.Letter(m.Target))...)
 	}
+	areStranded := !slices.ContainsFunc(m.Partitions,
+		func(p world.MirroredPartition) bool { return p.Lag > p.StrandedInSource })
 	for _, b := range backlogs {
 		key := "cost.uncopied"
 		if slices.Contains(afterCopying, string(b.Obstacle.Reason)) {
 			key = "cost.missing"
+		} else if areStranded {
+			key = "cost.stranded"
 		}
 		c := cost{text: say(key, "n", w.real(b.Records),
 			"parts", w.partitions(b.Partitions))}
@@ -191,6 +195,9 @@ func (w Words) delayCause(d delay) string {
 	return strings.Join(sentences, " ")
 }
 
+// hasNoLimit reports whether a wait's obstacle names no time after which it ends.
+func hasNoLimit(wait world.Wait) bool { return !strings.HasSuffix(wait.Obstacle.Config, ".ms") }
+
 // Delays lists the longest times for which a client has made no progress, in the order of their
 // beginnings. Each has a sentence and its causes.
 func Delays(w Words) iter.Seq2[string, string] {
@@ -211,7 +218,11 @@ func Delays(w Words) iter.Seq2[string, string] {
 			if d.hasOthers {
 				text += " " + w.say("cost.other-waits")
 			}
-			if !yield(text, w.delayCause(d)) {
+			cause := w.delayCause(d)
+			if !d.parts[0].Reads && slices.ContainsFunc(d.parts, hasNoLimit) {
+				cause += " " + w.say("cost.write-limit")
+			}
+			if !yield(text, cause) {
 				return
 			}
 		}
