@@ -121,7 +121,8 @@ func (f *Figure) drawMomentStills(s *app.Session, drawFrame func() *draw.Frame,
 	o Options) (stills []still, err error) {
 	for _, name := range f.themes() {
 		colours := "colours"
-		if t, _ := theme.Named(name); o.OwnPage && f.forcedTheme() == "" {
+		if o.OwnPage && f.forcedTheme() == "" {
+			t, _ := theme.Named(name)
 			colours += fmt.Sprintf(" ground=#%s text=#%s", vector.Hex(t.Paper), vector.Hex(t.Ink))
 		}
 		err := errors.Join(s.Do("theme "+cmp.Or(f.forcedTheme(), name)), s.Do(colours))
