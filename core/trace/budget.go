@@ -7,7 +7,7 @@ import (
 
 // snapshotBytesMax bounds the estimated memory of a timeline's stored worlds. Fewer of them change
 // no result, but a seek then repeats more steps.
-const snapshotBytesMax = 128 << 20
+const snapshotBytesMax = 64 << 20
 
 // chargeSnapshot counts the latest snapshot. Beyond the budget it spaces the snapshots out evenly,
 // until they take half of it.
@@ -44,7 +44,7 @@ func spaced(snaps []snap, gap int) (kept []snap) {
 
 // metadataBytesMax bounds the estimated memory of the clusters' metadata logs. No snapshot can be
 // dropped to free that: each record of such a log is an image, and holds the one before.
-const metadataBytesMax = 128 << 20
+const metadataBytesMax = 96 << 20
 
 // checkMetadata refuses to go on from a world whose metadata logs have reached their limit.
 func checkMetadata(w *world.World) error {
