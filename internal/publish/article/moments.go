@@ -42,7 +42,9 @@ func (d *Document) gatherMomentsOf(f *Figure) {
 		m.Terms = append(m.Terms, d.termsBeside(c, f)...)
 		before = c
 	}
-	f.Moments = list
+	if list != nil { // otherwise its page may have set them
+		f.Moments = list
+	}
 }
 
 // repeats reports whether the figure's cue before it stands right above, and shows the same.

@@ -127,3 +127,11 @@ func TestAPassageGivesEachMomentItsParagraphAndThoseThatFollow(t *testing.T) {
 		moment+"<p>Written.</p><p>At last.</p>"+end+
 		"</div><h2>Two</h2><p>No figure.</p>", html)
 }
+
+func TestABlockThatIsPlayedAloneKeepsTheMomentsOfItsPage(t *testing.T) {
+	d, err := Parse("post.md", []byte(blockOf("lesson: idempotence", "scene: number")))
+	require.NoError(t, err)
+	d.Figures[0].Moments = []Moment{{Stop: "once"}}
+	require.NoError(t, d.Check(allLessons(t)))
+	assert.Equal(t, []Moment{{Stop: "once"}}, d.Figures[0].Moments)
+}
