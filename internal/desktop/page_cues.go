@@ -6,15 +6,21 @@ import (
 	"highwater/internal/desktop/prose"
 	"highwater/internal/publish/article"
 	"highwater/viz/draw"
+	"highwater/viz/ui"
 )
 
-// The paragraph that is being read is the last one that has come up to its figure's reading line,
-// as in web/embed/reading.js. A frame finds it, and the next tick gives its cue to the figure.
+// Beside a scene, the cue that is being read is the last one whose text has come up to the middle
+// of the view, as in web/embed/reading.js. A frame finds it, and the next tick gives it to the
+// figure. Anywhere else a cue has a still, and leaves its figure alone.
 
 // cuedParagraph is one that has a cue, with its links and terms.
 type cuedParagraph struct {
 	cue   *article.Cue
 	links []*article.Link
+	// sharesMoment is a copy of the cue's SharesStill, which opening its figure may change.
+	sharesMoment bool
+	text         heldText
+	still        pageStill
 }
 
 // findCues returns those without a mistake in their figure's name, in the order of the text.
@@ -23,7 +29,7 @@ func findCues(blocks []article.Block) (list []cuedParagraph) {
 		if b.Cue == nil || b.Cue.Figure < 0 {
 			return
 		}
-		paragraph := cuedParagraph{cue: b.Cue}
+		paragraph := cuedParagraph{cue: b.Cue, sharesMoment: b.Cue.SharesStill}
 		for _, span := range b.Spans {
 			if span.Link != nil && span.Link.Address == "" && span.Link.Figure == b.Cue.Figure {
 				paragraph.links = append(paragraph.links, span.Link)
@@ -39,31 +45,61 @@ func (p *page) cueIndex(cue *article.Cue) int {
 	return slices.IndexFunc(p.cues, func(c cuedParagraph) bool { return c.cue == cue })
 }
 
-// readingLine is the middle of the view, or a line under a picture that is pinned above the text.
-func (p *page) readingLine(f *pageFigure) float32 {
-	if cover := f.cover(); cover > 0 {
-		return p.scroller.Box.Y + cover + underPicture
+// noteSharedCues must not run while a figure is being opened.
+func (p *page) noteSharedCues() {
+	hasChanged := func(c cuedParagraph) bool { return c.sharesMoment != c.cue.SharesStill }
+	if !slices.ContainsFunc(p.cues, hasChanged) {
+		return
 	}
-	return p.scroller.Box.Mid().Y
+	for i, c := range p.cues {
+		p.cues[i].sharesMoment, p.cues[i].text = c.cue.SharesStill, heldText{}
+	}
 }
 
-// noteReading takes the block that is about to be drawn.
-func (c pageColumn) noteReading(b *article.Block) {
-	p := c.page
-	if p.cueIndex(b.Cue) < 0 {
-		if f := c.scene; f != nil && f.reached != nil && c.y <= p.readingLine(f) {
-			f.isPassed = true
-		}
-		return
+// paragraphLinking is the index of the cue whose paragraph has a link into its figure, or -1.
+func (p *page) paragraphLinking(l *article.Link) int {
+	return slices.IndexFunc(p.cues,
+		func(c cuedParagraph) bool { return slices.Contains(c.links, l) })
+}
+
+// paragraphWithCue draws any paragraph. Its cue has a still, or a bar while it has its figure.
+func (c pageColumn) paragraphWithCue(b *article.Block) {
+	const barWidth, barApart, barInset = 3, 10, 4
+	p, ink := c.page, c.kit.T.Ink
+	if c.isFaint {
+		ink = c.kit.T.Mute
 	}
-	f := &p.figures[b.Cue.Figure]
-	if f.pin.place == crowdedOut {
-		return
+	i := p.cueIndex(b.Cue)
+	isBeside := i >= 0 && &p.figures[b.Cue.Figure] == c.scene
+	hasStill := i >= 0 && !isBeside && !p.cues[i].sharesMoment && !c.isTalking()
+	if hasStill {
+		c.skipTo(c.afterQuestion(&p.figures[b.Cue.Figure]))
 	}
-	if c.y <= p.readingLine(f) {
-		f.reached, f.isPassed = b.Cue, false
+	top := c.y
+	c.text(b.Spans, c.px, proseLeading, ink)
+	if hasStill {
+		c.drawStill(i)
+	} else if isBeside && c.moment != nil && !c.isFaint && c.scene.player != nil {
+		bar := draw.B(c.x-barApart, top, barWidth, c.y-top).Pad(0, barInset)
+		c.kit.Rect(bar, draw.Fill(prose.Cued.Edge).Round(barWidth/2.0))
 	}
-	p.leastEnd = max(p.leastEnd, c.y+c.px+p.scroller.Box.Bottom()-p.readingLine(f))
+}
+
+// afterQuestion is where a cue may begin: it gives the answer away, so it is a screen below.
+func (c pageColumn) afterQuestion(f *pageFigure) float32 {
+	if f.question.Empty() {
+		return c.y
+	}
+	return f.question.Bottom() - draw.TargetMin + c.view.H // without the row of its button
+}
+
+// skipTo leaves room up to some place, with a sign that the text goes on.
+func (c pageColumn) skipTo(y float32) {
+	const signSize, signApart = 11, 24
+	if y > c.y+2*signApart {
+		c.kit.Icon(ui.Down, draw.P(c.x+signSize/2.0, c.y+signApart), signSize, c.kit.T.Mute)
+	}
+	c.y = max(c.y, y)
 }
 
 // awaitsCue reports whether a figure in view has yet to hear of the paragraph that is being read.
@@ -96,7 +132,7 @@ func (p *page) followReading(f *pageFigure) {
 // leadTo follows a link into a figure. One that stands in a paragraph with a cue means that
 // paragraph's value of the control.
 func (p *page) leadTo(l *article.Link, f *pageFigure) {
-	i := slices.IndexFunc(p.cues, func(c cuedParagraph) bool { return slices.Contains(c.links, l) })
+	i := p.paragraphLinking(l)
 	if i < 0 || &p.figures[p.cues[i].cue.Figure] != f {
 		f.follow(l)
 		return
@@ -108,25 +144,14 @@ func (p *page) leadTo(l *article.Link, f *pageFigure) {
 	f.player.AskCue(&cue)
 }
 
-// linksBeingRead are those of the paragraph whose cue a figure has last been given.
-func (p *page) linksBeingRead(figure int) []*article.Link {
+// linksBeingRead are those of the paragraphs whose moment a figure has last been given.
+func (p *page) linksBeingRead(figure int) (links []*article.Link) {
 	if figure < 0 || p.figures[figure].player == nil {
 		return nil
 	}
-	if i := p.cueIndex(p.figures[figure].player.Cue()); i >= 0 {
-		return p.cues[i].links
+	first := p.cueIndex(p.figures[figure].player.Cue())
+	for i := first; i >= 0 && i < len(p.cues) && (i == first || p.cues[i].sharesMoment); i++ {
+		links = append(links, p.cues[i].links...)
 	}
-	return nil
-}
-
-// markCue draws a bar at the left of a paragraph that has its figure. It began at a top.
-func (c pageColumn) markCue(b *article.Block, top float32) {
-	const width, apart, inset = 3, 10, 4
-	if c.page.cueIndex(b.Cue) < 0 {
-		return
-	}
-	if player := c.page.figures[b.Cue.Figure].player; player != nil && player.Cue() == b.Cue {
-		bar := draw.B(c.x-apart, top, width, c.y-top).Pad(0, inset)
-		c.kit.Rect(bar, draw.Fill(prose.Cued.Edge).Round(width/2.0))
-	}
+	return links
 }

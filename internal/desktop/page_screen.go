@@ -53,6 +53,7 @@ func (a *App) drawPage(area draw.Box) {
 	if isAmple && area.H >= largeHeight {
 		px = proseSize
 	}
+	p.keepPlaceIn(spread)
 	offset := p.scroller.Offset
 	var tops []float32
 	a.register(area, "page/text", "", control{drag: p.selection.drag})
@@ -64,7 +65,6 @@ func (a *App) drawPage(area draw.Box) {
 			tops = append(tops, float32(int(top-area.Y+offset+0.5)))
 		}
 		text.ending()
-		c.y = max(c.y, p.leastEnd)
 	})
 	listed := p.section()
 	p.place.follow(tops, &p.scroller, offset)

@@ -44,6 +44,7 @@ type Table struct {
 	routes         []route
 	idle           map[memberAt]Idle
 	abortedCommits []abortedCommit
+	reprieves      []Reprieve
 	// stoppedBehind has the obstacle of each copy when its mirror was last stopped.
 	stoppedBehind map[Place]string
 }
@@ -58,7 +59,8 @@ type Row struct {
 	Step   int
 	At     api.Time
 	Answer Answer
-	// Harms are the kinds of damage that the audit has counted for it, and perhaps StaleHarm.
+	// Harms are the kinds of damage that the audit has counted for it, and perhaps StaleHarm and
+	// StrandedHarm.
 	Harms   []string
 	Journey Journey
 	// SkewMS is how far its timestamp lay after its call, or 0 if that was less than a second, or

@@ -25,31 +25,28 @@ type Moment struct {
 // gatherMoments lists those of each figure that has cues. Playing a figure completes its cues and
 // its terms, so this is done again afterwards.
 func (d *Document) gatherMoments() {
-	lists := map[*Figure][]Moment{}
 	for _, f := range d.Figures {
-		if len(f.Moments) < len(f.ownMoments) {
-			f.Moments = f.ownMoments
-		}
+		d.gatherMomentsOf(f)
 	}
+}
+
+func (d *Document) gatherMomentsOf(f *Figure) {
+	list := slices.Clone(f.ownMoments)
 	var before *cueLink
 	for _, c := range d.cues {
-		if c.Figure < 0 {
+		if c.Figure < 0 || d.Figures[c.Figure] != f {
 			continue
-		}
-		f := d.Figures[c.Figure]
-		if lists[f] == nil {
-			lists[f] = slices.Clone(f.ownMoments)
 		}
 		c.SharesStill = c.repeats(before)
 		if !c.SharesStill {
-			lists[f] = append(lists[f], Moment{Stop: c.Stop, Choice: c.Choice, From: c.From})
+			list = append(list, Moment{Stop: c.Stop, Choice: c.Choice, From: c.From})
 		}
-		c.Moment = len(lists[f]) - 1
-		m := &lists[f][c.Moment]
+		c.Moment = len(list) - 1
+		m := &list[c.Moment]
 		m.Terms = append(m.Terms, d.termsBeside(c, f)...)
 		before = c
 	}
-	for f, list := range lists {
+	if list != nil { // otherwise its page may have set them
 		f.Moments = list
 	}
 }
@@ -79,12 +76,12 @@ var errReadersAlone = errors.New("is steps, a machine or a task, which only its 
 
 func (f *Figure) isReadersAlone() bool { return f.IsStepped() || f.machine || f.task != nil }
 
-// repeats reports whether the cue of the paragraph right above shows the same.
+// repeats reports whether the figure's cue before it stands right above, and shows the same.
 func (c *cueLink) repeats(before *cueLink) bool {
 	if before == nil || c.paragraph.PreviousSibling() != before.paragraph {
 		return false
 	}
-	return c.Figure == before.Figure && c.Stop == before.Stop && c.Choice == before.Choice
+	return c.Stop == before.Stop && c.Choice == before.Choice
 }
 
 // termsBeside names the objects of a figure to which a cue's paragraph points.

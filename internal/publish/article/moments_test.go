@@ -147,3 +147,11 @@ func TestABlocksMomentsAreCheckedLikeCues(t *testing.T) {
 		}
 	}
 }
+
+func TestABlockThatIsPlayedAloneKeepsTheMomentsOfItsPage(t *testing.T) {
+	d, err := Parse("post.md", []byte(blockOf("lesson: idempotence", "scene: number")))
+	require.NoError(t, err)
+	d.Figures[0].Moments = []Moment{{Stop: "once"}}
+	require.NoError(t, d.Check(allLessons(t)))
+	assert.Equal(t, []Moment{{Stop: "once"}}, d.Figures[0].Moments)
+}
