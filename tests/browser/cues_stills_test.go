@@ -154,6 +154,15 @@ func TestATermPlaysItsStillInsteadOfScrollingToTheFigure(t *testing.T) {
 	assertValue(p, true, "f.getBoundingClientRect().bottom < 0")
 }
 
+func TestATermOfAnotherFigureLeadsThereAndPlaysNoStill(t *testing.T) {
+	p := openStill(t, phone(), "compaction-bug", "key-returns")
+	p.do(`window.other = document.querySelector("[scene=clean-delete]"); other.id = "other";
+		window.term = still.closest("p").querySelector("[data-object]");
+		term.dataset.figure = "other"; term.click()`)
+	assertValue(p, false, `!!part("still", "button").dataset.state`)
+	p.await("that figure", "other.getBoundingClientRect().bottom > 0")
+}
+
 func TestAStillFollowsThePagesThemeAndPrintsLight(t *testing.T) {
 	s := phone()
 	s.media = map[string]string{"prefers-color-scheme": "dark"}

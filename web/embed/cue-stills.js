@@ -141,13 +141,14 @@ function allStills() {
  * A term that stands above a still is explained by that, and not by a figure that may be far away.
  * Tells whether it does. No still has a control or a move.
  * @param {HTMLElement} term
+ * @param {Element} figure into which the term points
  */
-export function playStillAround(term) {
+export function playStillAround(term, figure) {
   if (/^(handle$|move:)/.test(term.dataset.object ?? "")) return false;
   let /** @type {Element | null} */ paragraph = paragraphOf(term);
   while (paragraph?.querySelector(`[data-highwater-still="shared"]`)) paragraph = paragraph.previousElementSibling;
   const mark = paragraph?.querySelector(ownSelector);
-  if (!mark?.getClientRects().length) return false;
+  if (!(mark instanceof HTMLElement) || !mark.getClientRects().length || figureCuedBy(mark) !== figure) return false;
   mark.scrollIntoView({ block: "nearest", behavior: reducedMotion.matches ? "instant" : "smooth" });
   if (!reducedMotion.matches) known.get(mark)?.play();
   return true;

@@ -125,7 +125,7 @@ function press(term) {
   const figure = figureOf(term);
   const { object = "", at, drawnAt } = term.dataset;
   light(figure, object);
-  if (!figure || playStillAround(term)) return;
+  if (!figure || playStillAround(term, figure)) return;
   unfold(figure);
   const isDrawn = figure.shadowRoot?.querySelector(`.live [data-names~="${CSS.escape(object)}"]`);
   const stays = !at && isDrawn && isInUse(figure);
