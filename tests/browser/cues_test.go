@@ -204,5 +204,10 @@ func TestACueMovesAFigureThatHasNoStillOrStaysInView(t *testing.T) {
 		p.await("the first cue", fmt.Sprintf(nextCue, "record"))
 		assertValue(p, false, `[...document.querySelectorAll("[data-highwater-still]")]
 			.some((still) => still.checkVisibility())`)
+
+		p.do(`document.body.dataset.highwaterCues = "off"; scrollBy(0, 1)`)
+		p.await("any stills, once the cues are off", `!document.querySelector("[data-cued]") &&
+			[...document.querySelectorAll("[data-highwater-still]")]
+				.every((still) => still.checkVisibility())`)
 	}
 }

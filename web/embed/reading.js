@@ -30,9 +30,11 @@ function pinOf(/** @type {Element} */ element, /** @type {Element} */ other) {
   return null;
 }
 
+const isTurnedOff = (/** @type {HTMLElement} */ cue) => !!cue.closest(`[data-highwater-cues="off"]`);
+
 /** A cue that has a still moves only a figure that stays in view. Any other figure is its reader's alone. */
 const movesFigure = (/** @type {Figure} */ figure, /** @type {HTMLElement} */ mark) =>
-  !mark.hasAttribute("data-highwater-still") || !!pinOf(figure, paragraphOf(mark));
+  !mark.hasAttribute("data-highwater-still") || !isTurnedOff(mark) && !!pinOf(figure, paragraphOf(mark));
 
 /**
  * The middle of the viewport, or a line in the part of it that a sticky figure leaves to the text.
@@ -89,7 +91,7 @@ function isReached(figure, mark) {
   const isCue = mark.matches(cueSelector);
   const paragraph = isCue ? paragraphOf(mark) : mark;
   const { top, bottom } = paragraph.getBoundingClientRect();
-  if (top >= innerHeight || isCue && mark.closest(`[data-highwater-cues="off"]`)) return false;
+  if (top >= innerHeight || isCue && isTurnedOff(mark)) return false;
   if (bottom <= 0) return isCue;
   const line = readingLine(figure, paragraph);
   return top <= line && (isCue || bottom >= line - momentSlack * innerHeight);
