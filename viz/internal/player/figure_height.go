@@ -64,11 +64,11 @@ func (f *Figure) Fit(lib *Library, run *Run, input func(r *Run, beat float32) *v
 	return usual
 }
 
-// outgrowsPhone reports whether a scene's picture, as it was last drawn, leaves a phone of 390×750
-// fewer than ten lines of the text that tells it. A machine and two runs have no such text.
+// outgrowsPhone reports whether a scene's picture, as it was last drawn, would take most of a
+// phone's screen, and so would each of its stills. A machine and two runs have no stills.
 func outgrowsPhone(in *view.Input) bool {
-	const phoneWidth, aboveText = 480, 456
-	return in.W < phoneWidth && in.Room.ControlsFrom > aboveText && in.Machine == nil &&
+	const phoneWidth, heightMost = 480, 456
+	return in.W < phoneWidth && in.Room.ControlsFrom > heightMost && in.Machine == nil &&
 		in.Beside == nil
 }
 
