@@ -31,12 +31,12 @@ type Area struct {
 func (a *Area) Draw(k ui.Kit, b draw.Box, content func(top float32) (bottom float32)) {
 	a.Box, a.drawn, a.Controls = b, a.Offset, nil
 	top := b.Y - a.Offset
-	Clip(k, b, func() { a.Height = content(top) - top })
+	clip(k, b, func() { a.Height = content(top) - top })
 	a.By(0)
 }
 
-// Clip draws content that passes behind the upper and lower edges of a box.
-func Clip(k ui.Kit, b draw.Box, content func()) {
+// clip draws content that passes behind the upper and lower edges of a box.
+func clip(k ui.Kit, b draw.Box, content func()) {
 	first := len(k.Ops)
 	k.Clipped(b, content)
 	shown := k.Ops[:first]
