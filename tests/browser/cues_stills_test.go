@@ -158,7 +158,7 @@ func TestATermOfAnotherFigureLeadsThereAndPlaysNoStill(t *testing.T) {
 	p := openStill(t, phone(), "compaction-bug", "key-returns")
 	p.do(`window.other = document.querySelector("[scene=clean-delete]"); other.id = "other";
 		window.term = still.closest("p").querySelector("[data-object]");
-		term.dataset.figure = "other"; term.click()`)
+		term.dataset.figure = "other"; delete term.dataset.drawnAt; term.click()`)
 	assertValue(p, false, `!!part("still", "button").dataset.state`)
 	p.await("that figure", "other.getBoundingClientRect().bottom > 0")
 }
