@@ -10,7 +10,8 @@ import (
 // OffersWhatIf reports whether the question of its written branch stands under the figure. Any
 // earlier than at its end, or at its last cue, that could give the story away.
 func (p *Player) OffersWhatIf() bool {
-	switch cue := p.LastCue; {
+	cue := p.LastCue
+	switch {
 	case p.WhatIf == nil || p.ShowsSteps() || p.Report.Playing:
 		return false
 	case !p.IsCued():
