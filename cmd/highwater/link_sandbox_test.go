@@ -117,7 +117,8 @@ func (r reader) pickControl(controls ...[]app.Control) string {
 func (r reader) act() {
 	status := r.page.Status()
 	line := r.pick("steps off", "steps next", "steps next", "steps records")
-	if bench := status.Workbench; status.Turn == nil {
+	bench := status.Workbench
+	if status.Turn == nil {
 		line = r.pick(r.pickControl(bench.Presses), r.pickControl(bench.Presses),
 			r.pickControl(bench.Offers), r.pickControl(bench.Bar, bench.Tools), "do kill b1",
 			"wait 12s", fmt.Sprint("rewind share=", r.dice.Float32()), "again acks=1", "guess on",

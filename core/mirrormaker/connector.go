@@ -77,7 +77,8 @@ func configChanges(source, target []metadata.Setting) (changes []metadata.Settin
 			changes = append(changes, s)
 		}
 	}
-	if changes = slices.DeleteFunc(changes, notCopied); len(changes) == 0 {
+	changes = slices.DeleteFunc(changes, notCopied)
+	if len(changes) == 0 {
 		return nil
 	}
 	return changes

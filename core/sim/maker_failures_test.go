@@ -53,7 +53,8 @@ func TestFailuresMatchRealMirrorMaker(t *testing.T) {
 			run := sim.NewRun()
 			var got []string
 			for _, command := range drillLines(t, file) {
-				if w := scenario.Play(t, run, command); strings.HasPrefix(command, "consume ") {
+				w := scenario.Play(t, run, command)
+				if strings.HasPrefix(command, "consume ") {
 					got = append(got, copyAndTask(w))
 				}
 			}

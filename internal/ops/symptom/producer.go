@@ -35,7 +35,8 @@ func (l *list) producer(s delivery.Settings) {
 	if s.Given(delivery.Client) == delivery.KafkaGo && values[delivery.Acks] == "0" {
 		delete(values, delivery.Acks) // its two constructors differ in what 0 means
 	}
-	if acks := values[delivery.Acks]; s.Given(delivery.Acks) != "" {
+	acks := values[delivery.Acks]
+	if s.Given(delivery.Acks) != "" {
 		l.excludeIf(acks == "all", "acks-leader", "minimum-bypassed")
 		if acks == "0" || acks == "1" {
 			l.excluded = append(l.excluded, "one-copy")
