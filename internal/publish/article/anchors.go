@@ -25,10 +25,27 @@ func (d *Document) anchorEdits() (edits []edit) {
 	})
 	for _, l := range links {
 		if id := l.id(); id != "" && lost[id] || stopFragment.MatchString(l.fragment) {
-			for _, part := range l.markup {
-				edits = append(edits, edit{start: part.Start, stop: part.Stop})
+			edits = append(edits, d.unlinkEdits(l)...)
+		}
+	}
+	return edits
+}
+
+// unlinkEdits leave only a link's words. If it has none and stands alone on a line, that line goes
+// too, since a blank one would split its paragraph.
+func (d *Document) unlinkEdits(l stopLink) (edits []edit) {
+	if l.node != nil && !l.node.HasChildren() && l.node.Parent().Type() == ast.TypeBlock {
+		start, stop := l.markup[0].Start, l.markup[1].Stop
+		lines := l.node.Parent().Lines()
+		for i := range lines.Len() - 1 {
+			line := lines.At(i)
+			if line.Start == start && stop <= line.Stop && isBlank(d.body[stop:line.Stop]) {
+				return []edit{{start: start, stop: lines.At(i + 1).Start}}
 			}
 		}
+	}
+	for _, part := range l.markup {
+		edits = append(edits, edit{start: part.Start, stop: part.Stop})
 	}
 	return edits
 }

@@ -118,24 +118,28 @@ func (d *Document) cueEdits(root string) (edits []edit) {
 		if isDrawn {
 			still = f.momentStill(c.Moment, page{root: root, jsx: d.MDX})
 		}
-		for _, part := range c.markup {
-			edits = append(edits, edit{start: part.Start, stop: part.Stop})
-		}
+		edits = append(edits, d.unlinkEdits(c.stopLink)...)
 		edits = append(edits, edit{start: end, stop: end, text: c.element(still)})
 	}
 	return edits
 }
 
-// plainMoment returns the image, and its value and line under it.
+// plainMoment returns the image, and under it its value and its line, if it has any.
 func (d *Document) plainMoment(f *Figure, index int, root string) []string {
 	m := f.moments[index]
 	image := plainImage{source: root + f.momentImageName(index), width: m.width,
 		alt: momentAlt(m.value, m.line)}
-	words := "*" + escape(m.line) + "*"
+	var words []string
 	if m.value != "" {
-		words = "**" + escape(m.value) + ".** " + words
+		words = append(words, "**"+escape(m.value)+".**")
 	}
-	return []string{d.imageMarkup(f, image), words}
+	if m.line != "" {
+		words = append(words, "*"+escape(m.line)+"*")
+	}
+	if words == nil {
+		return []string{d.imageMarkup(f, image)}
+	}
+	return []string{d.imageMarkup(f, image), strings.Join(words, " ")}
 }
 
 // endOfParagraph is the offset after its last word.

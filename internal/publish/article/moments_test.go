@@ -128,6 +128,29 @@ func TestAPassageGivesEachMomentItsParagraphAndThoseThatFollow(t *testing.T) {
 		"</div><h2>Two</h2><p>No figure.</p>", html)
 }
 
+func TestACueOnALineOfItsOwnLeavesItsParagraphWhole(t *testing.T) {
+	for prose, want := range map[string]string{
+		"A\n[](#cue=written)\nB.\n":          "A\nB.",
+		"A\r\n  [](#cue=written) \r\nB.\r\n": "A\r\n  B.",
+		"> A\n> [](#cue=written)\n> B.\n":    "> A\n> B.",
+		"A:\n- [](#cue=written)\n  B.\n":     "A:\n- B.",
+		"A [](#cue=written)\nB.\n":           "A \nB.",
+	} {
+		for _, images := range []string{"", "png"} {
+			assert.Contains(t, proseOf(drawn(t, prose, images)), want, "%q, %q", prose, images)
+		}
+	}
+}
+
+func TestAPlainStillWithoutALineHasNoEmptyEmphasis(t *testing.T) {
+	d := drawn(t, "[](#cue=written)A.\n", "png")
+	m := &d.Figures[0].moments[0]
+	m.line = ""
+	assert.Regexp(t, `png\)\n\n\*\*State: paid\.\*\*\n$`, proseOf(d))
+	m.value = ""
+	assert.Regexp(t, `png\)\n$`, proseOf(d))
+}
+
 func TestABlocksMomentsAreCheckedLikeCues(t *testing.T) {
 	for moments, want := range map[string]string{
 		"once idempotence=false, once": "",
