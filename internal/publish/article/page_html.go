@@ -77,6 +77,20 @@ func (d *Document) wordsOfHTML(n ast.Node) (markup string, dropping []int) {
 	return markup + words(source[copied:]), dropping
 }
 
+// unclosedComment returns the line of a comment that a node opens and never closes, or else 0.
+func (d *Document) unclosedComment(n ast.Node) (line int) {
+	for _, segment := range rawSegments(n) {
+		source := segment.Value(d.body)
+		opens, closes := bytes.LastIndex(source, []byte("<!--")), bytes.LastIndex(source, []byte("-->"))
+		if closes > opens {
+			line = 0
+		} else if opens >= 0 && line == 0 {
+			line = d.lineAt(segment.Start)
+		}
+	}
+	return line
+}
+
 // replaceRawHTML puts the words of each such node into the document's tree.
 func (d *Document) replaceRawHTML() {
 	var nodes []ast.Node

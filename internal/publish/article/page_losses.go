@@ -60,6 +60,9 @@ func (d *Document) pageWarnings() (list []string) {
 		for _, line := range dropping {
 			byLine[line] = d.say("author.html-left-out")
 		}
+		if line := d.unclosedComment(n); line > 0 {
+			byLine[line] = d.say("author.comment-unclosed")
+		}
 	})
 	for _, line := range slices.Sorted(maps.Keys(byLine)) {
 		list = append(list, d.at(line, "%s", byLine[line]))

@@ -35,6 +35,11 @@ func TestAPageKeepsTheWordsOfRawHTMLAndNamesItsLines(t *testing.T) {
 	assert.Regexp(t, `^post.md:3: .*HTML.*\npost.md:5: .*\npost.md:6: .*\npost.md:10: .*$`, warnings)
 }
 
+func TestACommentThatIsNeverClosedIsNamed(t *testing.T) {
+	_, warnings := asPage(t, "<!-- a\nremark -->\n\nOne.\n\n<!-- to do ->\n\nTwo.\n")
+	assert.Regexp(t, `^post.md:6: this comment is not closed.*$`, warnings)
+}
+
 func TestADiagramThatCannotBeDrawnIsNamed(t *testing.T) {
 	body, warnings := asPage(t, "```mermaid\ngraph LR\n```\n\n"+
 		"```mermaid {fold=\"A map\"}\ngraph TD\n```\n")
