@@ -21,9 +21,9 @@ type change struct {
 	edits            []edit
 }
 
-// Corrected returns the document with its corrections made. One whose sentence is gone or has been
-// edited is left alone, and keeps its note. Lang, if set, overrides the document's language in
-// a translator's note.
+// Corrected returns the document with its corrections made. One whose sentence is gone, has been
+// edited or cannot be replaced safely is left alone, and keeps its note. Lang, if set, overrides
+// the document's language in a translator's note.
 func (d *Document) Corrected(lang string) (*Document, error) {
 	d.notesLang = cmp.Or(lang, d.lang, "en")
 	var changes []change
@@ -56,7 +56,7 @@ func (d *Document) changeFor(f *Figure) (c change, isDue bool) {
 		return c, false
 	}
 	quote, found := d.wrongSentence(f)
-	if !found || f.isAnnotated(quote) || f.isReworded(quote) {
+	if !found || f.isAnnotated(quote) || f.isReworded(quote) || !d.isMeant(f, quote) {
 		return c, false
 	}
 	c = change{subject: f.subject(), kind: correctionKinds[0], written: quote.Abridged()}
@@ -70,11 +70,31 @@ func (d *Document) changeFor(f *Figure) (c change, isDue bool) {
 	}
 	c.instead, isDue = d.correctedSentence(f, quote)
 	place := d.placeOf(quote)
-	if !isDue || place == nil {
+	if !isDue || place == nil || breaksMarkup(quote.Text, c.instead) {
 		return c, false
 	}
 	c.edits = []edit{{start: place[0], stop: place[1], text: d.markedAs(quote.Line+1, c.instead)}}
 	return c, true
+}
+
+// isMeant reports whether a quote is surely the one that a correction was written for. Its few words
+// may also occur in another section, and only a checksum tells that the sentence has moved there.
+func (d *Document) isMeant(f *Figure, quote sections.Quote) bool {
+	if f.value("checksum") != "" || f.Section() == "" {
+		return true
+	}
+	return slices.ContainsFunc(d.sections().Find(f.Section()),
+		func(heading int) bool { return d.sections().Section(heading, nil).Holds(quote.Line) })
+}
+
+// headingOrTable matches the start of a quote that is one of those, and no sentence.
+var headingOrTable = regexp.MustCompile(`^#+\s|^\||\|\s*:?-{3,}`)
+
+// breaksMarkup reports whether a sentence would replace a heading or a table, or would leave bold
+// text half open.
+func breaksMarkup(written, instead string) bool {
+	return headingOrTable.MatchString(written) && !headingOrTable.MatchString(instead) ||
+		strings.Count(written, "**")%2 != strings.Count(instead, "**")%2
 }
 
 // markedAs gives new words the code spans that an outline has given the line of prose they go into.

@@ -49,6 +49,23 @@ func TestASentenceThatHasBeenEditedIsLeftAloneAndReported(t *testing.T) {
 	assert.Contains(t, strings.Join(d.Differences(), "\n"), "has changed")
 }
 
+func TestWordsThatAreNotSurelyTheWrongSentenceAreLeftAloneAndReported(t *testing.T) {
+	for _, text := range []string{
+		"It drops them.\n\n## Six\n\nThe log holds records.",
+		"| a | b |\n|---|---|\n| x | It holds them |",
+		"Yes.\n\n### What it holds\n\nNothing.",
+		"**Note. It holds them.** More.",
+	} {
+		d := withCorrection(t, text, "error: holds", "instead: It rejects them.")
+		for line := range strings.SplitSeq(text, "\n") {
+			assert.Contains(t, string(d.Source()), line)
+		}
+		notes := strings.Join(d.Differences(), "\n")
+		assert.Contains(t, notes, "It rejects them.", text)
+		assert.NotContains(t, notes, "is corrected", text)
+	}
+}
+
 func TestEveryFormOfCorrectionIsMadeOnce(t *testing.T) {
 	for _, c := range []struct {
 		text, want string

@@ -42,6 +42,9 @@ func (t *Text) Section(heading int, known []int) Section {
 	return s
 }
 
+// Holds reports whether a line is under the heading, subsections included.
+func (s Section) Holds(line int) bool { return s.heading < line && line <= s.lastNested }
+
 // After returns the last line of the first paragraph or listing that has some words. A list or a
 // listing right under the paragraph counts as its part. Subsections are searched too.
 func (s Section) After(words string) (last int, found bool) {
