@@ -209,7 +209,9 @@ func (s *step) ready(m *world.MirrorMaker, e *world.Errand) bool {
 				continue
 			}
 			offset, _ := validated(b, i, s.w.Clusters[at].Image().TopicIndex(from.Topic), l)
-			if b.AtOnce || seen(l, b.ReadCommitted) > from.Offset || offset < from.Offset {
+			hasMore := seen(l, b.ReadCommitted) > from.Offset &&
+				s.servedTo(at, from.Partition, l, offset) > offset
+			if b.AtOnce || hasMore || offset < from.Offset {
 				return true
 			}
 		}
@@ -279,6 +281,18 @@ func (s *step) reads(m *world.MirrorMaker, cluster int, p mirrormaker.Partition)
 		return nil
 	}
 	return r.Log
+}
+
+// servedTo is the first offset, from one on, that remote storage keeps from a reader of a leader's
+// log. It is beyond the log if there is none.
+func (s *step) servedTo(cluster int, p mirrormaker.Partition, l *log.Log, from int64) int64 {
+	c := &s.w.Clusters[cluster]
+	leader := c.Partition(c.Image().TopicIndex(p.Topic), p.Number).Leader
+	if s.w.RemoteWait(leader, l, from) != "" {
+		return from
+	}
+	offset, _ := s.remote(leader).ServedTo(l, from, math.MaxInt64)
+	return offset
 }
 
 // seen is where a consumer's sight of a log ends.
@@ -359,9 +373,9 @@ func (s *step) fetchFor(m *world.MirrorMaker, b *mirrormaker.Fetch,
 		if reason != why.None {
 			s.reportRewind(m, from, start, l.EndOffset, reason)
 		}
-		before := len(got.Records)
+		before, servedTo := len(got.Records), s.servedTo(s.at, from.Partition, l, start)
 		take := func(r *record.Record) bool {
-			if b.Most > 0 && len(got.Records) == b.Most ||
+			if b.Most > 0 && len(got.Records) == b.Most || r.Offset >= servedTo ||
 				int64(len(got.Records)-before) == perPartition {
 				got.AtEnd = false
 				return false

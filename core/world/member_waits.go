@@ -7,6 +7,7 @@ import (
 	"highwater/core/broker"
 	"highwater/core/errcode"
 	"highwater/core/internal/consumer"
+	"highwater/core/log"
 )
 
 // ActiveLeader returns a partition's elected leader, or 0 and nil unless it serves requests.
@@ -71,14 +72,22 @@ func (w *World) PositionWait(m *Member, p Position) consumer.Wait {
 		return consumer.PartitionPaused
 	case p.Offset >= m.Config.End(r.Log) && p.Offset < r.Log.HW:
 		return consumer.OpenTransaction
-	case r.Log.OnlyRemote(p.Offset) && w.Broker(leader).Store.Down:
+	}
+	return w.RemoteWait(leader, r.Log, p.Offset)
+}
+
+// RemoteWait returns why a leader cannot serve an offset of its log from remote storage, or nothing.
+func (w *World) RemoteWait(leader api.NodeID, l *log.Log, offset int64) consumer.Wait {
+	if !l.OnlyRemote(offset) {
+		return ""
+	}
+	b := w.Broker(leader)
+	if b.Store.Down {
 		return consumer.NoRemoteStorage
-	case r.Log.OnlyRemote(p.Offset):
-		b := w.Broker(leader)
-		remote := consumer.NewRemote(b.Store, b.Config.RemoteWaitMS, FetchBytes)
-		if _, takes := remote.ServedTo(r.Log, p.Offset, p.Offset+1); takes > 0 {
-			return consumer.SlowRemoteStorage
-		}
+	}
+	remote := consumer.NewRemote(b.Store, b.Config.RemoteWaitMS, FetchBytes)
+	if _, takes := remote.ServedTo(l, offset, offset+1); takes > 0 {
+		return consumer.SlowRemoteStorage
 	}
 	return ""
 }

@@ -40,6 +40,21 @@ func (w *World) makerObstacle(m *MirrorMaker, p *MirroredPartition, first audit.
 	case config.ReadCommitted && sourceLog.LastStableOffset() <= first.Offset &&
 		first.Offset < sourceLog.HW:
 		return Obstacle{Reason: audit.OpenTransaction}
+	default:
+		position, _ := m.Worker.Position(source)
+		return w.remoteObstacle(m, p.Source, position)
+	}
+	return Obstacle{}
+}
+
+// remoteObstacle is empty unless remote storage keeps an offset of its source from a MirrorMaker.
+func (w *World) remoteObstacle(m *MirrorMaker, source audit.Place, offset int64) Obstacle {
+	leader, r := w.ActiveLeader(source.Cluster, source.TP)
+	if r == nil {
+		return Obstacle{}
+	}
+	if wait := w.RemoteWait(leader, r.Log, max(offset, r.Log.LogStart)); wait != "" {
+		return Obstacle{Reason: audit.Reason(wait), Client: m.Name}
 	}
 	return Obstacle{}
 }

@@ -200,3 +200,26 @@ func TestWhichClientsUseAMirroredTopic(t *testing.T) {
 			shop + " {c g 1 true}]"},
 	})
 }
+
+// Kafka 4.2.0's MirrorMaker copied nothing of such a topic until its remote storage was back.
+func TestMirrorMakerWaitsForRemoteStorage(t *testing.T) {
+	const tiered = "cluster brokers=1 remote.log.storage.system.enable=true; "
+	const start = "mirrormaker ab from=1 on=2 topics=(orders, other); produce shop orders; " +
+		"produce shop other; wait 1min"
+	copied := func(w *world.World) string {
+		end := func(topic string) int64 {
+			return w.Clusters[1].LeaderReplica(w.Clusters[1].Image().TopicIndex(topic), 0).Log.HW
+		}
+		return fmt.Sprint(end("A.orders"), end("A.other"), " ", accounts(w))
+	}
+	scenario.Check(t, tiered+tiered+"topic orders remote.storage.enable=true "+
+		"local.retention.ms=60000 segment.ms=60000; topic other; producer shop; "+
+		"produce shop orders count=2 every=70s; wait 20min; ", copied, []scenario.Row{
+		{"it reads from a store that works", start, "3 1 ab"},
+		{"a store that fails holds back only its topic", "store fails; " + start,
+			"0 1 ab no-remote-storage OnlyInSource:1 Lag:1"},
+		{"until it works again", "store fails; " + start + "; store works; wait 5s", "3 1 ab"},
+		{"so does one that is too slow", "store works latency=1s; " + start,
+			"0 1 ab slow-remote-storage OnlyInSource:1 Lag:1"},
+	})
+}

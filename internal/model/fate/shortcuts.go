@@ -7,6 +7,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/metadata"
+	"highwater/core/mirrormaker"
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/eventview"
@@ -95,7 +96,7 @@ func (t *Table) closeShortcuts(end *world.World) {
 	if t.spansRecreatedTopic(end) {
 		t.take(RecreatedInTxn)
 	}
-	if t.usesDeletedTopic(end) {
+	if t.usesMissingTopic(end) {
 		t.take(noAutoCreation)
 	}
 	const brokersOfSlowRebootstrap = 3
@@ -116,9 +117,9 @@ func (t *Table) closeShortcuts(end *world.World) {
 	}
 }
 
-// usesDeletedTopic reports whether a running client has used a topic that is gone, and that Kafka's
-// default would let it create again. A history that sets the config gets a warning instead.
-func (t *Table) usesDeletedTopic(end *world.World) bool {
+// usesMissingTopic reports whether a running client has used a topic that is not there, and that
+// Kafka's default would let it create. A history that sets the config gets a warning instead.
+func (t *Table) usesMissingTopic(end *world.World) bool {
 	isGone := func(cluster int, topic int32) bool {
 		image := end.Clusters[cluster].Image()
 		return topic >= 0 && image.TopicIndex(image.Topics[topic].Name) < 0
@@ -133,7 +134,19 @@ func (t *Table) usesDeletedTopic(end *world.World) bool {
 		runs := p != nil && !p.Client.Closed && p.Cluster == row.Cluster
 		return runs && isGone(row.Cluster, row.Partition.Topic)
 	})
-	return !isSet && (isRead || isWritten)
+	awaitsCopy := func(m *world.MirrorMaker) bool { return awaitsMissingTopic(end, m) }
+	return !isSet && (isRead || isWritten || slices.ContainsFunc(end.Makers, awaitsCopy))
+}
+
+// awaitsMissingTopic reports whether a write of a MirrorMaker blocks, because its topic is not there.
+func awaitsMissingTopic(end *world.World, m *world.MirrorMaker) bool {
+	return slices.ContainsFunc(m.Errands, func(e world.Errand) bool {
+		isMissing := func(r mirrormaker.Record) bool {
+			return end.Clusters[m.Ends[e.Side]].Image().TopicIndex(r.Topic) < 0
+		}
+		write, isWrite := e.Body.(*mirrormaker.Produce)
+		return isWrite && e.IsWaiting() && slices.ContainsFunc(write.Records, isMissing)
+	})
 }
 
 // spansRecreatedTopic reports whether one transaction has written to a topic, and then to a new one
