@@ -72,6 +72,7 @@ type Document struct {
 	// headingLines part the figures, for the terms between them.
 	headingLines []int
 	sections     func() *sections.Text
+	tagNames     func() map[string]bool
 	problems     Problems
 	warnings     []string
 	images       string // as in Options
@@ -181,6 +182,7 @@ func parse(d *Document) (*Document, error) {
 	d.body = bytes.Clone(source)
 	d.MDX = IsMDX(d.Name)
 	d.sections = sync.OnceValue(d.readSections)
+	d.tagNames = sync.OnceValue(d.readTagNames)
 	for i, c := range source {
 		if c == '\r' && !bytes.HasPrefix(source[i:], []byte("\r\n")) {
 			d.body[i] = '\n'

@@ -19,6 +19,7 @@ var (
 	htmlPiece = regexp.MustCompile(htmlComment.String() +
 		`|(?is:<(?:script|style)\b.*?(?:</(?:script|style)>|\z))|<[!?/]?[a-zA-Z][^<>]*>|<\?.*?\?>`)
 	lineBreakTag = regexp.MustCompile(`(?i)^<br\s*/?>$`)
+	endTag       = regexp.MustCompile(`</([a-zA-Z][\w-]*)>`)
 	bareTag      = regexp.MustCompile(`^<([a-zA-Z][\w-]*)>$`)
 )
 
@@ -37,44 +38,54 @@ func rawSegments(n ast.Node) []text.Segment {
 	return nil
 }
 
+// readTagNames returns those that the text closes, and those that HTML lets stay open.
+func (d *Document) readTagNames() map[string]bool {
+	names := map[string]bool{"hr": true, "p": true, "li": true, "tr": true, "td": true, "th": true}
+	for _, m := range endTag.FindAllSubmatch(d.body, -1) {
+		names[strings.ToLower(string(m[1]))] = true
+	}
+	return names
+}
+
 // isNoTag reports whether a name in angle brackets is never closed, and so is the author's word.
 func (d *Document) isNoTag(piece []byte) bool {
 	m := bareTag.FindSubmatch(piece)
-	if m == nil || strings.EqualFold(string(m[1]), "hr") {
-		return false
-	}
-	return !bytes.Contains(bytes.ToLower(d.body), bytes.ToLower([]byte("</"+string(m[1])+">")))
+	return m != nil && !d.tagNames()[strings.ToLower(string(m[1]))]
 }
 
 // wordsOfHTML returns the markup that shows a node's words, and the lines on which it drops a tag.
-func (d *Document) wordsOfHTML(n ast.Node) (markup string, dropping []int) {
+func (d *Document) wordsOfHTML(n ast.Node) (string, []int) {
+	var markup strings.Builder
+	var dropping []int
 	segments := rawSegments(n)
 	var source []byte
 	for _, segment := range segments {
 		source = append(source, segment.Value(d.body)...)
 	}
 	words := func(raw []byte) string { return html.EscapeString(html.UnescapeString(string(raw))) }
-	copied := 0
+	copied, linesAbove := 0, 0
 	for _, at := range htmlPiece.FindAllIndex(source, -1) {
-		markup += words(source[copied:at[0]])
+		markup.WriteString(words(source[copied:at[0]]))
+		linesAbove += bytes.Count(source[copied:at[0]], []byte("\n"))
+		first := d.lineAt(segments[0].Start) + linesAbove
+		linesAbove += bytes.Count(source[at[0]:at[1]], []byte("\n"))
 		copied = at[1]
 		switch piece := source[at[0]:at[1]]; {
 		case bytes.HasPrefix(piece, []byte("<!--")):
 		case lineBreakTag.Match(piece):
-			markup += "<br>"
+			markup.WriteString("<br>")
 		case d.isNoTag(piece):
-			markup += words(piece)
+			markup.WriteString(words(piece))
 		default:
 			if n.Type() == ast.TypeBlock {
-				markup += " " // two cells or items are not one word
+				markup.WriteString(" ") // two cells or items are not one word
 			}
-			first := d.lineAt(segments[0].Start) + bytes.Count(source[:at[0]], []byte("\n"))
 			for i := range bytes.Count(bytes.TrimSpace(piece), []byte("\n")) + 1 {
 				dropping = append(dropping, first+i)
 			}
 		}
 	}
-	return markup + words(source[copied:]), dropping
+	return markup.String() + words(source[copied:]), dropping
 }
 
 // unclosedComment returns the line of a comment that a node opens and never closes, or else 0.

@@ -40,6 +40,12 @@ func TestACommentThatIsNeverClosedIsNamed(t *testing.T) {
 	assert.Regexp(t, `^post.md:6: this comment is not closed.*$`, warnings)
 }
 
+func TestATagThatHTMLLetsStayOpenIsNoWord(t *testing.T) {
+	body, warnings := asPage(t, "<ul>\n<li>one\n<li>two\n</ul>\n")
+	assert.Equal(t, []string{"one", "two"}, strings.Fields(wordsOfPage(body)))
+	assert.Contains(t, warnings, "post.md:3:")
+}
+
 func TestADiagramThatCannotBeDrawnIsNamed(t *testing.T) {
 	body, warnings := asPage(t, "```mermaid\ngraph LR\n```\n\n"+
 		"```mermaid {fold=\"A map\"}\ngraph TD\n```\n")
