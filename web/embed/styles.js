@@ -87,6 +87,7 @@ ${shapeStyles}
 }
 .moves :focus-visible { outline: 2px solid; outline-offset: 2px; }
 .moves button[aria-disabled] { background: none; box-shadow: none; pointer-events: none; }
+.moves button[aria-disabled]:focus-visible { outline: 1px dotted; } /* it keeps the focus, and must not pass for a button */
 .moves .grip { cursor: grab; touch-action: pan-y pinch-zoom; }
 .carried, .landing { position: absolute; z-index: 1; border-radius: 10px; }
 .carried { overflow: hidden; scale: 1.15; box-shadow: 0 2px 8px #0006; }
