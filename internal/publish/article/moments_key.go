@@ -64,7 +64,7 @@ func (f *Figure) ownMomentsMarkup(p page, class string) string {
 	return markup + "</div>"
 }
 
-// isOnlyMoments reports whether the figure has no image of its own, which would repeat a still.
+// isOnlyMoments reports whether the figure has no image of its own, which would repeat its stills.
 func (f *Figure) isOnlyMoments(images string) bool {
-	return images == "png" && len(f.ownMoments) > 0
+	return images != "" && len(f.ownMoments) > 0
 }
