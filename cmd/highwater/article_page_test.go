@@ -74,7 +74,8 @@ func TestAPageNeedsNoCloneAndReplacesOnlyItsOwnFiles(t *testing.T) {
 func finishedPage(t *testing.T, post string, more ...string) (page, log string) {
 	t.Helper()
 	put(t, ".", "post.md", []byte(post))
-	status, log := highwater(append([]string{"article", "post.md", "-page", "-o", "out"}, more...)...)
+	args := append([]string{"article", "post.md", "-page", "-o", "out"}, more...)
+	status, log := highwater(args...)
 	require.Equal(t, exitOK, status, log)
 	body, err := os.ReadFile("out/index.html")
 	require.NoError(t, err)
@@ -99,12 +100,13 @@ func TestAPageTakesItsLinkedFilesAlongAndNamesThoseThatItCannot(t *testing.T) {
 
 func TestAPostBesideTheBookLinksToItsChapterByRelativeAddresses(t *testing.T) {
 	t.Chdir(t.TempDir())
-	page, _ := finishedPage(t, "# Retries\n\n```highwater\nlesson: reorder\nscene: late-retry\n```\n",
-		"-site", "http://example.org/kafka/", "-url", "http://example.org/kafka/posts/one/highwater/")
+	const book, assets = "http://example.org/kafka/", "posts/one/highwater/"
+	page, _ := finishedPage(t, "```highwater\nlesson: reorder\nscene: late-retry\n```\n",
+		"-site", book, "-url", book+assets)
 	assert.Contains(t, page, `href="../../en/articles/producer/"`)
 	assert.Contains(t, page, `<script defer src="highwater/embed.js">`)
 	assert.NotRegexp(t, `(?:src|srcset|href)="http:`, page, "an https page would block it")
-	assert.Contains(t, page, `content="http://example.org/kafka/posts/one/highwater/`, "its preview")
+	assert.Contains(t, page, `content="`+book+assets, "its preview")
 }
 
 func TestCorrectionsAreMadeOnlyWhenAskedFor(t *testing.T) {
@@ -136,6 +138,7 @@ func TestAPageStylesNoID(t *testing.T) {
 	for _, sheet := range sheets {
 		styles, err := os.ReadFile(filepath.Join("out", sheet[1]))
 		require.NoError(t, err)
-		assert.Empty(t, regexp.MustCompile(`[^"]#[\w-]+[^{};]*\{`).FindAllString(string(styles), -1))
+		idSelector := regexp.MustCompile(`[^"]#[\w-]+[^{};]*\{`)
+		assert.Empty(t, idSelector.FindAllString(string(styles), -1))
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/group"
-	"highwater/core/key"
 	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/mirrormaker"
@@ -136,9 +135,13 @@ func (s *step) connectorRevision(source, target int) int {
 	const states = 32 // more than a cluster has brokers, with and without a quorum
 	state := 0
 	for _, r := range s.w.Clusters[target].Image().Brokers {
-		state += int(key.Flag(r.Active()))
+		if r.Active() {
+			state += 2
+		}
 	}
-	state = state<<1 | int(key.Flag(s.noQuorum(target)))
+	if s.noQuorum(target) {
+		state++
+	}
 	return (s.topicRevision(source)+s.topicRevision(target))*states + state
 }
 

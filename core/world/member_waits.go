@@ -76,7 +76,7 @@ func (w *World) PositionWait(m *Member, p Position) consumer.Wait {
 	return w.RemoteWait(leader, r.Log, p.Offset)
 }
 
-// RemoteWait returns why a leader cannot serve an offset of its log from remote storage, or nothing.
+// RemoteWait returns why a leader cannot serve an offset from remote storage, or nothing.
 func (w *World) RemoteWait(leader api.NodeID, l *log.Log, offset int64) consumer.Wait {
 	if !l.OnlyRemote(offset) {
 		return ""

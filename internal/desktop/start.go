@@ -127,7 +127,7 @@ func (c *column) ways() {
 	}
 	row := func() draw.Box { return c.row(height+gap).Pad(0, gap/2) }
 	hookNumber := slices.Index(course.Builtin().Chapters(), course.Builtin().Hook()) + 1
-	cause, read := c.say("front.cause"), c.say("front.read", "n", hookNumber)
+	cause, read := c.say("front.cause"), c.say("route.read-chapter", "n", hookNumber)
 	first, second := row(), draw.Box{}
 	if half := (c.width - gap) / 2; max(words.Width(cause), words.Width(read))+2*padding <= half {
 		first, second = first.CutLeft(half, gap)

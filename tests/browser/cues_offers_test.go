@@ -68,7 +68,8 @@ func TestAPhoneOpensAWhatIfThatNeedsAnotherValue(t *testing.T) {
 	p := openFigureWith(t, s, "compaction-bug", "[scene=key-returns]")
 	assertValue(p, false, offersWhatIf)
 	assertValue(p, eval[string](p, `part("f", ".what-if").offsetHeight + "px"`),
-		`getComputedStyle(f).getPropertyValue("--highwater-what-if")`, "figure.css reserves the row")
+		`getComputedStyle(f).getPropertyValue("--highwater-what-if")`,
+		"figure.css reserves the row")
 	p.do(`part("f", ".row .slider").focus()`)
 	p.press(kb.End)
 	p.await("the question", offersWhatIf)

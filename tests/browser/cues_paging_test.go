@@ -14,7 +14,7 @@ import (
 	"highwater/internal/testutil/suite"
 )
 
-// pagingProbes follows cueProbes. After a scroll, hasSettled tells whether the figure has arrived at
+// pagingProbes follows cueProbes. After a scroll, hasSettled tells whether the figure is at
 // the moment whose text crosses the middle of the window. pause then notes what is whole on screen,
 // and tells whether the page goes on. unseen names the moments that no pause has shown.
 const pagingProbes = `(() => {
@@ -78,7 +78,8 @@ func pageThrough(p *tab, page string) {
 		assert.Empty(p.t, eval[[]string](p, "unseen()"), "from %d thirds of a screen", third)
 	}
 	p.assertNoSimulator()
-	assert.Empty(p.t, eval[[]string](p, `[...document.querySelectorAll("[data-highwater-still] img")]
+	assert.Empty(p.t, eval[[]string](p, `[...document
+		.querySelectorAll("[data-highwater-still] img")]
 		.filter(({ src }) => performance.getEntriesByName(src).length).map(({ alt }) => alt)`),
 		"a wide screen downloads no still")
 }

@@ -17,7 +17,7 @@ import (
 
 // stillProbes is an expression that defines a reader of one column. flick scrolls by a share of the
 // window, and tells whether the page goes on. hasLoaded waits for the stills in view, and
-// columnFaults lists what is wrong then. withoutStill names the cues whose still no pause has shown.
+// columnFaults lists what is wrong then. withoutStill names the cues whose still was never shown.
 const stillProbes = `(() => {
 	const seen = new Set(), bar = () => document.getElementById("contents") ? 38 : 0;
 	const shown = (selector) => [...document.querySelectorAll(selector)]
@@ -31,7 +31,8 @@ const stillProbes = `(() => {
 		const range = document.createRange();
 		range.selectNodeContents(paragraph.firstChild);
 		return [...range.getClientRects()].some(({ x, y, width, height }) => {
-			const middle = y + height / 2, isOnScreen = middle > bar() + 1 && middle < innerHeight - 1;
+			const middle = y + height / 2;
+			const isOnScreen = middle > bar() + 1 && middle < innerHeight - 1;
 			return isOnScreen && width > 4 &&
 				!paragraph.contains(document.elementFromPoint(x + width / 2, middle));
 		});
@@ -60,7 +61,8 @@ const stillProbes = `(() => {
 		!!paragraph.querySelector("[data-highwater-still=shared]") &&
 		hasStill(paragraph.previousElementSibling);
 	window.withoutStill = () => shown("[data-highwater-cue]").map((mark) => mark.closest("p"))
-		.filter((paragraph) => !hasStill(paragraph)).map(({ textContent }) => textContent.slice(0, 40));
+		.filter((paragraph) => !hasStill(paragraph))
+		.map(({ textContent }) => textContent.slice(0, 40));
 	return true;
 })()`
 
@@ -127,7 +129,8 @@ func TestFlicksCoverNoTextAndFindAStillUnderEveryCue(t *testing.T) {
 func openStill(t *testing.T, s setup, chapter, scene string) *tab {
 	s.before = savingData + cueProbes
 	p := openFigureWith(t, s, chapter, "[scene="+scene+"]")
-	p.do(`window.still = [...f.closest(".passage").querySelectorAll("[data-highwater-still]")].at(-1);
+	p.do(`window.still = [...f.closest(".passage")
+		.querySelectorAll("[data-highwater-still]")].at(-1);
 		still.id = "still"; window.image = still.querySelector("img");
 		still.scrollIntoView({ block: "center", behavior: "instant" })`)
 	p.await("the still", "image.naturalWidth")

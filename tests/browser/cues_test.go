@@ -52,7 +52,8 @@ const cueProbes = `(() => {
 			: shown.every((pair) => own.includes(pair));
 		const rests = !figure.shadowRoot.querySelector(".play[data-state=playing]");
 		const isAtStop = heard.at(-1)?.stop === mark.dataset.highwaterCue;
-		return !!mark.closest(".moment").querySelector("[data-cued]") && isAtStop && hasValue && rests;
+		const isCued = !!mark.closest(".moment").querySelector("[data-cued]");
+		return isCued && isAtStop && hasValue && rests;
 	};
 	window.isWhole = (element) => {
 		const bar = document.getElementById("contents") && innerWidth < 1800 ? 38 : 0;

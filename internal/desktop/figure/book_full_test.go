@@ -243,7 +243,8 @@ func TestACardHasItsResultOnceThePictureHasShownIt(t *testing.T) {
 				run := p.Session.History()
 				stop := run.Stops[slices.IndexFunc(run.Stops,
 					func(stop lesson.Stop) bool { return stop.ID == id })]
-				drawn := stop.OutcomeAt(run.Timeline.World(stop.Step), run.Timeline, stop.Step, "ru")
+				world := run.Timeline.World(stop.Step)
+				drawn := stop.OutcomeAt(world, run.Timeline, stop.Step, "ru")
 				isShown = isShown || markup.Plain(drawn.Text) == position.Outcome
 				assert.Equal(t, isShown, p.found.shown, "%s at %s", position.Line, id)
 			}

@@ -138,7 +138,7 @@ func (t *Table) usesMissingTopic(end *world.World) bool {
 	return !isSet && (isRead || isWritten || slices.ContainsFunc(end.Makers, awaitsCopy))
 }
 
-// awaitsMissingTopic reports whether a write of a MirrorMaker blocks, because its topic is not there.
+// awaitsMissingTopic reports whether a write of a MirrorMaker blocks for lack of its topic.
 func awaitsMissingTopic(end *world.World, m *world.MirrorMaker) bool {
 	return slices.ContainsFunc(m.Errands, func(e world.Errand) bool {
 		isMissing := func(r mirrormaker.Record) bool {

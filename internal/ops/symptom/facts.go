@@ -39,7 +39,8 @@ const (
 		`виж|вид|оф+сет|\pL*коммит|обраб`
 	mirrorWords = `mirror|mm2|target|source|fail ?over|cop(y|ie)|clusters|data ?cent|dc\b|dr\b|` +
 		`replicat(es|ing|or)|(other|second|backup|standby|remote|new) cluster|checkpoint|зеркал|` +
-		`при[её]мник|источник|переключ|копи[яиюр]|кластерами|цод|реплицир|резервн|друг\pL+ кластер|` +
+		`при[её]мник|источник|переключ|копи[яиюр]|кластерами|цод|реплицир|резервн|` +
+		`друг\pL+ кластер|` +
 		`region|sites?\b|translat|migrat|регион|площадк|трансл|миграц|` +
 		`(cluster|кластер\pL*) [a-c1-3аб]` + endOfWord
 	stopWords = negation + `|stop|fail|halt|hang|block|stuck|stall|time[sd]? ?out|перест|встал|` +

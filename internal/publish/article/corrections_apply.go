@@ -77,8 +77,8 @@ func (d *Document) changeFor(f *Figure) (c change, isDue bool) {
 	return c, true
 }
 
-// isMeant reports whether a quote is surely the one that a correction was written for. Its few words
-// may also occur in another section, and only a checksum tells that the sentence has moved there.
+// isMeant reports whether a quote is surely the one that a correction was written for. Its few
+// words may also occur in another section, and only a checksum tells that it has moved there.
 func (d *Document) isMeant(f *Figure, quote sections.Quote) bool {
 	if f.value("checksum") != "" || f.Section() == "" {
 		return true

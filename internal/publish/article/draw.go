@@ -168,7 +168,7 @@ func (f *Figure) themes() []string {
 
 var showKey = regexp.MustCompile(`&show=[^&]*`)
 
-// withoutMoves hides the moves and any other parts in a figure's link, even if its block shows them.
+// withoutMoves hides the moves and other parts in a figure's link, even if its block shows them.
 func (f *Figure) withoutMoves(link string, others ...string) string {
 	parts := append([]string{"moves"}, others...)
 	link = showKey.ReplaceAllString(hideKey.ReplaceAllString(link, ""), "")

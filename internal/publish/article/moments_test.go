@@ -93,10 +93,11 @@ func TestWithPlainImagesAStillFollowsItsParagraphInItsQuoteOrList(t *testing.T) 
 	const still = "![State: paid. It is copied.](/01-orders_01.png)"
 	const words = "**State: paid.** *It is copied.*"
 	for prose, want := range map[string]string{
-		"[](#cue=written)A.\n\nB.\n":       "A.\n\n" + still + "\n\n" + words + "\n\nB.\n",
-		"[](#cue=written)A.\n# B\n":        "A.\n\n" + still + "\n\n" + words + "\n\n# B\n",
-		"> [](#cue=written)A\n> a.\n":      "> A\n> a.\n>\n> " + still + "\n>\n> " + words + "\n",
-		"10. [](#cue=written)A.\n11. B.\n": "10. A.\n\n    " + still + "\n\n    " + words + "\n11. B.\n",
+		"[](#cue=written)A.\n\nB.\n":  "A.\n\n" + still + "\n\n" + words + "\n\nB.\n",
+		"[](#cue=written)A.\n# B\n":   "A.\n\n" + still + "\n\n" + words + "\n\n# B\n",
+		"> [](#cue=written)A\n> a.\n": "> A\n> a.\n>\n> " + still + "\n>\n> " + words + "\n",
+		"10. [](#cue=written)A.\n11. B.\n": "10. A.\n\n    " + still + "\n\n    " +
+			words + "\n11. B.\n",
 	} {
 		d := drawn(t, prose, "png")
 		assert.True(t, strings.HasSuffix(proseOf(d), want), "%q", proseOf(d))

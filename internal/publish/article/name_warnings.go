@@ -64,8 +64,9 @@ var (
 	// anchor has no equals sign.
 	nearTerm = regexp.MustCompile(`(?i)^(?:#[^=:/]*=|[#?]?(?:obj\w*|at|term|key|cues?)[=:])`)
 	// brokenTerm matches what is left of such a link if Markdown does not read it as one.
-	brokenTerm = regexp.MustCompile(`(?i)[\])] ?[(\[] *#? *(?:obj\w*|at|cues?) *[=:][^)\]]*[)\]]?|` +
-		`.?[(\[{]#cues?\b[^)\]}]*[)\]}]?`)
+	brokenTerm = regexp.MustCompile(
+		`(?i)[\])] ?[(\[] *#? *(?:obj\w*|at|cues?) *[=:][^)\]]*[)\]]?|` +
+			`.?[(\[{]#cues?\b[^)\]}]*[)\]}]?`)
 )
 
 // warnOfNearTerms warns of a link, or of text in a node, that is almost a term or a cue.

@@ -92,7 +92,8 @@ func (d *Document) wordsOfHTML(n ast.Node) (string, []int) {
 func (d *Document) unclosedComment(n ast.Node) (line int) {
 	for _, segment := range rawSegments(n) {
 		source := segment.Value(d.body)
-		opens, closes := bytes.LastIndex(source, []byte("<!--")), bytes.LastIndex(source, []byte("-->"))
+		opens := bytes.LastIndex(source, []byte("<!--"))
+		closes := bytes.LastIndex(source, []byte("-->"))
 		if closes > opens {
 			line = 0
 		} else if opens >= 0 && line == 0 {

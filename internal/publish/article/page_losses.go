@@ -37,7 +37,8 @@ func (d *Document) diagramWarnings() (list []string) {
 			return
 		}
 		key := "author.diagram-as-text"
-		if slices.ContainsFunc(folded, func(l foldedListing) bool { return l.FencedCodeBlock == block }) {
+		isThis := func(l foldedListing) bool { return l.FencedCodeBlock == block }
+		if slices.ContainsFunc(folded, isThis) {
 			key = "author.diagram-left-out"
 		}
 		list = append(list, d.at(d.lineAt(block.Info.Segment.Start), "%s",

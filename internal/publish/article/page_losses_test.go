@@ -56,8 +56,8 @@ func TestADiagramThatCannotBeDrawnIsNamed(t *testing.T) {
 }
 
 func TestAMistypedCueIsNamed(t *testing.T) {
-	for _, cue := range []string{"[](#cue:lost)", "[](cue=lost)", "[](#cues=lost)", "[] (#cue=lost)",
-		"[](#cue = lost)", "(#cue=lost)", "[](#lost)", "[]{#cue=lost}"} {
+	for _, cue := range []string{"[](#cue:lost)", "[](cue=lost)", "[](#cues=lost)",
+		"[] (#cue=lost)", "[](#cue = lost)", "(#cue=lost)", "[](#lost)", "[]{#cue=lost}"} {
 		_, warnings := asPage(t, "One.\n\n"+cue+"Two.\n")
 		assert.Regexp(t, `^post.md:3: .*#cue=STOP`, warnings, cue)
 	}
@@ -73,7 +73,8 @@ var typedPieces = []string{
 	"| W | W |\n|---|---|\n| W | W |", "| W |\n|---|\n| W | W |", "| W | W |\n|---|\n| W |",
 	"W <b>W</b> W", "W<br>W", "Map<W, W> W", "W <W> W", "W &lt;W&gt; &amp;W", "<div>W\nW</div>",
 	"<details><summary>W</summary>\n\nW\n\n</details>", `<img src="a.png" alt="W">`,
-	"<p align=\"center\">\n<a\nhref=\"W\">W</a>\n</p>", "<style>\n.W {}\n</style>", "<pre>\nW\n\nW</pre>",
+	"<p align=\"center\">\n<a\nhref=\"W\">W</a>\n</p>", "<style>\n.W {}\n</style>",
+	"<pre>\nW\n\nW</pre>",
 	"!!! note \"W\"\n    W", ":::tip W\nW\n:::", "$$W$$", "{{< W >}}", "W [](#cue:W) W", "***",
 }
 

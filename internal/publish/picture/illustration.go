@@ -69,7 +69,8 @@ func ring(f *draw.Frame, names []string) {
 	for _, part := range vector.AppendNames(nil, f) {
 		if slices.ContainsFunc(strings.Fields(part.Names), isWanted) {
 			box := draw.B(part.X.Points(), part.Y.Points(), part.W.Points(), part.H.Points())
-			pen.Rect(underLabels(box, f), draw.Edge(termColour, termRingWidth).Round(termRingRadius))
+			edge := draw.Edge(termColour, termRingWidth).Round(termRingRadius)
+			pen.Rect(underLabels(box, f), edge)
 		}
 	}
 }

@@ -36,7 +36,8 @@ func (d *articleDraft) lang() string { return cmp.Or(d.given, d.doc.Lang(), lang
 func (d *articleDraft) images() map[string]string {
 	files := map[string]string{}
 	for _, link := range d.doc.Addresses() {
-		if name, isLocal := localPath(link.Address); link.IsImage && isLocal && filepath.IsLocal(name) {
+		name, isLocal := localPath(link.Address)
+		if link.IsImage && isLocal && filepath.IsLocal(name) {
 			files[name] = filepath.Join(filepath.Dir(d.doc.Name), name)
 		}
 	}

@@ -34,7 +34,7 @@ func (s site) addSceneOrPlace(t *template.Template, base sheet, block blockKey,
 	return execute(t, "awaited", map[string]any{"Page": base, "Name": path.Base(file)})
 }
 
-// addCueStillsOrPlaces is addSceneOrPlace for the stills of a figure's cues, which come in its file.
+// addCueStillsOrPlaces is addSceneOrPlace for the stills of a figure, which come in its file.
 func (s site) addCueStillsOrPlaces(base sheet, f *article.Figure, file string) ([]string, error) {
 	if !base.schedule.onRequest {
 		return s.addCueStills(base, chapterBlock(base.Lang, f))

@@ -15,7 +15,7 @@ type blockKey struct {
 	lang, source string
 	// isGame marks a chapter's machine or level, which is drawn wider than in a post.
 	isGame bool
-	// hasSteps marks a scene whose steps are recorded: with its own value, and with those of its cues.
+	// hasSteps marks a scene whose steps are recorded: with its own value and those of its cues.
 	hasSteps bool
 	// moments spells out what its cues show.
 	moments string

@@ -29,7 +29,8 @@ func (s site) addMissingPage(g guide, src sources, a hashed) error {
 	}
 	var parts []sheet
 	for _, lang := range languages {
-		parts = append(parts, sheet{hashed: a, Lang: lang, Up: root.EscapedPath(), words: words[lang]})
+		parts = append(parts,
+			sheet{hashed: a, Lang: lang, Up: root.EscapedPath(), words: words[lang]})
 	}
 	return s.render(t, parts, missingPage)
 }

@@ -90,6 +90,10 @@ func recountProperty(texts *i18n.Texts, tallies map[string]*tally.Counter) func(
 		}
 		h.must("wait 12s")
 		r.check(texts, copyName, seen)
+		if draw.Below(2) == 0 { // only a source that stays down loses what it has not passed on
+			h.try("network cut 1 2; wait 2s; outage begin on=1; mirror a-to-b stop; wait 12s")
+			r.check(texts, copyName, seen)
+		}
 		for what, counter := range tallies {
 			counter.If(seen[what])
 		}
