@@ -152,7 +152,8 @@ func TestEveryChapterIsReadToItsEndInAWindow(t *testing.T) {
 				r.click("@page/next")
 			}
 			r.titled(r.twin.Title())
-			for before := ""; before != r.text(); r.press("PageDown") {
+			// A moment holds for longer than a page, so one press may leave the words as they are.
+			for before := ""; before != r.text(); r.press("PageDown", "PageDown") {
 				before = r.text()
 			}
 		}
