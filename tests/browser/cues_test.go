@@ -187,6 +187,8 @@ func TestACueMovesAFigureThatHasNoStillOrStaysInView(t *testing.T) {
 	});`
 	const pinned = `document.querySelector("figure").style.cssText =
 		"position: fixed; top: 0; width: 400px !important";`
+	const turnOff = `document.body.dataset.highwaterCues = "off";
+		dispatchEvent(new Event("scroll"))`
 	const nextCue = `(scrollBy(0, 100), lastMoment("f")?.stop === %q &&
 		document.querySelector("[data-cued]"))`
 	post, err := os.ReadFile(released.Dir63d0f311 + "/data/post.md")
@@ -201,12 +203,14 @@ func TestACueMovesAFigureThatHasNoStillOrStaysInView(t *testing.T) {
 		p := newTab(t, setup{before: figureProbes, media: reducedMotion()})
 		p.visit(address)
 		p.await("the figure", "f.ready")
-		p.do(layout)
+		p.do(turnOff) // or a cue would leave its mark on the parent from which it is moved
+		p.await("no cue", `!document.querySelector("[data-cued]")`)
+		p.do(layout + "delete document.body.dataset.highwaterCues")
 		p.await("the first cue", fmt.Sprintf(nextCue, "record"))
 		assertValue(p, false, `[...document.querySelectorAll("[data-highwater-still]")]
 			.some((still) => still.checkVisibility())`)
 
-		p.do(`document.body.dataset.highwaterCues = "off"; scrollBy(0, 1)`)
+		p.do(turnOff)
 		p.await("any stills, once the cues are off", `!document.querySelector("[data-cued]") &&
 			[...document.querySelectorAll("[data-highwater-still]")]
 				.every((still) => still.checkVisibility())`)

@@ -145,13 +145,13 @@ func TestAMainScenesStepsNeedNoSimulatorEvenAtTheValueOfACue(t *testing.T) {
 func TestTheStepsOfADraggedValueGoOnAndGiveItsControlBack(t *testing.T) {
 	const value = `part("f", ".overlay .slider")?.ariaValueText`
 	p := openFigureWith(t, setup{w: 1366, h: 650, before: savingData, media: reducedMotion()},
-		"storage", "[scene=remote-read]")
+		"producer", "[scene=duplicate]")
 	before := eval[string](p, value)
 	p.do(`part("f", ".overlay .slider").focus()`)
-	for !strings.HasPrefix(eval[string](p, value), "600") { // a cue names it, so it is recorded
+	for !strings.HasPrefix(eval[string](p, value), "35") {
 		last := eval[string](p, value)
-		p.press(kb.ArrowRight)
-		p.await("a larger value", fmt.Sprintf("%s !== %q", value, last))
+		p.press(kb.ArrowLeft)
+		p.await("a smaller value", fmt.Sprintf("%s !== %q", value, last))
 	}
 	chosen := eval[string](p, value)
 	assert.NotEqual(t, before, chosen)
