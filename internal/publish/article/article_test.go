@@ -295,7 +295,7 @@ func TestTheDocumentedBlocksPlay(t *testing.T) {
 	require.NoError(t, err)
 	manual = append(manual, guide...)
 	examples := regexp.MustCompile("(?s)````markdown\n(.*?)````").FindAllSubmatch(manual, -1)
-	require.Len(t, examples, 9)
+	require.Len(t, examples, 10)
 	var plan string // the outline and the correction, which draw nothing
 	for _, example := range examples {
 		if regexp.MustCompile("^```outline|\ninstead:").Match(example[1]) {

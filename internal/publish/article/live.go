@@ -67,11 +67,13 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 		return nil, d.named(slices.Clone(f.problems))
 	}
 	d.gatherMomentsOf(f)
+	// A window draws no moments above a figure, so the figure itself must show its outcome.
+	playsThrough := f.value("plays") != "" || len(f.ownMoments) > 0
 	l := &Live{Session: session, Link: f.link + f.paceKey() + "&lang=" + f.lang, Source: f.Source,
 		IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
 		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
 		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), AsksFirst: f.asksFirst(),
-		IsStepped: f.IsStepped(), PlaysThrough: f.value("plays") != "", WhatIf: f.whatIf,
+		IsStepped: f.IsStepped(), PlaysThrough: playsThrough, WhatIf: f.whatIf,
 		LastCue: d.lastCueOf(index), figure: f, texts: o.Texts}
 	if f.isOwn() && !l.IsInline {
 		l.File = f.source.own.Name

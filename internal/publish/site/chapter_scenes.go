@@ -21,7 +21,10 @@ func (s site) addSceneOrPlace(t *template.Template, base sheet, block blockKey,
 		if err != nil {
 			return err
 		}
-		stills, err := s.addCueStills(base, block)
+		var stills []string
+		if block.moments != "" { // any other block's own are in its markup
+			stills, err = s.addCueStills(base, block)
+		}
 		for _, still := range stills {
 			markup += "<template>" + still + "</template>"
 		}

@@ -12,7 +12,7 @@ import (
 
 func TestArticlePagesShowTheSameFiguresInBothLanguages(t *testing.T) {
 	element := regexp.MustCompile(`<highwater-figure [^>]*>`)
-	translated := regexp.MustCompile(` (lang|recording|line-[\w-]+)="[^"]*"`)
+	translated := regexp.MustCompile(` (lang|recording|line-[\w-]+)="[^"]*"|question=[^&"]*`)
 	for _, name := range (Content{}).articles() {
 		en := string(madeSite(t)["en/articles/"+name+"/index.html"].body)
 		ru := string(madeSite(t)["ru/articles/"+name+"/index.html"].body)

@@ -144,6 +144,19 @@ func servingTheSample(t *testing.T) *server {
 
 var awaitedFigure = regexp.MustCompile(`<div class="awaited" data-src="(.*?)">.*?</div>`)
 
+// withAwaited puts a page's figures and their stills in their places, as web/js/awaited.js does.
+func withAwaited(page string, read func(file string) string) string {
+	for _, m := range awaitedFigure.FindAllStringSubmatch(page, -1) {
+		parts := strings.Split(read(m[1]), "<template>")
+		page = strings.Replace(page, m[0], parts[0], 1)
+		for _, still := range parts[1:] {
+			page = strings.Replace(page, `<span data-still-from="`+m[1]+`"></span>`,
+				strings.TrimSuffix(still, "</template>"), 1)
+		}
+	}
+	return page
+}
+
 // TestTheServerHasTheFilesOfACompleteBuild asks for the pages first, as a browser does.
 func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
 	complete := madeSite(t)
@@ -161,9 +174,8 @@ func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
 				unbuilt = append(unbuilt, path.Base(name))
 				continue
 			}
-			body = awaitedFigure.ReplaceAllStringFunc(body, func(place string) string {
-				_, figure := fetch(t, v,
-					path.Dir(name)+"/"+awaitedFigure.FindStringSubmatch(place)[1])
+			body = withAwaited(body, func(file string) string {
+				_, figure := fetch(t, v, path.Dir(name)+"/"+file)
 				return figure
 			})
 			require.True(t, body == string(complete[name].body), name)

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -67,6 +68,11 @@ func checkPages(t *testing.T, s site) (pages int) {
 			}
 			if own, found := strings.CutPrefix(ref, testAddress); found {
 				ref = strings.Repeat("../", strings.Count(name, "/")) + own
+			}
+			if name == missingPage { // a host shows it at any depth
+				own, found := strings.CutPrefix(ref, "/"+path.Base(testAddress)+"/")
+				require.True(t, found, "%s: %s is not from the site's root", name, ref)
+				ref = own
 			}
 			require.NotContains(t, ref, "//", "%s refers to another place", name)
 			require.NotEqual(t, byte('/'), ref[0], "%s: %s wants the root of a host", name, ref)
