@@ -134,11 +134,11 @@ func TestRunPrintsTheNumbersOfTwoClusters(t *testing.T) {
 	}
 	require.NoError(t, json.Unmarshal([]byte(out), &report))
 	assert.Equal(t, 1, report.Schema)
-	assert.Equal(t, 3, report.Totals.Lost)
-	assert.Equal(t, 2, report.Totals.Stranded)
+	assert.Zero(t, report.Totals.Lost, "the source still serves them all")
+	assert.Equal(t, 5, report.Totals.Stranded)
 	assert.JSONEq(t, `[{"name": "a-to-b", "tool": "mirror", "source": "A", "target": "B",
 		"stopped": true, "onlyInSource": 5, "onlyInTarget": 0, "twiceInTarget": 0, "lag": 0,
-		"strandedInSource": 2, "strandedInTarget": 0, "skipped": 0, "reread": 0,
+		"strandedInSource": 5, "strandedInTarget": 0, "skipped": 0, "reread": 0,
 		"uncountedGroups": [], "clients": [
 			{"name": "shop", "group": "", "cluster": "B", "running": true},
 			{"name": "billing-1", "group": "billing", "cluster": "A", "running": true}]}]`,
