@@ -133,7 +133,8 @@ func (d *Document) passageEdits(quote sections.Quote, instead string) (edits []e
 		return slices.ContainsFunc(d.blocks(), holds) // with the blank line before it
 	}
 	for line := quote.Line + 1; line <= quote.Last+1; line++ {
-		if start := d.lineStarts[line-1]; line == quote.Line+1 || !isInBlock(line) {
+		if line == quote.Line+1 || !isInBlock(line) {
+			start := d.lineStarts[line-1]
 			edits = append(edits, edit{start: start, stop: start + len(d.line(line))})
 		}
 	}

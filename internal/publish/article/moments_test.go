@@ -164,7 +164,8 @@ func TestABlocksMomentsAreCheckedLikeCues(t *testing.T) {
 		d, err := Parse("post.md",
 			[]byte(blockOf("lesson: idempotence", "scene: number", "moments: "+moments)))
 		require.NoError(t, err)
-		if err = d.Check(allLessons(t)); want == "" {
+		err = d.Check(allLessons(t))
+		if want == "" {
 			assert.NoError(t, err)
 		} else {
 			assert.ErrorContains(t, err, want)

@@ -113,7 +113,8 @@ func (d *Document) replaceRawHTML() {
 	})
 	for _, n := range nodes {
 		markup, _ := d.wordsOfHTML(n)
-		if markup = strings.TrimSpace(markup); markup != "" && n.Type() == ast.TypeBlock {
+		markup = strings.TrimSpace(markup)
+		if markup != "" && n.Type() == ast.TypeBlock {
 			markup = "<p>" + markup + "</p>\n"
 		}
 		n.Parent().ReplaceChild(n.Parent(), n, rawHTML(markup))

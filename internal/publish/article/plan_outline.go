@@ -140,7 +140,8 @@ func (w *markWriter) write(places []sections.Place) {
 	w.anchors = map[string]string{}
 	ids := headingIDs{}
 	for _, at := range places {
-		if heading := strings.TrimSpace(w.written(at.First)); at.Level > sections.TitleLevel {
+		if at.Level > sections.TitleLevel {
+			heading := strings.TrimSpace(w.written(at.First))
 			w.anchors[heading] = string(ids.Generate([]byte(heading), ast.KindHeading))
 		}
 	}

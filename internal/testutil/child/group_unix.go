@@ -27,7 +27,7 @@ var group = sync.OnceValues(func() (id int, err error) {
 		return 0, err
 	}
 	if err := leader.Start(); err != nil {
-		return 0, err
+		return 0, errors.Join(err, lifeline.Close())
 	}
 	return leader.Process.Pid, nil
 })
