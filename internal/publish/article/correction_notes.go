@@ -52,6 +52,9 @@ func (d *Document) verdictOn(f *Figure, kind string) string {
 // replace a passage come last, after a blank one.
 func (d *Document) tellCorrection(f *Figure, verdict string, quote sections.Quote) string {
 	lines := []string{verdict, d.say("author.written", "text", quote.Abridged())}
+	if why, isLeft := d.obstacles[f.subject()]; isLeft {
+		lines = append(lines, d.say(string(why)))
+	}
 	if sentence, fits := d.correctedSentence(f, quote); fits {
 		lines = append(lines, d.say("author.instead", "text", sentence))
 	}

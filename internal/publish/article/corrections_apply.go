@@ -21,6 +21,16 @@ type change struct {
 	edits            []edit
 }
 
+// obstacle is why a correction whose sentence is still in the text has not been made. It is the key
+// of the words that tell the author so.
+type obstacle string
+
+const (
+	inAnotherSection obstacle = "author.left-elsewhere"
+	amongMarkup      obstacle = "author.left-markup"
+	overlapsAnother  obstacle = "author.left-overlap"
+)
+
 // Corrected returns the document with its corrections made. One whose sentence is gone, has been
 // edited or cannot be replaced safely is left alone, and keeps its note. Lang, if set, overrides
 // the document's language in a translator's note.
@@ -28,17 +38,27 @@ func (d *Document) Corrected(lang string) (*Document, error) {
 	d.notesLang = cmp.Or(lang, d.lang, "en")
 	var changes []change
 	var edits []edit
+	obstacles := map[subjectKey]obstacle{}
 	for _, f := range d.declarations {
-		c, isDue := d.changeFor(f)
+		quote, isDue := d.dueSentence(f)
+		if !isDue {
+			continue
+		}
+		c, why := d.changeFor(f, quote)
 		overlaps := func(e edit) bool {
 			return slices.ContainsFunc(edits,
 				func(made edit) bool { return e.start < made.stop && made.start < e.stop })
 		}
-		if isDue && !slices.ContainsFunc(c.edits, overlaps) {
+		switch {
+		case why != "":
+			obstacles[c.subject] = why
+		case slices.ContainsFunc(c.edits, overlaps):
+			obstacles[c.subject] = overlapsAnother
+		default:
 			changes, edits = append(changes, c), append(edits, c.edits...)
 		}
 	}
-	corrected := &Document{Name: d.Name, changes: changes, misses: d.misses}
+	corrected := &Document{Name: d.Name, changes: changes, obstacles: obstacles, misses: d.misses}
 	corrected.source, corrected.origins = d.edited(edits)
 	for i, c := range changes {
 		changes[i].line = d.lineAfter(edits, c.edits[0].start)
@@ -51,30 +71,36 @@ func (d *Document) Corrected(lang string) (*Document, error) {
 	return corrected, nil
 }
 
-func (d *Document) changeFor(f *Figure) (c change, isDue bool) {
+// dueSentence finds the sentence of a correction, if it stands as it did when that was written.
+func (d *Document) dueSentence(f *Figure) (quote sections.Quote, isDue bool) {
 	if f.wrongWords() == "" || len(f.problems) > 0 {
-		return c, false
+		return quote, false
 	}
 	quote, found := d.wrongSentence(f)
-	if !found || f.isAnnotated(quote) || f.isReworded(quote) || !d.isMeant(f, quote) {
-		return c, false
+	return quote, found && !f.isAnnotated(quote) && !f.isReworded(quote)
+}
+
+func (d *Document) changeFor(f *Figure, quote sections.Quote) (change, obstacle) {
+	c := change{subject: f.subject(), kind: correctionKinds[0], written: quote.Abridged()}
+	if !d.isMeant(f, quote) {
+		return c, inAnotherSection
 	}
-	c = change{subject: f.subject(), kind: correctionKinds[0], written: quote.Abridged()}
 	if f.value(c.kind) == "" {
 		c.kind = correctionKinds[1]
 	}
 	if f.replacesPassage() {
 		c.instead = f.value("instead")
 		c.edits = d.passageEdits(quote, c.instead)
-		return c, true
+		return c, ""
 	}
-	c.instead, isDue = d.correctedSentence(f, quote)
+	instead, fits := d.correctedSentence(f, quote)
 	place := d.placeOf(quote)
-	if !isDue || place == nil || breaksMarkup(quote.Text, c.instead) {
-		return c, false
+	if !fits || place == nil || breaksMarkup(quote.Text, instead) {
+		return c, amongMarkup
 	}
-	c.edits = []edit{{start: place[0], stop: place[1], text: d.markedAs(quote.Line+1, c.instead)}}
-	return c, true
+	c.instead = instead
+	c.edits = []edit{{start: place[0], stop: place[1], text: d.markedAs(quote.Line+1, instead)}}
+	return c, ""
 }
 
 // isMeant reports whether a quote is surely the one that a correction was written for. Its few

@@ -50,11 +50,11 @@ func TestASentenceThatHasBeenEditedIsLeftAloneAndReported(t *testing.T) {
 }
 
 func TestWordsThatAreNotSurelyTheWrongSentenceAreLeftAloneAndReported(t *testing.T) {
-	for _, text := range []string{
-		"It drops them.\n\n## Six\n\nThe log holds records.",
-		"| a | b |\n|---|---|\n| x | It holds them |",
-		"Yes.\n\n### What it holds\n\nNothing.",
-		"**Note. It holds them.** More.",
+	for text, why := range map[string]string{
+		"It drops them.\n\n## Six\n\nThe log holds records.": "another section",
+		"| a | b |\n|---|---|\n| x | It holds them |":        "would break",
+		"Yes.\n\n### What it holds\n\nNothing.":              "would break",
+		"**Note. It holds them.** More.":                     "would break",
 	} {
 		d := withCorrection(t, text, "error: holds", "instead: It rejects them.")
 		for line := range strings.SplitSeq(text, "\n") {
@@ -62,8 +62,16 @@ func TestWordsThatAreNotSurelyTheWrongSentenceAreLeftAloneAndReported(t *testing
 		}
 		notes := strings.Join(d.Differences(), "\n")
 		assert.Contains(t, notes, "It rejects them.", text)
+		assert.Regexp(t, "Left alone: .*"+why, notes, text)
 		assert.NotContains(t, notes, "is corrected", text)
 	}
+}
+
+func TestAQuotedSentenceCannotCommandTheTerminal(t *testing.T) {
+	d := withCorrection(t, "It \x1b[31m holds them.", "error: holds", "instead: It rejects them.")
+	notes := strings.Join(d.Differences(), "\n")
+	assert.Contains(t, notes, "[31m holds them.")
+	assert.NotContains(t, notes, "\x1b")
 }
 
 func TestEveryFormOfCorrectionIsMadeOnce(t *testing.T) {

@@ -63,7 +63,15 @@ func momentAlt(value, line string) string {
 	if value == "" {
 		return line
 	}
-	return value + ". " + line
+	return asSentence(value) + " " + line
+}
+
+// asSentence ends a value with a full stop, unless it has a mark of its own, as "вкл." does.
+func asSentence(value string) string {
+	if strings.TrimRight(value, ".?!") != value {
+		return value
+	}
+	return value + "."
 }
 
 // momentImageName sorts right after the name of the figure's own image.
@@ -131,7 +139,7 @@ func (d *Document) plainMoment(f *Figure, index int, root string) []string {
 		alt: momentAlt(m.value, m.line)}
 	var words []string
 	if m.value != "" {
-		words = append(words, "**"+escape(m.value)+".**")
+		words = append(words, "**"+escape(asSentence(m.value))+"**")
 	}
 	if m.line != "" {
 		words = append(words, "*"+escape(m.line)+"*")

@@ -55,7 +55,8 @@ type Document struct {
 	origins      []origin // of each line
 	misses       []miss
 	planWarnings []string
-	changes      []change // that Corrected has made
+	changes      []change                // that Corrected has made
+	obstacles    map[subjectKey]obstacle // to those that it has not
 
 	texts     *i18n.Texts
 	notesLang string // of Differences

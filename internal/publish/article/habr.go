@@ -2,9 +2,12 @@ package article
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/yuin/goldmark/ast"
 	extended "github.com/yuin/goldmark/extension/ast"
+
+	"highwater/viz/i18n"
 )
 
 // Habr's editor shows front matter as text, and has tags of its own for folds and anchors.
@@ -77,6 +80,17 @@ func habrAnchors(heading ast.Node) (text string) {
 		}
 	}
 	return text
+}
+
+// linksHint says, under the first image that is in plain view, that the images are links. On Habr a
+// press on an image usually enlarges it, so nobody would try.
+func (d *Document) linksHint(f *Figure) []string {
+	isLinkInView := func(f *Figure) bool { return f.value("fold") == "" && !f.needsItsFile() }
+	first := slices.IndexFunc(d.Figures, isLinkInView)
+	if !d.Habr || d.Site == "" || first < 0 || d.Figures[first] != f {
+		return nil
+	}
+	return []string{"*" + escape(f.texts.Say(i18n.Lang(f.lang), "author.images-lead-on")) + "*"}
 }
 
 // sized states the width for which an image is laid out. It has twice as many pixels, and at

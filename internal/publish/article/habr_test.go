@@ -1,6 +1,7 @@
 package article
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -33,4 +34,23 @@ func TestHabrGetsAnAnchorForALinkedHeadingAndWarnsOfOtherForms(t *testing.T) {
 	assert.Regexp(t, `<anchor>the-log</anchor>\s+## The log\s+#### Deep`, string(d.Markdown("")))
 	require.Len(t, d.Warnings(), others+2)
 	assert.Regexp(t, `post.md:5: .*third level.*post.md:7: .*footnote`, d.Warnings())
+}
+
+func TestHabrsReaderIsToldOnceThatTheImagesAreLinks(t *testing.T) {
+	d, err := Parse("post.md", []byte(blockOf("lesson: basics", "fold: Why?")+
+		blockOf("lesson: basics", "caption: In view.")+blockOf("lesson: basics")))
+	require.NoError(t, err)
+	o := allLessons(t)
+	o.Images, d.Habr = "png", true
+	require.NoError(t, d.Play(o))
+	assert.NotContains(t, string(d.Markdown("")), "Press any", "without a site they are none")
+	d.Site = "https://your.host/"
+	assert.Regexp(t, `\*In view.\*\s+\*Press any picture`, string(d.Markdown("")))
+	assert.Equal(t, 1, strings.Count(string(d.Markdown("")), "Press any"))
+}
+
+func TestAValueUnderAnImageEndsWithOneMark(t *testing.T) {
+	assert.Equal(t, "acks: all. Safe.", momentAlt("acks: all", "Safe."))
+	assert.Equal(t, "Idempotence: вкл. Safe.", momentAlt("Idempotence: вкл.", "Safe."))
+	assert.Equal(t, "Sixth: what if? Safe.", momentAlt("Sixth: what if?", "Safe."))
 }

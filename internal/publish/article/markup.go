@@ -41,7 +41,7 @@ func (d *Document) Markdown(root string) []byte {
 	for i, f := range d.Figures {
 		paragraphs := []string{f.figure(page{root: root, site: d.Site, jsx: d.MDX, first: i == 0})}
 		if d.images != "" {
-			image := append(d.plainImage(f, root), f.plainExercise()...)
+			image := slices.Concat(d.plainImage(f, root), d.linksHint(f), f.plainExercise())
 			paragraphs = d.imageUnderQuestion(f, image)
 		}
 		edits = append(edits, d.replaceBlock(f, paragraphs))

@@ -76,7 +76,9 @@ var (
 	// label of a footnote, and the start of a fence.
 	silentMarkup = regexp.MustCompile("^[\\s>]*(?:(?:\\d+[.)]|[-+*])\\s+)*(?:(?:```|~~~).*)?" +
 		`|\[\^[^\]\s]+\]`)
-	linkDefinition = regexp.MustCompile(`^[\s>]*\[[^\]]+\]:\s*<?([^\s>]+)`)
+	// linkDefinition matches its label, its address and its title, which may each begin a line.
+	linkDefinition = regexp.MustCompile(`(?m)^[ \t>]*\[[^\]]+\]:[\s>]*<?([^\s>]+).*` +
+		`(?:\n[ \t>]*["'(].*)?`)
 )
 
 // unpublishedWords returns, by line, those that Markdown has in no node: the cells that a table's
@@ -89,12 +91,14 @@ func (d *Document) unpublishedWords() map[int]string {
 		}
 		addresses[string(destinationOf(n))] = true
 	})
+	for _, m := range linkDefinition.FindAllSubmatchIndex(rest, -1) {
+		if addresses[string(rest[m[2]:m[3]])] {
+			copy(rest[m[0]:m[1]], bytes.Repeat([]byte(" "), m[1]-m[0]))
+		}
+	}
 	lost := map[int]string{}
 	for i, start := range d.lineStarts {
 		line := rest[start : start+len(d.line(i+1))]
-		if m := linkDefinition.FindSubmatch(line); m != nil && addresses[string(m[1])] {
-			continue
-		}
 		words := bytes.FieldsFunc(silentMarkup.ReplaceAll(line, nil),
 			func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 		if len(words) > 0 {

@@ -40,6 +40,12 @@ func TestACommentThatIsNeverClosedIsNamed(t *testing.T) {
 	assert.Regexp(t, `^post.md:6: this comment is not closed.*$`, warnings)
 }
 
+func TestALinksDefinitionIsLostOnlyIfNothingUsesIt(t *testing.T) {
+	_, warnings := asPage(t, "See [one][a] and [two][b].\n\n[a]:\n  https://a.example/\n"+
+		"[b]: https://b.example/\n  \"A title\"\n[c]: https://c.example/\n")
+	assert.Regexp(t, `^post.md:7: .*c https c example.*$`, warnings)
+}
+
 func TestATagThatHTMLLetsStayOpenIsNoWord(t *testing.T) {
 	body, warnings := asPage(t, "<ul>\n<li>one\n<li>two\n</ul>\n")
 	assert.Equal(t, []string{"one", "two"}, strings.Fields(wordsOfPage(body)))

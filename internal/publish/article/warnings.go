@@ -15,8 +15,16 @@ import (
 	"highwater/viz/app"
 )
 
+// at is a message about a line. What it quotes of the text cannot command a terminal.
 func (d *Document) at(line int, format string, args ...any) string {
-	return fmt.Sprintf("%s:%d: %s", d.Name, line, fmt.Sprintf(format, args...))
+	printable := func(r rune) rune {
+		if unicode.IsControl(r) && !unicode.IsSpace(r) {
+			return unicode.ReplacementChar
+		}
+		return r
+	}
+	return fmt.Sprintf("%s:%d: %s", d.Name, line,
+		strings.Map(printable, fmt.Sprintf(format, args...)))
 }
 
 func (d *Document) warn(line int, format string, args ...any) {
