@@ -49,8 +49,9 @@ func liveVerbs() []Verb {
 		{Name: "add-broker", Help: "Adds an empty broker to a running cluster, up to 7 in all.",
 			Args: []Spec{{Name: "rack", Kind: IsName}, on()}},
 		{Name: "jump", Help: "Advances time in a single step. Background traffic is suspended, " +
-			"and retries that keep failing are thinned out.",
-			Args: []Spec{place("time", IsSpan)}},
+			"and retries that keep failing are thinned out. With thin=, the traffic goes on, " +
+			"with at least that time between its records, except for the last few.",
+			Args: []Spec{place("time", IsSpan), {Name: "thin", Kind: IsSpan}}},
 	}
 }
 
@@ -84,7 +85,7 @@ func (l Line) live(c world.Command) world.Command {
 			c.Racks = []string{l.Value("rack")}
 		}
 	case "jump":
-		c.Verb, c.Span = world.Jump, l.span("time", 0)
+		c.Verb, c.Span, c.PeakEvery = world.Jump, l.span("time", 0), l.span("thin", 0)
 	}
 	return c
 }
@@ -113,6 +114,6 @@ func (b *builder) live(c world.Command) {
 			b.text("rack", c.Racks[0])
 		}
 	case world.Jump:
-		b.words("jump", c.Span.String())
+		b.words("jump", c.Span.String()).span("thin", c.PeakEvery, 0)
 	}
 }

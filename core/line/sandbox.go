@@ -24,7 +24,8 @@ func sandboxVerbs() []Verb {
 			"is due, or the next of one kind.",
 			optional(must2(choice("wait", "fencing", "isr", "session", "poll", "request",
 				"mirror-retry", "delivery", "transaction", "tombstone", "preferred",
-				"registration", "rebalance", "metadata", "offsets", "unclean")))),
+				"registration", "rebalance", "metadata", "offsets", "unclean", "roll",
+				"retention")))),
 		session("lines", "Opens the commands that lead to the moment on display as a history."),
 		session("fix", "In the sandbox, runs your commands again with the scenario's remedy, or "+
 			"closes the comparison. undo takes back the commands that made a task impossible.",

@@ -27,17 +27,34 @@ type jumper struct {
 	failures []event.Event
 }
 
-// jump advances time without background traffic, unless it is steady. Once nothing has changed for
-// settleTime, retry loops run only at growing intervals.
+// thinning keeps background records at least gap apart until a jump ends. The zero value leaves
+// them alone.
+type thinning struct {
+	gap api.Span
+	end api.Time
+}
+
+// next is when the record after one is due. The last few of a jump keep their usual interval, so
+// that it ends in the usual flow.
+func (t thinning) next(now api.Time, usual api.Span) api.Time {
+	const lastFew = 3
+	return max(now.Add(usual), min(now.Add(t.gap), t.end.Add(-lastFew*usual)))
+}
+
+// jump advances time without background traffic, unless that is steady or thinned to a gap. Once
+// nothing has changed for settleTime, retry loops run only at growing intervals.
 // Retention, compaction and sessions keep their exact times.
-func (s *step) jump(span api.Span) error {
+func (s *step) jump(span, gap api.Span) error {
 	if span <= 0 {
 		return &line.Error{Key: line.ErrNoTime, Want: "jump 1h"}
 	}
 	s.rearm()
 	s.quiet = true
 	start, end := s.w.Now, s.w.Now.Add(span)
-	s.shiftTraffic(span)
+	s.thinning = thinning{gap: gap, end: end}
+	if gap <= 0 {
+		s.shiftTraffic(span)
+	}
 	j := jumper{step: s, changedAt: start}
 	for s.w.Now < end && s.fell < fallsMax {
 		now := s.w.Now
@@ -58,12 +75,14 @@ func (s *step) jump(span api.Span) error {
 		e.Why = why.TooMuchHappened
 		eventview.WaitedFields{Happenings: int64(s.fell)}.Put(&e)
 		s.shiftTraffic(api.Span(s.w.Now - end))
-	} else if slices.ContainsFunc(s.w.Traffic, func(t world.Traffic) bool { return !t.Steady }) {
+	} else if gap <= 0 && slices.ContainsFunc(s.w.Traffic, isUnsteady) {
 		e.Why = why.TrafficSuspended
 	}
 	s.emit(e)
 	return nil
 }
+
+func isUnsteady(t world.Traffic) bool { return !t.Steady }
 
 func (s *step) shiftTraffic(by api.Span) {
 	for i := range s.w.Traffic {

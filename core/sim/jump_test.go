@@ -101,3 +101,27 @@ func endureWith(t require.TestingT, r *sim.Run, broken []string, lines ...string
 		}
 	}
 }
+
+func TestAThinnedJumpKeepsTheTrafficOnAndEndsAtItsUsualPace(t *testing.T) {
+	r := sim.NewRun()
+	endure(t, r, "cluster brokers=1", "topic t", "producer p", "traffic p t every=2s", "wait 1s")
+	sent := func() int64 { return r.W.Traffic[0].Sent }
+	endure(t, r, "jump 1h thin=1m")
+	require.EqualValues(t, 1+60+4, sent(), "the first, one a minute, and the last few")
+	endure(t, r, "wait 10s")
+	require.EqualValues(t, 65+5, sent())
+}
+
+func TestAJumpThatThinsNothingEndsWhereWaitingDoes(t *testing.T) {
+	for _, fault := range jumpFaults {
+		t.Run(fault.name, func(t *testing.T) {
+			jumped := liveCluster(t)
+			endure(t, jumped, strings.Split(fault.lines+";traffic p t every=15s;wait 3s", ";")...)
+			waited := jumped.Clone()
+			endure(t, jumped, "jump 20m thin=15s")
+			endure(t, waited, "wait 20m")
+			require.Equal(t, lesson.Known(waited.W), lesson.Known(jumped.W))
+			require.Equal(t, waited.W.Counters(), jumped.W.Counters())
+		})
+	}
+}

@@ -39,6 +39,8 @@ type step struct {
 	keepOffsets bool // Run.KeepOffsets
 	// jumping says that the step is a jump, whose end does not date its events.
 	jumping bool
+	// thinning slows the background traffic of a jump that keeps it on.
+	thinning thinning
 	// uncounted leaves the counters alone, to keep searches fast.
 	uncounted bool
 	// stopping is the broker whose controlled shutdown the step is waiting for.
@@ -134,7 +136,7 @@ func (s *step) command(c *world.Command) error {
 	case world.AddBroker:
 		return s.addBroker(c.Racks)
 	case world.Jump:
-		return s.jump(c.Span)
+		return s.jump(c.Span, c.PeakEvery)
 	case world.Produce, world.Send:
 		return s.produce(c)
 	case world.Consume:

@@ -108,7 +108,7 @@ func (s *step) sendTraffic(id api.NodeID) {
 		if t.Producer != id || t.NextAt > s.w.Now {
 			continue
 		}
-		t.NextAt = s.w.Now.Add(t.Interval(s.w.Now))
+		t.NextAt = s.thinning.next(s.w.Now, t.Interval(s.w.Now))
 		p := s.client(id)
 		isBlocked := len(p.Client.Calls) > 0 || p.Client.InTxnCall()
 		lacksTransaction := p.Client.Config.TransactionalID != "" &&

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -169,6 +170,32 @@ func BenchmarkPressesAndEdits(b *testing.B) {
 		b.ReportMetric(slices.Max(edits), "slowest-edit-ms")
 		slices.Sort(edits)
 		b.ReportMetric(edits[len(edits)/2], "median-edit-ms")
+	}
+	b.ReportMetric(0, "ns/op")
+}
+
+// BenchmarkLongWaits presses "+1 hour" and "+1 day" by their keys, five times each, in the
+// sandbox's start. The traffic goes on through both.
+func BenchmarkLongWaits(b *testing.B) {
+	p := newTab(b, setup{pixels: true}).open("en/open/#lesson=lines")
+	time.Sleep(3 * time.Second)
+	for b.Loop() {
+		for _, wait := range []struct{ code, line, metric string }{
+			{code: "KeyH", line: "jump 1h thin=15s", metric: "slowest-hour-ms"},
+			{code: "KeyD", line: "jump 1d thin=6m", metric: "slowest-day-ms"},
+		} {
+			press := fmt.Sprintf(`document.body.dispatchEvent(new KeyboardEvent("keydown",
+				{ code: %q, bubbles: true }))`, wait.code)
+			var times []float64
+			for range 5 {
+				times = append(times, p.timeToPictureOf(press))
+			}
+			require.Equal(b, 5, strings.Count(eval[string](p, historyLines), wait.line))
+			b.ReportMetric(slices.Max(times), wait.metric)
+			for range times {
+				p.say("undo")
+			}
+		}
 	}
 	b.ReportMetric(0, "ns/op")
 }

@@ -27,6 +27,11 @@ type incidentState struct {
 	damage  []world.Damage
 	// headline is the caption, and news takes its place beside the card.
 	headline, news string
+	// rolled and kept are what a run without harm says of its logs, and routine what they wait for.
+	rolled, kept string
+	routine      []incident.Upcoming
+	// jumpHint says what has become of the traffic, while the latest action is a jump.
+	jumpHint string
 	// reasons are those of the entries that have been asked about, by their ID and text.
 	reasons map[string][]string
 }
@@ -82,6 +87,9 @@ func (s *snapshot) account() *incidentState {
 	a.headline = a.Headline(at.told, w, gravest)
 	a.news = a.News(at.told, w)
 	if s.run().Live() && !s.run().Lesson.IsMachine() {
+		words := incident.Words{Texts: s.texts, Lang: s.lang, World: w}
+		a.rolled, a.kept = words.LogNews(r.Timeline, at.told)
+		a.jumpHint = a.JumpHint(h, at.told)
 		hint := s.say("incident.catch-up-steps")
 		a.headline, a.news = a.WithCatchUpHint(a.headline, hint), a.WithCatchUpHint(a.news, hint)
 	}
@@ -105,6 +113,12 @@ func (s *snapshot) newsBeside(caption string) string {
 func (s *snapshot) incidentWords() incident.Words {
 	r, _ := s.comparison.Own(&s.playhead)
 	return incident.Words{Texts: s.texts, Lang: s.lang, World: r.World(r.Timeline.Len())}
+}
+
+// presentWords writes about the moment on display.
+func (s *snapshot) presentWords() incident.Words {
+	r, beat := s.comparison.Own(&s.playhead)
+	return incident.Words{Texts: s.texts, Lang: s.lang, World: r.World(r.Complete(beat))}
 }
 
 // addOutcome gives a panel the outcome and the other settings, once something has happened.
@@ -134,8 +148,9 @@ func (s *snapshot) incidentAt(told int, w *world.World) *incident.Panel {
 			p.Damage[i].Records = nil
 		}
 	}
+	a.routine = nil
 	if !s.replaying() {
-		p.Upcoming = words.Upcoming()
+		p.Upcoming, a.routine = words.Upcoming()
 	}
 	p.Starters = s.starters()
 	p.Charts, p.Marks = words.Charts(a.Actions)
@@ -215,6 +230,9 @@ func (s *Session) skipWait(kind string) error {
 	}
 	s.playhead.Settle()
 	s.comparison.Close(&s.playhead, player.Replayed)
+	if reason := s.presentWords().SkipRefusal(world.DeadlineKind(kind)); reason != "" {
+		return s.refuse("error.not-skipped", "reason", reason)
+	}
 	command := incident.SkipCommand(s.run().Timeline, s.playhead.Told(), world.DeadlineKind(kind))
 	if command == "" {
 		return s.refuse("error.nothing-due")
@@ -265,6 +283,6 @@ func (s *Session) IncidentReport(address string) string {
 		return ""
 	}
 	own, beat := s.comparison.Own(&s.playhead)
-	words := incident.Words{Texts: s.texts, Lang: s.lang, World: own.World(own.Complete(beat))}
-	return words.Report(s.title(), p, address+s.Link(), s.drillReport(own, own.Complete(beat))...)
+	drill := s.drillReport(own, own.Complete(beat))
+	return s.presentWords().Report(s.title(), p, address+s.Link(), drill...)
 }

@@ -60,7 +60,7 @@ func (s *Session) Key(chord string) bool {
 	for i := range keys {
 		if keys[i].chord == chord {
 			// A key that cannot do anything now has done nothing: its error is in the status.
-			_ = s.Do(keys[i].line)
+			_ = s.Do(s.lineOfKey(keys[i].line))
 			return true
 		}
 	}

@@ -69,7 +69,23 @@ func (s *snapshot) workbench() *Workbench {
 	if bench.Verdict == "" {
 		s.addStaleTable(bench)
 	}
+	s.addTimeNews(bench)
 	return bench
+}
+
+// addTimeNews says what a jump has done with the traffic. If nothing is harmed, it also tells of a
+// roll, and without other news it says what keeps or removes the records.
+func (s *snapshot) addTimeNews(bench *Workbench) {
+	a := s.account()
+	if s.closeControl() != nil {
+		return
+	}
+	if bench.Verdict == "" {
+		bench.News = strings.TrimSpace(a.rolled + " " + cmp.Or(bench.News, a.kept))
+	}
+	if !strings.Contains(bench.Text+bench.News, a.jumpHint) {
+		bench.News = strings.TrimSpace(a.jumpHint + " " + bench.News)
+	}
 }
 
 // addStaleTable gives the verdict on a consumer whose own table keeps a deleted key. The audit

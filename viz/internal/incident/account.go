@@ -33,6 +33,9 @@ type Account struct {
 	version version
 	harms   []Harm
 	hashes  []uint64 // of the steps of Actions
+	// jumpHint is that of the jump whose step has the hash jump.
+	jump     uint64
+	jumpHint string
 }
 
 // version is equal for histories with the same notable events.
@@ -92,6 +95,20 @@ func (a *Account) updateActions(h History) bool {
 		slices.EqualFunc(actions, a.Actions, func(x, y Action) bool { return x.Step == y.Step })
 	a.Actions, a.hashes = actions, hashes
 	return !same
+}
+
+// JumpHint says what the last action up to step n has done with the traffic, if it is a jump. That
+// action may be a typed line, which is not among the Actions.
+func (a *Account) JumpHint(h History, n int) string {
+	n = LastAction(h.Timeline, n)
+	if n == 0 || !PassesTime(h.Timeline.Step(n).Cause.Line) {
+		return ""
+	}
+	if hash := h.Timeline.Step(n).Hash; hash != a.jump {
+		a.jump = hash
+		_, a.jumpHint = h.Describe(n)
+	}
+	return a.jumpHint
 }
 
 func describe(h History, n int) Action {

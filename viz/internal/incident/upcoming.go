@@ -19,10 +19,18 @@ const (
 type Wait struct {
 	world.Deadline
 	Partitions []api.TP
+	// late is how long after At the next record or retention check may come.
+	late api.Span
+}
+
+// isRoutine reports whether a healthy log always waits for it.
+func (wait *Wait) isRoutine() bool {
+	return wait.Kind == segmentRoll || wait.Kind == world.SegmentRetention
 }
 
 // Waits lists what will happen unless the user acts, soonest first and once for each kind and node.
-// An unclean election ends the outage, so it comes before the timeouts of producers.
+// An unclean election ends the outage, so it comes before the timeouts of producers. The routine
+// waits come last.
 func Waits(w *world.World) (waits []Wait) {
 	deadlines := w.Deadlines()
 	electing := slices.ContainsFunc(deadlines,
@@ -43,12 +51,12 @@ func Waits(w *world.World) (waits []Wait) {
 		switch {
 		case !announced(w, d, deadlines):
 		case same < 0:
-			waits = append(waits, Wait{d, []api.TP{d.TP}})
+			waits = append(waits, Wait{Deadline: d, Partitions: []api.TP{d.TP}})
 		case waits[same].At == d.At && !slices.Contains(waits[same].Partitions, d.TP):
 			waits[same].Partitions = append(waits[same].Partitions, d.TP)
 		}
 	}
-	return waits
+	return append(waits, logWaits(w, deadlines)...)
 }
 
 func announced(w *world.World, d world.Deadline, all []world.Deadline) bool {
@@ -71,24 +79,45 @@ func announced(w *world.World, d world.Deadline, all []world.Deadline) bool {
 	return true
 }
 
-// Upcoming describes the next waits.
-func (w Words) Upcoming() (list []Upcoming) {
-	waits, clusters := Waits(w.World), len(w.World.Clusters)
-	for _, wait := range waits[:min(len(waits), upcomingMax)] {
-		seconds := int64((api.Span(wait.At-w.World.Now) + api.Second - 1) / api.Second)
-		when := w.say("upcoming.in", "ms", 1000*seconds)
-		if seconds <= 0 {
-			when = w.say("upcoming.due")
-		}
+// Upcoming describes the next waits, and after them the routine ones.
+func (w Words) Upcoming() (next, routine []Upcoming) {
+	clusters := len(w.World.Clusters)
+	for _, wait := range Waits(w.World) {
 		key := "upcoming." + string(wait.Kind)
 		if wait.Kind == world.MetadataRefresh && w.World.MemberByID(wait.Node) == nil {
 			key = "upcoming.producer-metadata"
 		}
-		list = append(list, Upcoming{Line: "skip " + string(wait.Kind),
-			Text: w.sentence(key, "when", when, "config", wait.Config,
+		due := Upcoming{Line: "skip " + string(wait.Kind),
+			Text: w.sentence(key, "when", w.when(wait.At), "config", wait.Config,
 				"node", w.node(wait.Node, "", clusters),
 				"node-gen", w.node(wait.Node, "-gen", clusters),
-				"parts", w.partitions(wait.Partitions), "offset", wait.Offset)})
+				"parts", w.partitions(wait.Partitions), "offset", wait.Offset)}
+		if wait.isRoutine() {
+			routine = append(routine, due)
+		} else if len(next) < upcomingMax {
+			next = append(next, due)
+		}
 	}
-	return list
+	return next, routine
+}
+
+func (w Words) when(at api.Time) string {
+	if at <= w.World.Now {
+		return w.say("upcoming.due")
+	}
+	return w.say("upcoming.in", "ms", w.timeUntil(at))
+}
+
+// timeUntil is in milliseconds: whole seconds, or from a day on the nearest hour.
+func (w Words) timeUntil(at api.Time) int64 {
+	left := api.Span(at - w.World.Now)
+	if left >= api.Day {
+		return ((left + api.Hour/2) / api.Hour * api.Hour).MS()
+	}
+	return wholeSeconds(left).MS()
+}
+
+// wholeSeconds rounds a span up.
+func wholeSeconds(span api.Span) api.Span {
+	return (span + api.Second - 1) / api.Second * api.Second
 }

@@ -62,6 +62,18 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 	return notes
 }
 
+// Keeping says what keeps or removes the records, unless some finding is a harm or a warning.
+func (w Words) Keeping(findings []fateview.Note) (notes []fateview.Note) {
+	isHarm := func(n fateview.Note) bool { return n.Tone != fateview.Plain }
+	if slices.ContainsFunc(findings, isHarm) {
+		return nil
+	}
+	for _, text := range w.incident().Keeping() {
+		notes = append(notes, fateview.Note{Text: text})
+	}
+	return notes
+}
+
 func (w Words) incident() incident.Words {
 	return incident.Words{Texts: w.Texts, Lang: w.Lang, World: w.World}
 }

@@ -121,7 +121,8 @@ func (f *Fates) View(lang i18n.Lang) *fateview.Table {
 		f.views[lang] = f.words(lang).View(f.Sections)
 		// What makes the whole table another than Kafka's comes first, and a mere shortcut last.
 		first := max(len(differences)-len(f.Shortcuts), 0)
-		f.views[lang].Notes = slices.Concat(differences[:first], findings, differences[first:])
+		f.views[lang].Notes = slices.Concat(differences[:first], findings,
+			f.words(lang).Keeping(findings), differences[first:])
 	}
 	return f.views[lang]
 }

@@ -1,6 +1,7 @@
 package turns_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,6 +13,9 @@ import (
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/turns"
 )
+
+// anyFinding stands for every note but that of what keeps the records.
+const anyFinding = "!"
 
 const (
 	fromStart = " group.id=g auto.offset.reset=earliest"
@@ -172,15 +176,15 @@ var tables = []struct{ rule, commands, says, never string }{
 		says: "1 send|too old|1 send|too far in the future", never: "2 sends"},
 	{rule: "linger.ms is no outage",
 		commands: "cluster; topic t; producer p linger.ms=5000; send p t records=(a=1); wait 10s",
-		says:     "offset 0", never: "!"},
+		says:     "offset 0", never: anyFinding},
 	{rule: "a closed consumer does not wait",
 		commands: oneBroker + "consumer c t" + fromStart + "; wait 10s; close c; " +
 			"produce p t records=(a=1); wait 1min",
-		says: "not running now", never: "!"},
+		says: "not running now", never: anyFinding},
 	{rule: "nor does a paused one",
 		commands: oneBroker + "consumer c t" + fromStart + "; wait 10s; poll c pause; " +
 			"produce p t records=(a=1); wait 1min",
-		says: "paused now", never: "!"},
+		says: "paused now", never: anyFinding},
 	{rule: "a duplicate can leave the older value last",
 		commands: "cluster; topic t; producer p enable.idempotence=false; " + lostResponse +
 			"send p t records=(k=2); wait 1min",
@@ -231,7 +235,7 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "a later record does not rest on it",
 		commands: oneBroker + "consumer c t group.id=g; wait 5s; " +
 			"produce p t records=(a=1); wait 5s",
-		says: "read", never: "!"},
+		says: "read", never: anyFinding},
 	{rule: "a backlog is blamed on the member that is slow",
 		commands: oneBroker + "produce p t count=30; consumer fast t group.id=h processing=1ms; " +
 			"consumer slow t" + fromStart + " processing=5s; wait 30s",
@@ -293,7 +297,7 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "the initial delay of a group is no wait",
 		commands: oneBroker + "produce p t count=1; consumer c t group.protocol=classic" +
 			fromStart + "; consumer d t group.protocol=classic" + fromStart + "; wait 20s",
-		says: "read", never: "!"},
+		says: "read", never: anyFinding},
 	{rule: "a suspended broker is not gone",
 		commands: oneBroker + "produce p t count=1; suspend b1; send p t count=1; wait 40s",
 		says:     "the controller heard from none", never: "no broker left"},
@@ -444,7 +448,10 @@ func TestANoteOrACellHasItsFact(t *testing.T) {
 			assert.NotRegexp(t, `[{}]|fate\.|damage\.|cost\.|obstacle\.`,
 				oneLine(table.View(i18n.RU).Lines()))
 			said := oneLine(table.View(i18n.EN).Lines())
-			if c.never != "" {
+			if c.never == anyFinding {
+				findings, differences := table.Notes(i18n.EN)
+				assert.Empty(t, slices.Concat(findings, differences))
+			} else if c.never != "" {
 				assert.NotContains(t, said, c.never)
 			}
 			rest := said

@@ -209,8 +209,13 @@ func wait(a *action) string {
 }
 
 func jump(a *action) string {
-	if slices.ContainsFunc(a.after.Traffic, func(t world.Traffic) bool { return !t.Steady }) {
-		a.hint = a.format("sandbox.traffic-suspended")
+	gap := a.command.PeakEvery
+	for _, t := range a.after.Traffic {
+		if gap == 0 && !t.Steady {
+			a.hint = a.format("sandbox.traffic-suspended")
+		} else if t.Interval(a.before.Now) < gap {
+			a.hint = a.format("sandbox.traffic-thinned", "ms", gap.MS())
+		}
 	}
 	return a.format("skip.done", "ms", api.Span(a.after.Now-a.before.Now).MS())
 }
