@@ -103,7 +103,7 @@ func TestAnIncidentAnnouncesItsHeadlineAndFocusesTheComparison(t *testing.T) {
 	p.say("why settings")
 	p.await("a setting", `document.querySelector("#again-choices button")`)
 	p.pressOn("#again-choices button")
-	p.await("the focus", `document.activeElement.id === "comparison-title"`)
+	p.await("the focus", `document.activeElement.id === "caption"`)
 }
 
 func TestEnterOnATermOpensNoMenu(t *testing.T) {

@@ -152,12 +152,9 @@ func (v visitor) runAgain(setting, verdict string) {
 	v.await("the ranked list", fmt.Sprintf("document.querySelector(%q)", choice))
 	v.axe("the outcome")
 	v.click(choice)
-	v.await("the table", "highwater.last.incident.table")
-	v.assertOnScreen("#comparison-table")
-	v.axe("the table")
-	if v.visible("#comparison-pictures") {
-		v.clickAndWait("#comparison-pictures")
-	}
+	v.await("the comparison", "highwater.last.incident.table")
+	v.assertOnScreen("#bench-bar [data-say=fix]")
+	v.axe("the comparison")
 	v.await("the verdict", fmt.Sprintf("highwater.last.caption.includes(%q)", verdict))
 	v.look("sandbox-again-" + status[string](v.tab, "variant"))
 }
@@ -196,4 +193,24 @@ func TestSandboxRunsInAnArticle(t *testing.T) {
 	p.await("the running clock", "figure().then((f) => f.playing && f.beat > 2)")
 	f := p.figure("")
 	assert.False(t, f.Tall || f.Wide, "the figure scrolls")
+}
+
+func TestAVerdictIsWholeAndLeavesThePictureInPlace(t *testing.T) {
+	for _, size := range [][2]int{{375, 553}, {1280, 800}} {
+		v := visitSandbox(t, setup{w: size[0], h: size[1]}, "en")
+		const stage = `JSON.stringify(document.getElementById("stage").getBoundingClientRect())`
+		before := eval[string](v.tab, stage)
+		for _, line := range []string{"restart app acks=1", "wait 10s", "split brokers=(b1)",
+			"wait 20s", "pause"} {
+			v.say(line)
+		}
+		v.awaitText("#harm", "lost")
+		assert.Equal(t, before, eval[string](v.tab, stage))
+		assert.True(t, eval[bool](v.tab, `(() => {
+			const box = (id) => document.getElementById(id).getBoundingClientRect();
+			const words = Math.max(box("caption").bottom, box("news").bottom);
+			return box("harm").bottom <= innerHeight && words <= box("offers").top + 1 &&
+				box("offers").bottom <= box("now").bottom;
+		})()`), size)
+	}
 }

@@ -1,8 +1,12 @@
 package app
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
+	"highwater/core/world"
+	"highwater/viz/internal/column"
 	"highwater/viz/internal/incident"
 	"highwater/viz/internal/replay"
 )
@@ -119,29 +123,57 @@ func (s *snapshot) comparisonTable() *incident.Table {
 	return table
 }
 
-// comparisonCaption is the caption while two runs of the history are on screen.
-func (s *snapshot) comparisonCaption() string {
+// replayWorlds are those of the two runs on display. The second must not be Hidden.
+func (s *snapshot) replayWorlds() (own, other *world.World) {
+	run, beat := s.comparison.Moment(&s.playhead)
+	return s.playhead.World(), run.World(run.Complete(beat))
+}
+
+// replayVerdict is what is said of two runs of the history. Its Headline and Text describe the
+// moment on display, and its News how both runs end and what the change costs.
+func (s *snapshot) replayVerdict() column.Verdict {
 	both, words := s.comparison.Replay(), s.incidentWords()
 	if s.comparison.Hidden {
-		return s.say("again.guess", "with", words.With(&both.Effect))
+		return column.Verdict{Text: s.say("again.guess", "with", words.With(&both.Effect))}
 	}
 	effect := s.incident.whatIf.Effect(both.Change)
 	if effect == nil || effect.Stale {
 		effect = &both.Effect
 	}
-	return words.Comparison(both, effect, s.playhead.Told())
+	own, other := s.replayNames()
+	verdict := column.Verdict{Headline: own + ". " + other + ".", Text: s.say("again.alike"),
+		News: strings.TrimSpace(words.Result(both, effect) + " " + s.priceOf(both.Change))}
+	if both.Parting > 0 {
+		here, there := s.replayWorlds()
+		parting := s.say("fix.part", "clock", incident.Clock(both.Original.Step(both.Parting).At))
+		verdict.Text = strings.Join(append([]string{parting},
+			both.Difference(s.texts, s.lang, here, there)...), " ")
+	}
+	return verdict
 }
 
-// replayNames are the headings of the two pictures, each with the measure in which they part.
+// priceOf is what a suggested change costs every day, or what a scenario says of its remedy.
+func (s *snapshot) priceOf(c replay.Change) string {
+	if c.Remedy != nil {
+		return c.Remedy.Explanation.In(string(s.lang))
+	}
+	for _, advice := range replay.Advise(s.incidentWords().World) {
+		if advice.Change == c {
+			return s.incidentWords().Advice(&advice).Price
+		}
+	}
+	return ""
+}
+
+// replayNames name the two runs at the moment on display, each with the measure in which they part,
+// or else with the gravest that they share.
 func (s *snapshot) replayNames() (own, other string) {
 	both, words := s.comparison.Replay(), s.incidentWords()
-	own, other = s.say("fix.original"), words.With(&both.Effect)
-	if both.Measure == nil {
-		return own, other
+	measure := cmp.Or(both.Measure, both.Worst())
+	score := func(name string, w *world.World) string {
+		return name + ": " + words.Measure(measure, new(w.Outcome()))
 	}
-	run, beat := s.comparison.Moment(&s.playhead)
-	here, there := s.playhead.World().Outcome(), run.World(run.Complete(beat)).Outcome()
-	own = s.say("again.own-at", "clock", incident.Clock(s.playhead.World().Now))
-	return own + ": " + words.Measure(both.Measure, &here),
-		other + ": " + words.Measure(both.Measure, &there)
+	here, there := s.replayWorlds()
+	own = s.say("again.own-at", "clock", incident.Clock(here.Now))
+	return score(own, here), score(words.With(&both.Effect), there)
 }

@@ -4,7 +4,11 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/viz/draw"
+	"highwater/viz/internal/machine"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/topology"
+	"highwater/viz/view"
 )
 
 // compare shows another variant beside this one, or puts it away.
@@ -47,6 +51,43 @@ func (s *snapshot) sideNames() (own, other string) {
 		return s.replayNames()
 	}
 	return s.variantName(s.run()), s.variantName(s.comparison.Beside())
+}
+
+// addTwin gives a running cluster's picture that of the second run. Both are drawn as they would be
+// alone, and the second also marks the records that a change has saved.
+func (s *snapshot) addTwin(in *view.Input, other *player.Run, beat float32) {
+	second := s.at(other, beat)
+	twin := second.input(other, beat, shot{size: draw.P(in.W, in.H)})
+	second.addScene(twin)
+	in.Twin = &view.Twin{Input: twin}
+	in.Twin.Names[0], in.Twin.Names[1] = s.sideNames()
+	if !s.replaying() {
+		return
+	}
+	if grid, isGrid := twin.Screen.(topology.Screen); isGrid && twin.Machine == nil {
+		grid.Original = s.run().State(s.playhead.Told()).Summary()
+		twin.Screen = grid
+	}
+	if twin.Machine == nil {
+		return
+	}
+	if kind, key, value := s.comparison.Replay().Saved(s.replayWorlds()); kind != "" {
+		twin.Machine.Saved = machine.Saved{Label: s.say("damage.intact." + kind),
+			Records: []machine.Record{{Key: key, Value: value}}}
+	}
+}
+
+// addComparison gives the workbench the words of two runs, and the way back to one.
+func (s *snapshot) addComparison(bench *Workbench) {
+	bench.Bar = []Control{*s.closeControl()}
+	if !s.replaying() || s.menu.problem != "" {
+		return
+	}
+	verdict := s.replayVerdict()
+	bench.Verdict, bench.Text, bench.News = verdict.Headline, verdict.Text, verdict.News
+	if s.comparison.Hidden {
+		bench.Offers = []Control{{ID: "reveal", Label: s.say("again.reveal"), Line: "guess reveal"}}
+	}
 }
 
 // besideChoice offers to see two variants at once, if there are two.

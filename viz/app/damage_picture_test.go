@@ -117,7 +117,7 @@ func TestTheSandboxShowsWhatMatters(t *testing.T) {
 			"stop b2; 40s; picture full",
 			`min\.insync\.replicas 2\|UnderRep.*\|unreadable\|`, `\|lost\|`},
 		{"variant restart-eager; compare restart-consumer; 40s",
-			`orders-0\|3\.4 s\|.*orders-0\|0\|`, `Broker 1`},
+			`eager\).*\|(P0: )?3\.4 s\|.*KIP-848.*\|(P0: )?0\|`, `KIP-848.*3\.4 s`},
 	} {
 		text := stageText(operate(t, c.moves+"; pause"), damageStages[0])
 		assert.Regexp(t, c.shown, text, c.moves)

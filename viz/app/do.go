@@ -87,6 +87,10 @@ func (s *Session) perform(text, whole string) error {
 }
 
 func (s *Session) toggle(line.Line) error {
+	if s.replaying() && s.playhead.AtEnd() {
+		s.comparison.GoToParting(&s.playhead, true)
+		return nil
+	}
 	s.playhead.Toggle(s.lang)
 	return nil
 }

@@ -25,15 +25,6 @@ func (s *Session) form() *form.Form {
 func (s *snapshot) valueForm() *form.Form {
 	field := form.Field{Label: s.say("ui.own-value")}
 	p, stop := s.run().SliderAhead(s.playhead.Beat)
-	if s.replaying() {
-		c := s.comparison.Replay().Change
-		if c.Setting == nil || c.Setting.Range().Unit == "" || s.comparison.Hidden {
-			return nil
-		}
-		field.Verb, field.Name, field.Hint = "again", c.Setting.Key, c.Setting.Range().String()
-		field.Value = s.incidentWords().Value(c)
-		return &form.Form{Title: field.Name, Fields: []form.Field{field}}
-	}
 	takesNumber := p != nil && p.Range.Unit != ""
 	if !takesNumber || s.playhead.StopNow() != stop || s.slider() == nil ||
 		s.run().Climax(stop) != stop {

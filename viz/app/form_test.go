@@ -129,8 +129,8 @@ func TestRunAgainTakesAnyValueOfASettingsRange(t *testing.T) {
 	slider := s.Status().Slider
 	assert.Equal(t, "again request.timeout.ms=7000", slider.Positions[slider.At].Line)
 	assert.Contains(t, s.Link(), "again=request.timeout.ms%3D7000")
-	require.Error(t, s.Do(s.Status().Form.Fields[0].Command("1 day")))
-	assert.Contains(t, s.Status().Form.Problem, "request.timeout.ms=100ms..10m")
+	assert.ErrorContains(t, s.Do("again request.timeout.ms=(1 day)"),
+		"request.timeout.ms=100ms..10m")
 }
 
 func TestYourTopicGoesIntoTheLink(t *testing.T) {

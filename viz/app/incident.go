@@ -205,7 +205,8 @@ func (s *snapshot) runningCaption() string {
 	r, n := s.run(), s.playhead.Told()
 	switch {
 	case s.replaying():
-		return s.comparisonCaption()
+		verdict := s.replayVerdict()
+		return strings.TrimSpace(verdict.Headline + " " + verdict.Text + " " + verdict.News)
 	case s.showsMachine():
 		return s.machineView().Line
 	case s.zoomLevel() != levelCluster && r.Live() && !s.playhead.Playing:
@@ -264,12 +265,12 @@ func (s *Session) rewind(l line.Line) error {
 			return &line.Error{Key: line.ErrChoice, Got: text, Want: "0 … 1"}
 		}
 		sceneEnd := s.run().TimeAfter(s.run().Steps[0])
-		s.playhead.Rewind(max(s.timeBar().TimeAt(share), sceneEnd))
+		s.comparison.Rewind(&s.playhead, max(s.timeBar().TimeAt(share), sceneEnd))
 		return nil
 	}
 	since, err := api.ParseSpan(l.Value("time"))
 	if err == nil {
-		s.playhead.Rewind(api.Start.Add(since))
+		s.comparison.Rewind(&s.playhead, api.Start.Add(since))
 	}
 	return err
 }

@@ -14,7 +14,7 @@ const incidentName = "incident"
 // addIncident gives a frame the "What happened" panel, and takes away what that replaces.
 func (s *snapshot) addIncident(p *view.Panel) {
 	model := s.incidentPanel()
-	if model == nil || s.chrome == Plate && model.Outcome == nil && model.Table == nil {
+	if model == nil || s.chrome == Plate && model.Outcome == nil {
 		return
 	}
 	p.Incident = incidentview.Panel{Panel: model, Column: s.column,

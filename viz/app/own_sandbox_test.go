@@ -78,7 +78,7 @@ func TestChallengeFromTheManual(t *testing.T) {
 	require.True(t, s.solved())
 	assert.Empty(t, s.questControls(), "there is no next challenge")
 	perform(t, s, "fix; 13s")
-	assert.Contains(t, s.caption(), "With the fix: *nothing lost")
+	assert.Contains(t, s.caption(), "In the end: *nothing lost")
 	assert.Contains(t, s.Frame(1440, 620).String(), "With acks=all")
 }
 
@@ -96,7 +96,7 @@ func TestSmallestLiveScenario(t *testing.T) {
 	assert.Empty(t, s.Status().Incident.Starters)
 	assert.Error(t, s.Do("add producer"))
 	perform(t, s, "5s; "+solutions["loss"]+"; fix; 13s; lang en")
-	assert.Contains(t, s.caption(), "The runs part here.")
+	assert.Contains(t, s.caption(), "The runs part at 0:15.")
 	perform(t, s, "end")
 	requireFixHelps(t, s)
 }

@@ -134,26 +134,28 @@ var solutions = map[string]string{
 		"restart app on=2; send app orders; 5s",
 }
 
-// partings are what the replay of each solution says where the runs part.
+// partings are what the replay of each solution says where it rests.
 var partings = map[string]string{
-	"loss": "`bob=#29`, `carol=#30`, `alice=#31` are not acknowledged",
+	"loss": "`bob=#29`, `carol=#30`, `alice=#31`, from offset 28",
 	"duplicate": "at offsets 16 and 17. In the other, the leader has " +
 		"`bob=#17` at offset 16.",
-	"reorder":     "With the fix: *no duplicates, order kept.*",
+	"reorder":     "In the end: *no duplicates, order kept.*",
 	"deleted-key": "the tombstone was kept, and broker 3 has it at offset 10.",
 	"lso":         "the transaction of `bank` was aborted",
 }
 
-// checkParting demands that the replay rests on the first step with the damage.
+// checkParting demands that the replay rests where only the own run has the damage, and that the
+// runs part at its first step.
 func checkParting(t *testing.T, s *Session, caption string) {
-	step := s.playhead.Told()
+	step := s.comparison.Replay().Parting
 	require.True(t, s.Idle())
-	require.Equal(t, s.comparison.Replay().Parting, step)
+	require.Equal(t, s.comparison.Replay().Rest, s.playhead.Told())
 	damaged := func(r *player.Run, n int) bool {
 		outcome := r.World(n).Outcome()
 		return s.comparison.Replay().Measure.Of(&outcome) > 0
 	}
 	assert.True(t, damaged(s.run(), step))
+	assert.True(t, damaged(s.run(), s.playhead.Told()))
 	assert.False(t, damaged(s.comparison.Beside(), s.comparison.Beside().Complete(besideBeat(s))))
 	before, other := s.run().World(step-1).Outcome(),
 		s.comparison.Beside().World(s.comparison.Replay().Aligned(step-1)).Outcome()

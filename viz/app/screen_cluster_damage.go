@@ -13,10 +13,11 @@ const damageView = "damage"
 
 // damagedPartitions are those that the sandbox can show in place of its grid, the worst first.
 func (s *snapshot) damagedPartitions() []api.TP {
-	if !s.run().Live() || s.compared() != player.NoComparison || s.hasSites() {
+	if !s.run().Live() || s.hasSites() || s.compared() == player.Variants {
 		return nil
 	}
-	return s.run().State(s.playhead.Told()).Summary().DamagedPartitions()
+	own, beat := s.comparison.Own(&s.playhead) // both runs of a replay show the same one
+	return own.State(own.Complete(beat)).Summary().DamagedPartitions()
 }
 
 // shownDamage is the partition that stands in place of the grid, or nil.

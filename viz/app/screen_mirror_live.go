@@ -16,8 +16,7 @@ const sitesView = "sites"
 
 // hasSites reports whether the sandbox has two clusters, and so two pictures of them.
 func (s *snapshot) hasSites() bool {
-	return s.run().Live() && cluster.Clusters(s.playhead.World()) > 1 &&
-		s.compared() == player.NoComparison
+	return s.run().Live() && cluster.Clusters(s.playhead.World()) > 1
 }
 
 // showsSites reports whether the sandbox is drawn as two sites, and not as a grid.

@@ -159,6 +159,8 @@ func (s *Session) escape() bool {
 		s.selectedName = ""
 	case s.reader.tuned != "":
 		s.reader.tuned = ""
+	case s.run().Live() && s.closeControl() != nil:
+		return s.Do(s.closeControl().Line) == nil
 	default:
 		return false
 	}

@@ -11,13 +11,27 @@ import (
 // flowStage is the stage of a run on the workbench that has the games' picture, and else nil.
 func (s *snapshot) flowStage() *workbench.Stage {
 	isWhole := !s.figure.Full && s.zoomLevel() == levelCluster
-	if !s.onWorkbench() || !isWhole || s.figure.IsBare() || s.compared() != player.NoComparison {
+	if !s.onWorkbench() || !isWhole || s.figure.IsBare() {
 		return nil
 	}
-	if stage := s.bench.stages.Of(s.run()); stage.Holds(s.playhead.World()) {
+	own, _ := s.comparison.Own(&s.playhead)
+	isSecond := s.run() == s.comparison.Beside()
+	var stage *workbench.Stage
+	if !isSecond || s.replaying() {
+		stage = s.bench.stages.Of(own)
+	}
+	if isSecond && (stage == nil || stage.Layout != nil) { // a change may add a replica
+		stage = s.bench.secondStages.Of(s.run())
+	}
+	if stage.Holds(s.playhead.World()) {
 		return stage
 	}
 	return nil
+}
+
+// offersPresses is false on paper, and while two runs are on screen.
+func (s *snapshot) offersPresses() bool {
+	return s.chrome != Plate && s.compared() == player.NoComparison
 }
 
 // flowInput turns a moment on the workbench into a machine's, with the stage's own buttons.
@@ -31,7 +45,7 @@ func (s *snapshot) flowInput(in *view.Input, stage *workbench.Stage, r *player.R
 	in.Cue.Subject, in.Cue.Spotlight = about, about
 	s.figure.SetParts(&in.Cue, stage.Parts)
 	in.Machine = new(machine.Panel)
-	if s.chrome != Plate {
+	if s.offersPresses() {
 		in.Moves = stage.Presses(now, s.say, false)
 	}
 }
@@ -41,15 +55,14 @@ func (s *snapshot) flowScene(stage *workbench.Stage) *view.Scene {
 	r := stage.Layout.Run
 	start := s.input(r, r.Plan.Beat(stage.Layout.Step), shot{turn: stage.Layout, stage: stage})
 	start.Panel, start.View = &view.Panel{}, view.View{Zoom: 1}
-	if s.chrome != Plate {
+	if s.offersPresses() {
 		start.Moves = stage.Presses(stage.Layout.World, s.say, true)
 	}
 	start.Scene = &view.Scene{Stops: []*view.Input{start}}
 	return start.Scene
 }
 
-// drawsTimeBar is false where the picture has an axis of its own, or no reader's hand can reach it.
+// drawsTimeBar is false where no reader's hand can reach it.
 func (s *snapshot) drawsTimeBar() bool {
-	return s.onWorkbench() && s.chrome != Plate && !s.figure.IsBare() &&
-		s.compared() != player.Variants
+	return s.onWorkbench() && s.chrome != Plate && !s.figure.IsBare()
 }

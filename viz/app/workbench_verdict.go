@@ -59,7 +59,7 @@ func (s *snapshot) workbench() *Workbench {
 	bench.Tools = []Control{s.menuButton("add", s.say("menu.add"), "add"),
 		s.menuButton("actions", s.say("side.verbs"), ""), undo}
 	bench.Bar = []Control{undo, s.waitButton(), s.stepsControl()}
-	if stage := s.flowStage(); stage != nil {
+	if stage := s.flowStage(); stage != nil && s.offersPresses() {
 		for _, press := range stage.Presses(s.playhead.World(), s.say, false) {
 			bench.Presses = append(bench.Presses,
 				Control{ID: press.Line, Label: press.Name, Line: press.Line})
@@ -103,7 +103,8 @@ func (s *snapshot) addVerdict(bench *Workbench) {
 		On: s.menu.panel == incidentName}
 	bench.Text = caption
 	if s.closeControl() != nil {
-		bench.Offers = append(bench.Offers, *s.closeControl(), more)
+		s.addComparison(bench)
+		bench.Offers = append(bench.Offers, more)
 		return
 	}
 	if len(a.panel.Upcoming) > 0 {

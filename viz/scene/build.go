@@ -95,19 +95,28 @@ func onStage(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 		odds(k, in, area)
 		return
 	}
+	if in.Twin != nil {
+		twins(k, in, area, f)
+		return
+	}
 	if in.Cue.Subject == nil {
 		picture(k, in, area, f)
 		return
 	}
-	legible := *k.T
-	legible.Least = theme.Body
 	defer setTheme(in, k.T)
-	k.T = &legible
+	k.T = legible(k.T)
 	setTheme(in, k.T)
 	zoom, area := magnification(in, area)
 	k.Scaled(draw.P(area.X, area.Y), zoom, func() {
 		picture(k, in, draw.B(area.X, area.Y, area.W/zoom, area.H/zoom), f)
 	})
+}
+
+// legible is a theme for the picture of a subject, which has no small print.
+func legible(t *theme.Theme) *theme.Theme {
+	larger := *t
+	larger.Least = theme.Body
+	return &larger
 }
 
 // The size of the stage that a picture is designed for, and the largest that it fills. The full

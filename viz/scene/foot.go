@@ -10,10 +10,10 @@ import (
 // foot is what a moment has at the bottom of its stage. A scene keeps room for the highest.
 type foot struct {
 	width   float32
-	strips  []*timestrip.Strip
-	buttons float32 // the height of a task's
-	panel   float32 // the height of a machine's
-	board   float32 // and that of its line, time bar and cards
+	strip   *timestrip.Strip // or nil
+	buttons float32          // the height of a task's
+	panel   float32          // the height of a machine's
+	board   float32          // and that of its line, time bar and cards
 	// lacksTime is set if the stage is too low for the stop's intervals.
 	lacksTime bool
 }
@@ -28,9 +28,6 @@ func footOf(in *view.Input, width, stageHeight float32) foot {
 			f.board = board.Height(draw.P(width, stageHeight))
 		}
 	}
-	if setting := settingSlider(in); setting != nil {
-		f.strips = append(f.strips, setting)
-	}
 	strip, rest := in.Strip, float32(besideStrip)
 	if strip != nil && strip.Slider != nil &&
 		(strip.Slider.Form == subject.Arrows || strip.Slider.OnBar != nil) {
@@ -44,9 +41,9 @@ func footOf(in *view.Input, width, stageHeight float32) foot {
 	switch {
 	case strip == nil:
 	case in.Bare || stageHeight-f.height()-strip.Height(width) >= rest:
-		f.strips = append(f.strips, strip)
+		f.strip = strip
 	case strip.Slider != nil:
-		f.strips = append(f.strips, strip.Shortened())
+		f.strip = strip.Shortened()
 		f.lacksTime = len(strip.Lanes) > 1 || strip.Above != nil
 	default:
 		f.lacksTime = true
@@ -56,13 +53,13 @@ func footOf(in *view.Input, width, stageHeight float32) foot {
 
 func (f foot) height() float32 {
 	height := f.buttons + f.panel + f.board
-	for _, strip := range f.strips {
-		if height > 0 {
-			height += taskGap
-		}
-		height += strip.Height(f.width)
+	if f.strip == nil {
+		return height
 	}
-	return height
+	if height > 0 {
+		height += taskGap
+	}
+	return height + f.strip.Height(f.width)
 }
 
 // foot draws from the bottom up, so that a control keeps its place.
@@ -80,22 +77,11 @@ func (m moment) foot(row draw.Box) {
 		band, row = row.CutBottom(f.buttons, taskGap)
 		m.taskButtons(band)
 	}
-	for _, strip := range f.strips {
-		if strip.Height(row.W) > row.H+1 { // a learner's history has one that no stop has
-			return
-		}
-		band, row = row.CutBottom(strip.Height(row.W), taskGap)
-		if rail := strip.Draw(m.Kit, band); !rail.Empty() {
-			m.in.Room.Rail = rail
-		}
+	if f.strip == nil || f.strip.Height(row.W) > row.H+1 { // no stop has kept room for it
+		return
 	}
-}
-
-// settingSlider is the strip of the setting in which two runs differ, or nil.
-func settingSlider(in *view.Input) *timestrip.Strip {
-	if in.Panel == nil || in.Panel.Slider == nil {
-		return nil
+	band, _ = row.CutBottom(f.strip.Height(row.W), taskGap)
+	if rail := f.strip.Draw(m.Kit, band); !rail.Empty() {
+		m.in.Room.Rail = rail
 	}
-	s := in.Panel.Slider
-	return timestrip.Listed(s.Label, s.Values, s.Tones, s.At)
 }

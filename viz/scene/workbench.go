@@ -14,7 +14,7 @@ import (
 
 // The sizes of the workbench, in points.
 const (
-	verdictShare, verdictLeast, verdictMost = 0.24, 104, 190
+	verdictShare, verdictLeast, verdictMost = 0.26, 124, 200
 	detailsBesideFrom                       = 860
 	timeButtonHeight                        = 32
 )
@@ -36,7 +36,7 @@ func workbench(k ui.Kit, in *view.Input) {
 	var said draw.Box
 	switch {
 	case !in.Panel.IncidentButton.On:
-		said, stage = stage.CutBottom(verdictHeight(in), 0)
+		said, stage = stage.CutBottom(verdictHeight(k, in), 0)
 	case in.W >= detailsBesideFrom:
 		said, stage = stage.CutRight(wordsLeast+wordsMargin, 0)
 	default:
@@ -53,12 +53,16 @@ func workbench(k ui.Kit, in *view.Input) {
 	words(k, in, said)
 }
 
-// verdictHeight does not depend on the verdict, so that the picture keeps its size. A task and a
-// narrow frame need more.
-func verdictHeight(in *view.Input) float32 {
+// verdictHeight does not depend on the verdict, so that the picture's buttons keep their places. A
+// task and a narrow frame need more. Two runs have no buttons, and give way to long words.
+func verdictHeight(k ui.Kit, in *view.Input) float32 {
 	height := min(max(in.H*verdictShare, verdictLeast), verdictMost)
 	if len(in.Panel.Goals) > 0 || in.W < figureWidth {
-		return float32(int(height * 4 / 3))
+		height = height * 4 / 3
+	}
+	if in.Twin != nil {
+		c := newPanel(k, in, draw.B(0, 0, in.W, in.H))
+		height = max(height, min(c.Height(func() { c.verdict(nil) })+wordsOver, in.H/2))
 	}
 	return float32(int(height))
 }
@@ -88,29 +92,38 @@ func barHasButtons(in *view.Input) bool {
 	return width >= machine.ToolsFrom
 }
 
-// benchWords writes the next goal of a task, and then the verdict or its details.
+// benchWords writes the verdict with its buttons, or its details.
 func (c panel) benchWords() {
 	p := c.in.Panel
 	if p.IncidentButton.On {
 		c.incident()
 		return
 	}
-	if open := slices.IndexFunc(p.Goals, func(g view.Goal) bool { return !g.Done }); open >= 0 {
-		c.goal(p.Goals[open])
-	} else if len(p.Goals) > 0 {
-		c.goal(p.Goals[len(p.Goals)-1])
-	}
 	offers := p.Offers
-	if !barHasButtons(c.in) {
+	if !barHasButtons(c.in) && c.in.Twin == nil {
 		offers = slices.Concat(offers, p.ActionBar)
 	}
 	var buttons []ui.Say
 	for _, offer := range offers {
 		buttons = append(buttons, sayOf(offer))
 	}
+	c.verdict(buttons)
+	c.offered()
+	c.selection()
+}
+
+// verdict writes the next goal of a task, and then the verdict.
+func (c panel) verdict(buttons []ui.Say) {
+	p := c.in.Panel
+	if !barHasButtons(c.in) && c.in.Twin != nil { // the way back must not scroll out of view
+		c.buttons(p.ActionBar...)
+	}
+	if open := slices.IndexFunc(p.Goals, func(g view.Goal) bool { return !g.Done }); open >= 0 {
+		c.goal(p.Goals[open])
+	} else if len(p.Goals) > 0 {
+		c.goal(p.Goals[len(p.Goals)-1])
+	}
 	verdict := column.Verdict{Headline: p.Outcome, Text: p.Caption, News: p.News,
 		Tone: subject.Tone(p.OutcomeTone)}
 	verdict.Write(c.Column, buttons)
-	c.offered()
-	c.selection()
 }

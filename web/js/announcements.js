@@ -96,7 +96,7 @@ const isShown = (node) => !!node?.isConnected && node.getClientRects().length > 
 export function keepFocus(focused) {
   if (!focused || !byID("main").contains(focused) && focused.isConnected) return;
   if (isShown(document.activeElement) && document.activeElement !== document.body) return;
-  const places = ["#comparison-title", "#question .unanswered button", "#verdict", "#caption", "#stage"];
+  const places = ["#question .unanswered button", "#verdict", "#caption", "#stage"];
   const place = /** @type {HTMLElement | undefined} */ (
     places.map((selector) => document.querySelector(selector)).find(isShown));
   if (place?.tabIndex === -1) place.setAttribute("tabindex", "-1");

@@ -1,4 +1,4 @@
-// An incident's outcome, its repairs, the settings to run it again with, and the table of two runs.
+// An incident's outcome, its repairs, and the settings to run it again with.
 import { byID, childrenOf, el, keyed, part, rich, setAttribute, text } from "./dom.js";
 
 /**
@@ -8,25 +8,20 @@ import { byID, childrenOf, el, keyed, part, rich, setAttribute, text } from "./d
  *   stale?: boolean, folded?: boolean}} Choice
  * @typedef {{title: string, note: string, working: boolean, choices: Choice[],
  *   buttons: Choice[]}} Again
- * @typedef {{label: string, own: string, other: string, tone: string}} Row
- * @typedef {{title: string, own: string, other: string, rows: Row[], notes: string[],
- *   buttons: Choice[]}} Table
- * @typedef {{outcome: Card | null, again: Again | null, table: Table | null,
+ * @typedef {{outcome: Card | null, again: Again | null,
  *   repairs?: Choice[], repairsTitle?: string}} Result
  */
 
 /** @param {Result} result */
-export function showOutcome({ outcome, again, table, repairs = [], repairsTitle = "" }) {
+export function showOutcome({ outcome, again, repairs = [], repairsTitle = "" }) {
   byID("repairs-usual").hidden = repairsTitle !== "";
   text(byID("repairs-own"), repairsTitle);
   byID("repairs").hidden = !repairs.length;
   showChoices(byID("repair-choices"), repairs);
   byID("outcome").hidden = !outcome;
   byID("again").hidden = !again;
-  byID("comparison").hidden = !table;
   if (outcome) showCard(outcome);
   if (again) showAgain(again);
-  if (table) showTable(table);
 }
 
 /** @param {HTMLElement} list @param {string[]} paragraphs */
@@ -80,18 +75,4 @@ function showChoices(list, choices) {
       setAttribute(entry, "class", `choice ${choice.stale ? "stale" : choice.tone}`);
       if (choice.line) setAttribute(entry, "data-say", choice.line);
     });
-}
-
-/** @param {Table} table */
-function showTable(table) {
-  const { own, other, rows } = table;
-  part(byID("comparison-title"), table.title, rich);
-  part(byID("comparison-table"), { own, other, rows }, () => [
-    el("thead", {}, el("tr", {}, el("td"), el("th", { scope: "col" }, own),
-      el("th", { scope: "col" }, other))),
-    el("tbody", {}, rows.map((row) => el("tr", { class: row.tone },
-      el("th", { scope: "row" }, row.label), el("td", {}, row.own), el("td", {}, row.other)))),
-  ]);
-  showParagraphs(byID("comparison-notes"), table.notes);
-  showButtons(byID("comparison-buttons"), table.buttons);
 }

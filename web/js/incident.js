@@ -16,7 +16,6 @@ import { copyText } from "./snippet.js";
  * @typedef {object} Incident
  * @property {import("./incident-outcome.js").Card | null} outcome
  * @property {import("./incident-outcome.js").Again | null} again
- * @property {import("./incident-outcome.js").Table | null} table
  * @property {Damage[]} damage
  */
 
@@ -55,10 +54,9 @@ export function showIncident(next) {
   const { incident } = next;
   const open = Boolean(incident) && next.panel === "incident";
   showState(incident ? open ? "open" : "" : null);
-  setAttribute(html, "data-comparing", incident?.table ? "" : null);
   if (!incident) return;
   byID("incident-open").classList.toggle("damaged", /bad|warn/.test(incident.outcome?.tone ?? ""));
-  if (pressed || !open && !incident.table) return;
+  if (pressed || !open) return;
   showOutcome(incident);
   showDamage(incident.damage);
 }

@@ -14,9 +14,15 @@ import { plain } from "./markup.js";
 /** The workbench has no drawer, so these parts of it stand elsewhere. */
 const placeOf = { console: "history-field", state: "incident-state", checks: "incident-state" };
 
+/** @param {Control} control */
+const closesComparison = ({ id }) => id === "fix" || id === "compare";
+
 /** @param {Workbench} [bench] */
 export function showWorkbench(bench) {
   document.documentElement.toggleAttribute("data-workbench", !!bench);
+  const compares = !!bench?.bar.some(closesComparison);
+  if (compares !== document.documentElement.hasAttribute("data-comparing")) byID("main").scrollTop = 0;
+  document.documentElement.toggleAttribute("data-comparing", compares);
   for (const [id, place] of Object.entries(placeOf).reverse()) {
     const parent = byID(bench ? place : "drawer");
     if (byID(id).parentElement !== parent) parent[id === "console" ? "append" : "prepend"](byID(id));
@@ -24,11 +30,7 @@ export function showWorkbench(bench) {
   setAttribute(byID("now"), "data-tone", bench?.tone || null);
   part(byID("harm"), bench?.verdict ?? "", rich);
   showControls("offers", bench?.offers);
-  const news = byID("news");
-  if (part(news, [bench?.news ?? "", bench?.verdict, bench?.text], () => rich(bench?.news ?? "")) && bench) {
-    news.hidden = false;
-    news.hidden = byID("now").scrollHeight > byID("now").clientHeight; // the verdict needs the room
-  }
+  part(byID("news"), bench?.news ?? "", rich);
   showControls("history-tools", bench?.tools);
   showControls("bench-bar", bench?.bar);
   showControls("presses", bench?.presses);

@@ -19,8 +19,8 @@ func (v *Verdict) Write(c *Column, buttons []ui.Say) {
 	words := func() {
 		c.Text(v.Headline, c.Body.Bold())
 		c.Paragraph(v.Text, c.Body)
-		c.Buttons(buttons...)
 		c.Paragraph(v.News, c.Note())
+		c.Buttons(buttons...)
 	}
 	if v.Headline == "" {
 		words()

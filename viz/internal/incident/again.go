@@ -8,7 +8,6 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/replay"
-	"highwater/viz/internal/words/events"
 )
 
 // Again is the list of settings with which the history can run again.
@@ -48,7 +47,8 @@ func (c Choice) Text() string {
 	return text
 }
 
-// Table sets the outcomes of two runs side by side.
+// Table sets the outcomes of two runs side by side, for the report and for programs that read the
+// status.
 type Table struct {
 	Title   string   `json:"title"` // names the change
 	Own     string   `json:"own"`   // the headings of the two columns
@@ -189,21 +189,13 @@ func (w Words) skipped(commands []string) string {
 	return w.say("again.skipped", "list", strings.Join(names, ", "))
 }
 
-// Comparison is the caption at a step of a replay: the verdict, and at their parting how the runs
-// differ. e is the effect over all start times, or that of the replay until those are measured.
-func (w Words) Comparison(r *replay.Replay, e *replay.Effect, step int) string {
-	with := w.With(e)
-	var sentences []string
-	switch {
-	case step == r.Parting && step > 0:
-		sentences = r.Difference(w.Texts, w.Lang)
-	case r.Change.Remedy != nil:
-		sentences = []string{r.Change.Remedy.Explanation.In(string(w.Lang))}
+// Result is how a replay ends: its effect, and the rows of its table that are not zero. e is the
+// effect over all start times, or that of the replay until those are measured.
+func (w Words) Result(r *replay.Replay, e *replay.Effect) string {
+	sentences := []string{w.say("again.result", "effect", w.Effect(e))}
+	if e.Verdict != replay.Impossible {
+		sentences = append(sentences, w.scores(&r.Effect))
 	}
-	if r.Change.Remedy != nil {
-		with = w.say("again.with-fix")
-	}
-	sentences = append(sentences, events.Capital(with)+": *"+w.Effect(e)+".*")
 	if e.Runs == 1 && e.Verdict != replay.Impossible {
 		sentences = append(sentences, w.say("again.one-run"))
 	}
@@ -211,4 +203,20 @@ func (w Words) Comparison(r *replay.Replay, e *replay.Effect, step int) string {
 		sentences = append(sentences, w.skipped(r.Skipped))
 	}
 	return strings.Join(sentences, " ")
+}
+
+// scores are the rows of a table in one sentence, without those that are nothing in both runs.
+func (w Words) scores(e *replay.Effect) string {
+	var scores []string
+	for _, row := range w.Table(e, false).Rows {
+		isNothing := row.Own == "0" || row.Own == w.say("again.cell-none")
+		if !isNothing || row.Own != row.Other {
+			scores = append(scores, w.say("again.score", "label", row.Label,
+				"own", row.Own, "other", row.Other))
+		}
+	}
+	if len(scores) == 0 {
+		return ""
+	}
+	return w.say("again.scores", "list", strings.Join(scores, ". "))
 }

@@ -9,7 +9,6 @@ import (
 	"highwater/viz/internal/incident"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
-	"highwater/viz/view"
 )
 
 // outcome writes the card. Its totals and its lesser causes are folded.
@@ -103,40 +102,4 @@ func (p painter) choices(list []incident.Choice) {
 		buttons = append(buttons, ui.Say{Line: c.Line, Name: c.Label})
 	}
 	p.Buttons(buttons...)
-}
-
-func (p painter) cell(b draw.Box, text string, w draw.Words) {
-	p.At(draw.Labels, func() { p.TextIn(b, text, view.Fitting(text, b.W, w)) })
-}
-
-// table writes the outcomes of two runs.
-func (p painter) table(t *incident.Table) {
-	const rowHeight, labelShare, cellPadding = 32, 0.46, 3
-	write := func(label, own, other string, name, number draw.Words) draw.Box {
-		row := p.Row(rowHeight)
-		first, rest := row.CutLeft(row.W*labelShare, 0)
-		second, third := rest.CutLeft(rest.W/2, 0)
-		p.cell(first, label, name)
-		p.cell(second.Pad(cellPadding, 0), own, number)
-		p.cell(third.Pad(cellPadding, 0), other, number)
-		p.Rect(draw.B(row.X, row.Bottom(), row.W, 1), draw.Fill(p.T.Line))
-		return third
-	}
-	p.choices(t.Buttons)
-	p.Text(t.Title, p.T.Words(theme.Lead).Bold())
-	write("", t.Own, t.Other, p.Body, p.Body)
-	for _, r := range t.Rows {
-		name, number := p.Body, p.T.Words(theme.Head)
-		if r.Tone != "" {
-			name, number = name.Bold(), number.Bold()
-		}
-		other := write(r.Label, r.Own, r.Other, name, number)
-		if r.Tone != "" {
-			p.Rect(other.Pad(0, 1), draw.Fill(p.tint(r.Tone).Fill))
-		}
-	}
-	p.Y += column.Gap
-	for _, note := range t.Notes {
-		p.Paragraph(note, p.Note())
-	}
 }

@@ -37,10 +37,6 @@ func (panel Panel) Draw(_ ui.Kit, in *view.Input, _ draw.Box, _ view.Form) {
 	if in.Panel.IncidentButton.On {
 		p.Buttons(p.button("page.incident-close", ToggleLine))
 	}
-	if p.Table != nil {
-		p.table(p.Table)
-		return
-	}
 	p.outcome()
 	p.again()
 	if p.Outcome == nil {

@@ -189,8 +189,8 @@ func (c *Comparison) OpenReplay(p *Playhead, both *replay.Replay, link string) {
 	p.clockHeld = true
 }
 
-// GoToParting goes to the moment at which the runs of a replay part, or else to their end. While
-// the second run is Hidden, that moment is too, so the learner's own stays on screen.
+// GoToParting plays a replay through the parting of its runs, to where it rests. While the second
+// run is Hidden, that moment is too, so the learner's own stays on screen.
 func (c *Comparison) GoToParting(p *Playhead, animate bool) {
 	if c.Hidden {
 		p.Run = c.origin
@@ -198,16 +198,22 @@ func (c *Comparison) GoToParting(p *Playhead, animate bool) {
 		return
 	}
 	p.Run = c.origin.continued(c.replay.Original)
-	end := p.Run.Plan.Total
-	if c.replay.Parting > 0 {
-		end = p.Run.Plan.Beat(c.replay.Parting)
-	}
+	end := p.Run.Plan.Beat(c.replay.Rest)
 	if !animate {
 		p.Rest(end)
 		return
 	}
 	p.Rest(p.Run.Plan.Beat(c.replay.Start))
 	p.GoTo(end)
+}
+
+// Rewind is Playhead.Rewind that keeps the steps of a replay, by which its runs are aligned.
+func (c *Comparison) Rewind(p *Playhead, at api.Time) {
+	if c.kind == Replayed {
+		p.Rest(p.Run.Plan.Beat(min(p.Run.Timeline.StepAt(at), p.Run.Timeline.Len())))
+	} else {
+		p.Rewind(at)
+	}
 }
 
 // Close ends a comparison of one of the given kinds. A replay returns to the learner's own history.

@@ -23,24 +23,58 @@ type phrase struct {
 
 func say(key string, args ...any) phrase { return phrase{key, args} }
 
-// Difference says that the runs part. If records are damaged in the original run only,
-// it names them, and says where they are in the other.
-func (r *Replay) Difference(texts *i18n.Texts, lang i18n.Lang) (sentences []string) {
-	original, changed := r.Original.World(r.Parting), r.Changed.World(r.Aligned(r.Parting))
+// avoided is the latest damage of a kind that only the original world has, or nil. The kind in
+// which the runs part comes first.
+func (r *Replay) avoided(original, changed *world.World) (found *world.Damage) {
 	remaining := changed.Damage()
-	phrases := []phrase{say("fix.part")}
-	for _, d := range original.Damage() {
+	for _, d := range slices.Backward(original.Damage()) {
 		sameKind := func(other world.Damage) bool { return other.Kind == d.Kind }
-		if !slices.ContainsFunc(remaining, sameKind) {
-			phrases = append(phrases, describeDamage(original, &d))
-			phrases = append(phrases, instead(original, changed, &d)...)
-			break
+		switch {
+		case slices.ContainsFunc(remaining, sameKind):
+		case r.Measure != nil && r.Measure.ID == string(d.Kind):
+			return &d
+		case found == nil:
+			found = &d
 		}
 	}
+	return found
+}
+
+// Difference names the records that are damaged at a moment of the original run only, and says
+// where they are in the other.
+func (r *Replay) Difference(texts *i18n.Texts, lang i18n.Lang,
+	original, changed *world.World) (sentences []string) {
+	d := r.avoided(original, changed)
+	if d == nil {
+		return nil
+	}
+	phrases := append([]phrase{describeDamage(original, d)}, instead(original, changed, d)...)
 	for _, p := range phrases {
 		sentences = append(sentences, texts.Say(lang, p.key, p.args...))
 	}
 	return sentences
+}
+
+// Saved names the first of those records that the other run has intact, and its kind of damage.
+// The kind is empty if there is no such record.
+func (r *Replay) Saved(original, changed *world.World) (kind, key, value string) {
+	d := r.avoided(original, changed)
+	if d == nil {
+		return "", "", ""
+	}
+	runs := counterpart.Between(original, changed)
+	for _, record := range d.Records[:min(len(d.Records), namedMax)] {
+		key, value = record.Whole()
+		isBlocker := d.Kind == "blocked" && record.Offset == record.Related
+		switch {
+		case isBlocker || runs.FateOf(d, record).State != counterpart.Intact:
+		case d.Kind == "resurrected": // its tombstone stands for it
+			return string(d.Kind), key, ""
+		case value != "":
+			return string(d.Kind), key, value
+		}
+	}
+	return "", "", ""
 }
 
 func describeDamage(w *world.World, d *world.Damage) phrase {

@@ -9,8 +9,9 @@ import (
 	"highwater/core/world"
 )
 
-// window is how much a replay shows tick by tick, before and after the runs part.
-const window = 3 * slice
+// A replay shows this much tick by tick, before and after the runs part. The time after it lets
+// the second run finish what the first has failed at, such as a retry.
+const leadIn, aftermath = 3 * slice, 6 * slice
 
 // Replay is a history played twice, up to a little after the runs part: as it was, and with a
 // change.
@@ -23,6 +24,8 @@ type Replay struct {
 	// Parting is the first step of Original at which Measure differs as it does in the end. It is 0
 	// if the runs do not part.
 	Parting int
+	// Rest is the last such step, or else the last of all.
+	Rest    int
 	Measure *Measure
 }
 
@@ -35,9 +38,9 @@ func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
 			times = append(times, m.at)
 		}
 	}
-	from, to := h.End.Add(-window), h.End
+	from, to := h.End.Add(-leadIn), h.End
 	if len(times) > 0 {
-		from, to = slices.Min(times).Add(-window), slices.Min(times).Add(window)
+		from, to = slices.Min(times).Add(-leadIn), slices.Min(times).Add(aftermath)
 	}
 	var err error
 	r.Original, err = own.timeline(h, from, to, tick)
@@ -48,13 +51,19 @@ func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.Start = r.Original.StepAt(from)
+	r.Start, r.Rest = r.Original.StepAt(from), r.Original.Len()
 	original, changed := r.Original.Walk(), r.Changed.Walk()
-	for n := r.Start; n <= r.Original.Len() && r.Parting == 0 && len(times) > 0; n++ {
+	differsAt := func(n int) bool {
 		a, b := original.World(n).Outcome(), changed.World(r.Aligned(n)).Outcome()
-		if differs(&a, &b) {
+		return differs(&a, &b)
+	}
+	for n := r.Start; n <= r.Original.Len() && r.Parting == 0 && len(times) > 0; n++ {
+		if differsAt(n) {
 			r.Parting = n
 		}
+	}
+	for r.Parting > 0 && !differsAt(r.Rest) {
+		r.Rest--
 	}
 	return r, nil
 }

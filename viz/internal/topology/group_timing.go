@@ -80,7 +80,7 @@ func (s *scene) unprocessed(b draw.Box, g *world.GroupDescription) draw.Box {
 
 // unreadLines is the height of a group's bars of unread time.
 func (s *scene) unreadLines(g *world.GroupDescription) float32 {
-	if s.longestUnread > 0 || !slices.ContainsFunc(g.Partitions,
+	if !slices.ContainsFunc(g.Partitions,
 		func(p world.GroupPartition) bool { return p.Unread > 0 }) {
 		return 0
 	}
@@ -108,16 +108,16 @@ func (s *scene) unread(b draw.Box, g *world.GroupDescription) draw.Box {
 	pitch := bars.W / float32(len(g.Partitions))
 	for i, p := range g.Partitions {
 		bar := draw.B(bars.X+pitch*float32(i), bars.Y, max(pitch-2, 1), bars.H)
-		time := s.unreadBar(bar, p.Unread, unreadScale)
+		time := s.unreadBar(bar, p.Unread)
 		s.label(bar, s.T.Words(theme.Tiny).At(draw.Middle), "P"+s.partNumber(p.TP)+": "+time, time)
 	}
 	return rest
 }
 
 // unreadBar draws a time as a share of a box, and returns it in words.
-func (s *scene) unreadBar(bar draw.Box, unread, scale api.Span) string {
+func (s *scene) unreadBar(bar draw.Box, unread api.Span) string {
 	s.Rect(bar, draw.Fill(s.T.Card))
-	if width := bar.W * min(float32(unread)/float32(scale), 1); width >= 1 {
+	if width := bar.W * min(float32(unread)/float32(unreadScale), 1); width >= 1 {
 		s.Rect(draw.B(bar.X, bar.Y, width, bar.H), draw.Fill(s.T.Gone.Fill).MayCross())
 	}
 	ms := unread.MS() / 100 * 100
@@ -128,58 +128,4 @@ func (s *scene) unreadBar(bar draw.Box, unread, scale api.Span) string {
 		return "0"
 	}
 	return s.in.Say("countdown.time", "ms", ms)
-}
-
-// groupPartitions lists the partitions of all groups.
-func (m *Summary) groupPartitions() (list []world.GroupPartition) {
-	for i := range m.Groups {
-		list = append(list, m.Groups[i].Partitions...)
-	}
-	return list
-}
-
-// unreadDifference returns the longest time for which a partition went unread, if two runs differ
-// in those times while their brokers and records are all well. Otherwise it returns 0.
-func unreadDifference(a, b *Summary) (longest api.Span) {
-	const noticeable = 500 * api.Millisecond
-	well := func(m *Summary) bool {
-		return !m.affected() &&
-			m.Metrics.UnderReplicatedPartitions+m.Metrics.OfflinePartitionsCount == 0
-	}
-	first, second, differ := a.groupPartitions(), b.groupPartitions(), false
-	for i := range min(len(first), len(second)) {
-		x, y := first[i].Unread, second[i].Unread
-		differ = differ || max(x-y, y-x) >= noticeable
-		longest = max(longest, x, y)
-	}
-	if !differ || !well(a) || !well(b) {
-		return 0
-	}
-	return longest
-}
-
-// compareUnread draws the groups and a large bar for each of their partitions, without the brokers.
-func (s *scene) compareUnread(area draw.Box) {
-	const tallWidth = 480
-	s.nodes, s.tall = map[api.NodeID]draw.Box{}, area.W < tallWidth
-	if s.tall {
-		s.groupsArea, area = area.CutTop(min(area.H*0.36, s.tallGroupsHeight()), 4)
-	} else {
-		s.groupsArea, area = area.CutLeft(min(area.W*0.36, 340), 24)
-	}
-	s.groups()
-	list := s.groupPartitions()
-	pitch := min(area.H/float32(len(list)+1), 56)
-	title, rest := area.Pad(0, (area.H-pitch*float32(len(list)+1))/2).CutTop(pitch, 0)
-	s.label(title, s.T.Words(theme.Lead), s.in.Say("cluster.unread"),
-		s.in.Say("cluster.unread-short"))
-	for _, p := range list {
-		var row draw.Box
-		row, rest = rest.CutTop(pitch, 0)
-		head, bar := row.Pad(0, pitch/10).CutLeft(min(row.W/4, 110), 6)
-		name := s.World.PartName(p.Topic, p.Partition)
-		s.label(head, s.T.Data(theme.Lead), name, abbreviated(name))
-		time := s.unreadBar(bar, p.Unread, max(s.longestUnread, unreadScale/3))
-		s.label(bar.Pad(8, 0), s.T.Words(theme.Title).Bold(), time)
-	}
 }

@@ -85,6 +85,8 @@ type Screen struct {
 	Full bool
 	// Only is the one partition to draw, or nil for all.
 	Only *api.TP
+	// Original is the run that a grid is compared with, whose damaged records it points out.
+	Original *Summary
 	// Reads is what consumers receive in the run. Only a flow needs it.
 	Reads []Read
 	// Live is nil unless the flow is a machine's.
@@ -103,12 +105,10 @@ type scene struct {
 	full    bool
 	// recordKit draws records, which keep their colours on a dark broker.
 	recordKit ui.Kit
-	// longestUnread is set if two runs are compared by how long their partitions went unread.
-	longestUnread api.Span
-	in            *view.Input
-	recent        []event.Step
-	now           api.Time
-	change        float32 // progress from the world before the step to the world after it
+	in        *view.Input
+	recent    []event.Step
+	now       api.Time
+	change    float32 // progress from the world before the step to the world after it
 }
 
 // Draw implements view.Screen.
@@ -123,9 +123,10 @@ func (sc Screen) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 
 func (sc Screen) drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 	flows := Flows(&in.Cue)
-	focused := !flows && !sc.Full && sc.After.affected()
+	isAffected := func(m *Summary) bool { return m != nil && m.affected() }
+	focused := !flows && !sc.Full && (isAffected(sc.After) || isAffected(sc.Original))
 	if in.Beside == nil {
-		sc.drawRun(&scene{Kit: k, in: in, focused: focused}, area)
+		sc.drawRun(&scene{Kit: k, in: in, focused: focused, original: sc.Original}, area)
 		return
 	}
 	first, second := area.CutTop(area.H/2-4, 8)
@@ -139,31 +140,12 @@ func (sc Screen) drawRuns(k ui.Kit, in *view.Input, area draw.Box) {
 		sc.drawRun(own, first)
 		return
 	}
-	if !flows {
-		own.focused = focused || !sc.Full && other.After.affected()
-		own.longestUnread = unreadDifference(sc.After, other.After)
-		sc.Only = sc.comparedPartition(other)
-		other.Only = sc.Only
-	}
 	beside := *own
 	sc.drawRun(own, first)
-	beside.in, beside.original = in.Beside, own.Summary
+	beside.in = in.Beside
 	hits := len(k.Hits)
 	other.drawRun(&beside, second)
 	k.Hits = k.Hits[:hits] // menus describe the first run
-}
-
-// comparedPartition is the worst damaged partition of two runs with one cluster, or nil.
-func (sc Screen) comparedPartition(other Screen) *api.TP {
-	damaged := append(sc.After.DamagedPartitions(), other.After.DamagedPartitions()...)
-	for _, tp := range damaged {
-		if !sc.Full && len(sc.After.World.Clusters) == 1 &&
-			slices.Contains(sc.After.Partitions, tp) &&
-			slices.Contains(other.After.Partitions, tp) {
-			return &tp
-		}
-	}
-	return nil
 }
 
 func margin(area draw.Box) float32 { return min(max(area.W/50, 10), 24) }
@@ -201,10 +183,6 @@ func (sc Screen) drawRun(s *scene, area draw.Box) {
 	s.shown = s.Partitions[:min(len(s.Partitions), PartitionsMax)]
 	if sc.Only != nil && slices.Contains(s.Partitions, *sc.Only) {
 		s.shown = []api.TP{*sc.Only}
-	}
-	if s.longestUnread > 0 {
-		s.At(draw.Boxes, func() { s.compareUnread(s.counters(area)) })
-		return
 	}
 	s.At(draw.Boxes, func() {
 		s.arrange(s.counters(area))
