@@ -58,7 +58,7 @@ clock 9s
 drop-response shop
 clock 10s
 `},
-	"reordered": {harmed: "swapped", saved: "in order",
+	"reordered": {harmed: "late", saved: "in order",
 		lines: `cluster brokers=3
 topic orders replicas=3 min.insync.replicas=3
 producer shop enable.idempotence=false

@@ -336,8 +336,8 @@ func (f *flow) cellOf(row *logrow.Row, record *view.Record) logview.Cell {
 func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b draw.Box) {
 	c := f.cellOf(row, record)
 	c.Marks |= f.lostMark(l, record.Offset)
-	if f.live != nil && f.in.Cue.Parts.Names(partAcks) { // its OK matters, and not its order
-		c.Marks &^= logview.Wrong
+	if f.live != nil && !f.live.KeepsHarm && f.in.Cue.Parts.Names(partAcks) {
+		c.Marks &^= logview.Wrong // in such a game its OK matters, and not its order
 	}
 	if readsAsTable(f.in) { // a key is back only until it is written again
 		c.Marks = c.Marks&^logview.Wrong | l.harmed.markOf(record.Offset)

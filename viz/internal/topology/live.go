@@ -261,7 +261,11 @@ func (f *flow) isReordered(broker api.NodeID, tp api.TP, l *log.Log, offset int6
 }
 
 func (f *flow) nameReordering(cell *logview.Cell, b draw.Box) {
-	f.tag(cell, b, f.solid(f.T.Gone), f.in.Say("damage.mark.reordered"), f.in.Say("flow.swapped"))
+	forms := []string{f.in.Say("damage.mark.reordered"), f.in.Say("flow.swapped")}
+	if f.live.KeepsHarm { // the sandbox's cells are narrower than a game's
+		forms = append(forms, f.in.Say("flow.late"))
+	}
+	f.tag(cell, b, f.solid(f.T.Gone), forms...)
 }
 
 // bearsOK reports whether an acknowledged record has its badge in this log. That is the leader's,
