@@ -28,6 +28,8 @@ type lane struct {
 	// family is the site whose offsets its axis has. Its own are lower by shift.
 	family int
 	shift  int64
+	// surplus is how many columns after their originals the latest copies stand in the sandbox.
+	surplus int64
 
 	at         int
 	made, up   bool // the cluster has the topic; its leader lives
@@ -113,10 +115,14 @@ func (s *scene) listLogs() {
 		l.relay, l.source = r, &s.lanes[r.From]
 		l.family, l.shift = l.source.family, l.source.After.LogStart
 		for _, copied := range l.runs {
-			// A copy closes its source's gaps. In a scene, one that has outgrown it stays in place.
-			outgrown := copied.sourceOffset < copied.From && !s.isLive()
-			if copied.sourceOffset >= 0 && !l.source.isCompacted() && !outgrown {
-				l.shift = copied.sourceOffset - copied.From
+			// A copy closes its source's gaps. Except in a game, one that has outgrown it stays in
+			// place, and so is seen to be longer.
+			switch shift := copied.sourceOffset - copied.From; {
+			case copied.sourceOffset < 0 || l.source.isCompacted():
+			case shift >= 0 || s.in.Machine != nil:
+				l.shift, l.surplus = shift, 0
+			case s.isLive():
+				l.surplus = l.shift - shift
 			}
 		}
 	}

@@ -239,7 +239,7 @@ func (s *scene) drawAbsentTiles(l *lane, end int64) {
 		if s.hasLanded() {
 			end, sourceEnd = max(end, l.After.EndOffset), source.After.EndOffset
 		}
-		outline(end, sourceEnd+source.shift-l.shift, logview.Removed)
+		outline(end, sourceEnd+source.shift-l.shift+l.surplus, logview.Removed)
 	}
 }
 

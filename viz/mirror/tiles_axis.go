@@ -69,6 +69,11 @@ func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
 	if a.named {
 		a.pitch = min(a.pitch, tilePitchMost)
 	}
+	for _, l := range first.logs { // a pile counts the records that have scrolled out of view
+		if columns := a.families[l.family]; a.named && first.isLive() && l.made {
+			columns[0].From = min(columns[0].From, l.After.LogStart+l.shift)
+		}
+	}
 	return a
 }
 
