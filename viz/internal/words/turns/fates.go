@@ -121,8 +121,15 @@ func (f *Fates) View(lang i18n.Lang) *fateview.Table {
 		f.views[lang] = f.words(lang).View(f.Sections)
 		// What makes the whole table another than Kafka's comes first, and a mere shortcut last.
 		first := max(len(differences)-len(f.Shortcuts), 0)
-		f.views[lang].Notes = slices.Concat(differences[:first], findings,
-			f.words(lang).Keeping(findings), differences[first:])
+		notes := slices.Concat(differences[:first], findings, f.words(lang).Keeping(findings))
+		for i, note := range differences[first:] {
+			if s := f.Shortcuts[i]; s == fate.MirrorPrototype || s == fate.Coordinated {
+				notes = slices.Insert(notes, 0, note)
+			} else {
+				notes = append(notes, note)
+			}
+		}
+		f.views[lang].Notes = notes
 	}
 	return f.views[lang]
 }
