@@ -21,7 +21,7 @@ var noLimit = readLimit{math.MaxInt64, math.MaxInt64}
 
 // countReads notes what a group reads from f.From on. It returns the number of records, how many
 // of them it has received before, and the offset of the first that the limit held back, if any.
-func (s *step) countReads(f audit.Fetch, l *log.Log, readCommitted bool,
+func (s *step) countReads(client api.NodeID, f audit.Fetch, l *log.Log, readCommitted bool,
 	limit readLimit) (records, reread, stoppedAt int64) {
 	a := s.w.EditAudit()
 	if f.ID == 0 {
@@ -30,13 +30,16 @@ func (s *step) countReads(f audit.Fetch, l *log.Log, readCommitted bool,
 	a.Reached(s.w.Now, auditedPosition(f.Cluster, f.Group, f.TP, f.From, l, readCommitted))
 	before, stoppedAt := a.Reread, int64(math.MaxInt64)
 	sync := s.syncLookup(f.Group, audit.Place{Cluster: f.Cluster, TP: f.TP})
+	var got receipts
 	f.To = world.Poll(l, readCommitted, f.From, func(r *record.Record) bool {
 		if r.Offset >= limit.end || records == limit.records {
 			stoppedAt = r.Offset
 			return false
 		}
 		epoch, _ := l.Epochs.EpochAt(r.Offset)
+		repeats := a.Reread
 		audit.DeliveredWith(a, sync, s.w.Now, &f.Consumer, f.TP, r, epoch)
+		got.add(r, epoch, a.Reread > repeats)
 		if f.PerRecord > 0 {
 			f.Records = append(f.Records, audit.Describe(r, epoch))
 		}
@@ -47,7 +50,35 @@ func (s *step) countReads(f audit.Fetch, l *log.Log, readCommitted bool,
 		f.To = stoppedAt
 	}
 	a.Fetched(f, l)
+	s.handOver(client, &f, got)
 	return records, a.Reread - before, stoppedAt
+}
+
+// receipts are the last records of a fetch, as many as a world keeps.
+type receipts []*world.Receipt
+
+func (got *receipts) add(r *record.Record, epoch int32, isRepeat bool) {
+	latest := (*got)[max(len(*got)+1-world.ReceiptsKept, 0):]
+	*got = append(latest, &world.Receipt{Record: audit.Describe(r, epoch), IsRepeat: isRepeat})
+}
+
+// handOver gives a consumer the receipts of a fetch that has ended.
+func (s *step) handOver(client api.NodeID, f *audit.Fetch, got receipts) {
+	for _, r := range got {
+		r.TP, r.From, r.To, r.Record.At = f.TP, f.From, f.To, s.w.Now
+	}
+	s.w.Receive(client, got)
+}
+
+// receiveAlone is the read of a consumer without a group, in which the audit counts nothing.
+func (s *step) receiveAlone(client api.NodeID, f audit.Fetch, l *log.Log, readCommitted bool) {
+	var got receipts
+	f.To = world.Poll(l, readCommitted, f.From, func(r *record.Record) bool {
+		epoch, _ := l.Epochs.EpochAt(r.Offset)
+		got.add(r, epoch, false)
+		return true
+	})
+	s.handOver(client, &f, got)
 }
 
 func auditedPosition(cluster int, group string, tp api.TP, offset int64, l *log.Log,

@@ -101,8 +101,10 @@ func (s *step) readToEnd(c *world.Command, id api.NodeID, b *broker.Broker, r *b
 		got = nothing
 	} else if c.Group != "" {
 		reader := audit.Consumer{Name: c.Who, Group: c.Group, Cluster: s.at}
-		s.countReads(audit.Fetch{Consumer: reader, TP: r.TP(), From: at.Offset}, r.Log,
+		s.countReads(id, audit.Fetch{Consumer: reader, TP: r.TP(), From: at.Offset}, r.Log,
 			c.Committed, noLimit)
+	} else {
+		s.receiveAlone(id, audit.Fetch{TP: r.TP(), From: at.Offset}, r.Log, c.Committed)
 	}
 	s.w.EditAudit().EndVisit(audit.Visit{TP: r.TP(), From: got.From, Records: got.Records,
 		Pointer: audit.Pointer{Client: id, Group: c.Group, Broker: b.ID, Offset: got.Next},

@@ -106,7 +106,7 @@ func (s *step) fetchRecords(m *world.Member, p *world.Position, leader api.NodeI
 	if l.OnlyRemote(p.Offset) {
 		limit.end, _ = s.remote(leader).ServedTo(l, p.Offset, limit.end)
 	}
-	records, reread, stoppedAt := s.countReads(fetch, l, m.Config.ReadCommitted, limit)
+	records, reread, stoppedAt := s.countReads(m.ID, fetch, l, m.Config.ReadCommitted, limit)
 	eventview.MemberFetchedFields{Records: records, Reread: reread}.Put(&e)
 	m.Records += records
 	if records > 0 {

@@ -53,6 +53,7 @@ type observed struct {
 	// lastShrink is the latest change that was counted. It has an event for each removed follower.
 	lastShrink isrChange
 	sites      siteHistory
+	inboxes    []inbox
 }
 
 // meters are the events that a cluster has counted.

@@ -10,7 +10,6 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/player"
-	"highwater/viz/internal/readlog"
 	"highwater/viz/internal/topology"
 	pictures "highwater/viz/mirror"
 	"highwater/viz/view"
@@ -26,7 +25,8 @@ func (s *snapshot) showsMachine() bool {
 // at rest, with the messages where they are now. It returns the world that a press would act on.
 func (s *snapshot) liveInput(in *view.Input, r *player.Run, beat float32, how shot) *world.World {
 	told, home := r.Complete(beat), r.Home()
-	live := &topology.Live{Now: in.Clock(), ReadAt: func(step int) api.Time {
+	live := &topology.Live{Now: in.Clock(), ReadAt: func(poll api.Time) api.Time {
+		step := r.Timeline.StepAt(poll)
 		if r.IsTick(step) && !in.Reduced && s.playhead.Playing {
 			return r.Timeline.Step(step).At
 		}
@@ -50,8 +50,7 @@ func (s *snapshot) liveInput(in *view.Input, r *player.Run, beat float32, how sh
 	if cluster.Clusters(shown.World) > 1 {
 		in.Screen, in.Cue.Start = pictures.Screen{}, nil
 	} else {
-		in.Screen = topology.Screen{Before: shown.Summary(), After: shown.Summary(), Live: live,
-			Reads: readlog.Latest(r.Timeline, shown.Step)}
+		in.Screen = topology.Screen{Before: shown.Summary(), After: shown.Summary(), Live: live}
 	}
 	return live.Worlds[1]
 }

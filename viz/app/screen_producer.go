@@ -43,8 +43,7 @@ func (p producerPicture) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Fo
 }
 
 func (p producerPicture) flow() topology.Screen {
-	return topology.Screen{Before: p.before.Summary(), After: p.after.Summary(),
-		Reads: topology.Reads(p.after.Run.Timeline, p.after.Run.PastWorld)}
+	return topology.Screen{Before: p.before.Summary(), After: p.after.Summary()}
 }
 
 // tables are the picture in words, and under it the nodes and the replicas.

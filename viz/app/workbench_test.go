@@ -327,7 +327,7 @@ wait 30s`)
 func TestARowOfTheGridSaysWhereItBeginsIfItLeavesRecordsOut(t *testing.T) {
 	for count, isCut := range map[string]bool{"2": false, "60": true} {
 		s := atWorkbench(t)
-		edit(t, s, "cluster brokers=1\ntopic orders partitions=2\nproducer shop\n"+
+		edit(t, s, "cluster brokers=1\ntopic orders partitions=3\nproducer shop\n"+
 			"produce shop orders count="+count+" partition=0\nwait 5s")
 		assert.Equal(t, isCut, slices.ContainsFunc(drawnWords(s.Frame(1000, 640)),
 			func(word string) bool { return strings.HasPrefix(word, "from") }), count)

@@ -42,7 +42,6 @@ type derived struct {
 	pictures   map[string]lesson.Picture // by stop
 	words      stopWords
 	stopWorlds []*world.World
-	pastWorlds map[int]*world.World
 }
 
 // Overview is what the run as a whole tells. A learner's own run keeps the lesson's key colours.

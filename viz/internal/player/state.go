@@ -75,19 +75,6 @@ func (r *Run) worldAfter(step int) *world.World {
 // World returns the world after step n, to be read only.
 func (r *Run) World(n int) *world.World { return r.State(n).World }
 
-// PastWorld is for the earlier steps that a picture looks back at in every frame. It keeps a few of
-// their worlds apart, so that they do not push out the present ones.
-func (r *Run) PastWorld(n int) *world.World {
-	const keptMax = 128
-	if r.derived.pastWorlds[n] == nil {
-		if len(r.derived.pastWorlds)%keptMax == 0 {
-			r.derived.pastWorlds = map[int]*world.World{}
-		}
-		r.derived.pastWorlds[n] = r.Timeline.World(n)
-	}
-	return r.derived.pastWorlds[n]
-}
-
 // Records is the cache of decoded records.
 func (r *Run) Records() *view.Cache { return r.caches.records }
 

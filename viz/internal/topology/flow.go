@@ -15,7 +15,6 @@ import (
 type flow struct {
 	*scene
 	*flowLayout
-	reads   []Read
 	live    *Live          // nil in a lesson
 	windows []story.Window // of the step's events; nil once the step is over
 	logs    []*shownLog    // those that this frame has drawn so far
@@ -58,7 +57,7 @@ func Flows(cue *view.Cue) bool {
 }
 
 func (sc Screen) drawFlow(s *scene, area draw.Box) {
-	f := &flow{scene: s, reads: sc.Reads, live: sc.Live, settled: s.Summary, counted: s.Summary}
+	f := &flow{scene: s, live: sc.Live, settled: s.Summary, counted: s.Summary}
 	f.flowLayout = view.Once(s.in, area,
 		func() *flowLayout { return layOutFlow(s.in, area, sc.Live != nil) })
 	s.in.Report(f.Shortage)
@@ -90,12 +89,20 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	f.declareWires()
 	f.drawLinks()
 	f.drawAcknowledgements()
-	f.drawWatermark()
-	f.drawMTRO()
+	marked := f.partitions[:1] // a line through logs above each other can be only one partition's
+	if f.sideBySide {
+		marked = f.partitions
+	}
+	for _, tp := range marked {
+		f.drawWatermark(tp)
+		f.drawMTRO(tp)
+	}
 	if f.live != nil {
 		f.drawMessages()
 		f.drawTopic()
-		f.drawISR()
+		for _, tp := range marked {
+			f.drawHeading(tp)
+		}
 	}
 }
 

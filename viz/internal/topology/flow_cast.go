@@ -51,8 +51,8 @@ type castMember struct {
 	records int64 // the most that it has received
 }
 
-func castOf(in *view.Input) *cast {
-	c := &cast{stops: slices.DeleteFunc(slices.Clone(in.Stops()),
+func castOf(in *view.Input, live bool) *cast {
+	c := &cast{live: live, stops: slices.DeleteFunc(slices.Clone(in.Stops()),
 		func(stop *view.Input) bool { return !Flows(&stop.Cue) })}
 	if len(c.stops) == 0 {
 		c.stops = []*view.Input{in.AtStop()}
@@ -109,7 +109,7 @@ func (c *cast) addPartition(stop *view.Input, tp api.TP) {
 	c.columns = max(c.columns, float32(endOffset(w, tp)))
 }
 
-// addClients leaves out a consumer that has stopped without reading, unless it is named.
+// addClients leaves out a scene's consumer that has stopped without reading, unless it is named.
 func (c *cast) addClients(stop *view.Input) {
 	w, allowed := stop.After, stop.Cue.Scene.Cast.Clients
 	for _, p := range w.Producers {
@@ -121,7 +121,7 @@ func (c *cast) addClients(stop *view.Input) {
 	add := func(group string, now castMember, running bool) {
 		now.reads = now.reads || now.records > 0
 		isInCast := allowed.Allows(now.name) || allowed.Allows(group)
-		stoppedUnread := !now.reads && !running
+		stoppedUnread := !now.reads && !running && !c.live
 		if !isInCast || stoppedUnread && !stop.Cue.Subject.HasClient(now.name) {
 			return
 		}

@@ -2,9 +2,9 @@ package topology
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
+	"highwater/core/api"
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/cluster"
@@ -13,20 +13,7 @@ import (
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/internal/readlog"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
-
-// Read is a response to a consumer.
-type Read = readlog.Read
-
-// Reads lists the responses in which the consumers of a run receive records, in order.
-func Reads(run readlog.Run, worldAfter func(step int) *world.World) []Read {
-	reads := slices.DeleteFunc(readlog.Scan(run), func(r Read) bool { return r.Records == 0 })
-	for i, read := range reads {
-		reads[i].World = func() *world.World { return worldAfter(read.Step) }
-	}
-	return reads
-}
 
 // heldRecord is a record that a consumer has received, or is receiving.
 type heldRecord struct {
@@ -34,15 +21,12 @@ type heldRecord struct {
 	from      draw.Box // its place in the log; empty if the picture has none
 	progress  float32  // of its way from there
 	undecided bool     // its transaction is still open
-	isRead    bool     // it is from a machine's response, and so has an offset
+	isRead    bool     // it is a machine's receipt, and so has an offset
 	offset    int64
 	isLate    bool // a record that was sent after it came first
 	// replaces, if set, stands in its place until it has arrived.
 	replaces *logview.Cell
 }
-
-// heldMost is how many of a consumer's latest records are looked up.
-const heldMost = 24
 
 // heldBy lists the latest records that a consumer has received.
 func (f *flow) heldBy(r reader) (held []heldRecord) {
@@ -51,14 +35,12 @@ func (f *flow) heldBy(r reader) (held []heldRecord) {
 	} else if keepsTable(r.member) {
 		return f.keptTable(r.member)
 	}
-	for _, read := range slices.Backward(f.toldReads()) {
-		if read.Consumer == r.id && read.Step <= f.in.Step.N && len(held) < heldMost &&
-			slices.Contains(f.partitions, read.TP) {
-			held = append(f.received(read, r.readCommitted), held...)
+	for _, got := range f.in.After.Receipts(r.id) {
+		progress := inTurn(f.delivery(r.id, got), got.Record.Offset-got.From, got.To-got.From)
+		isStillInLog := progress == 0 && f.live == nil
+		if !isStillInLog && slices.Contains(f.partitions, got.TP) {
+			held = append(held, f.received(got, progress))
 		}
-	}
-	if f.live != nil {
-		numberCopies(held)
 	}
 	if f.in.Cue.Parts.Names(partTable) {
 		return lastValues(held)
@@ -66,141 +48,57 @@ func (f *flow) heldBy(r reader) (held []heldRecord) {
 	return held
 }
 
-// toldReads adds those that the steps have told, though the rest of their step is still to come.
-func (f *flow) toldReads() []Read {
-	reads := slices.Clip(f.reads)
-	for i := 0; f.in.Steps != nil && i < len(f.in.Steps.Ahead); i++ {
-		if read, isRead := readlog.Of(f.in.Steps.Ahead[i]); isRead && read.Records > 0 {
-			reads = append(reads, read)
-		}
+// delivery is how far the response with a record has come on its way to the consumer.
+func (f *flow) delivery(consumer api.NodeID, got *world.Receipt) float32 {
+	if f.live != nil && f.in.Steps == nil {
+		since := f.live.Now - f.live.ReadAt(got.Record.At)
+		return theme.Clamp(float32(since) / float32(DeliveryTime))
 	}
-	return reads
-}
-
-// numberCopies gives each further copy of a record an ID of its own.
-func numberCopies(held []heldRecord) {
-	copies := map[string]int{}
-	for i := range held {
-		id := held[i].cell.ID
-		held[i].cell.ID += "-" + number(copies[id])
-		copies[id]++
-	}
-}
-
-// isFirstOfSeveral reports whether a record's read is repeated later, by its consumer or another
-// of the same group, and is no repeat itself.
-func (f *flow) isFirstOfSeveral(read Read, offset int64) bool {
-	member := f.World.MemberByID(read.Consumer)
-	isRepeated := false
-	for _, other := range f.toldReads() {
-		peer := f.World.MemberByID(other.Consumer)
-		sharesGroup := member != nil && peer != nil && member.Group == peer.Group
-		hasRecord := other.TP == read.TP && other.From <= offset && offset < other.To
-		if !hasRecord || other.Consumer != read.Consumer && !sharesGroup {
-			continue
-		}
-		order := cmp.Or(other.Step-read.Step, other.Event-read.Event)
-		if order < 0 {
-			return false
-		}
-		isRepeated = isRepeated || order > 0
-	}
-	return isRepeated
-}
-
-// delivery is how far a response has come on its way to the consumer.
-func (f *flow) delivery(read Read) float32 {
-	if f.live != nil && f.in.Steps != nil {
+	isSame := func(earlier *world.Receipt) bool { return earlier.Number >= got.Number }
+	if slices.ContainsFunc(f.in.Before.Receipts(consumer), isSame) {
 		return 1
-	} else if f.live != nil {
-		return theme.Clamp(float32(f.live.Now-f.live.ReadAt(read.Step)) / float32(DeliveryTime))
-	} else if read.Step == f.in.Step.N {
-		return f.progress(read.Event)
+	}
+	for i := range f.windows {
+		read, isRead := readlog.Of(&f.in.Step.Events[i])
+		if isRead && read.Consumer == consumer && read.TP == got.TP && read.From == got.From {
+			return f.progress(i)
+		}
 	}
 	return 1
 }
 
-// received lists the records of a response that have left their log.
-func (f *flow) received(read Read, committedOnly bool) (held []heldRecord) {
-	progress := f.delivery(read)
-	source := replica{tp: read.TP}
-	source.id, source.log = longestLog(f.in.After, read.TP)
-	if l := f.leaderLog(0, read.TP); l != nil {
-		source.id, source.log = cluster.LeaderOf(f.in.After, read.TP.Topic, read.TP.Partition), l
+// received is a consumer's copy of a record. It has the marks of the log's, unless another record
+// has taken that offset.
+func (f *flow) received(got *world.Receipt, progress float32) heldRecord {
+	tp, offset := got.TP, got.Record.Offset
+	source := replica{tp: tp}
+	source.id, source.log = longestLog(f.in.After, tp)
+	if l := f.leaderLog(0, tp); l != nil {
+		source.id, source.log = cluster.LeaderOf(f.in.After, tp.Topic, tp.Partition), l
 	}
-	if source.log == nil {
-		return nil
+	h := heldRecord{cell: f.writtenCell(tp, got.Record), from: f.leading(tp).boxOf(offset),
+		progress: progress, isRead: f.live != nil, offset: offset}
+	if source.log != nil && !isSuperseded(got, source.log) {
+		row := f.rowOf(&source)
+		r := cmp.Or(logrow.RecordAt(f.in, source.log, offset), writtenRecord(got.Record))
+		h.cell, h.undecided = f.cellOf(row, r), row.Log.Undecided(r)
+		h.isLate = f.live != nil && f.isReordered(source.id, tp, source.log, offset)
 	}
-	row, then := f.rowOf(&source), source.log
-	if read.World != nil && read.Step < f.in.Step.N && f.mayLack(source.log, read) {
-		w := read.World()
-		then = cmp.Or(cluster.Log(w, cluster.LeaderOf(w, read.TP.Topic, read.TP.Partition),
-			read.TP.Topic, read.TP.Partition), then)
+	h.cell.ID = "read-" + number(got.Number)
+	// A consumer's copy says nothing about its transaction.
+	h.cell.Marks &^= logview.Selected | logview.Open | logview.Aborted
+	if f.live != nil && got.IsRepeat {
+		h.cell.Marks |= logview.ReadTwice
 	}
-	for offset := max(read.From, read.To-heldMost); offset < read.To; offset++ {
-		r := logrow.RecordAt(f.in, then, offset)
-		turn := inTurn(progress, offset-read.From, read.To-read.From)
-		if lost := f.lossAfter(read, offset); lost != nil && turn > 0 {
-			held = append(held, f.heldLost(lost, offset)...)
-			continue
-		}
-		isStillInLog := turn == 0 && f.live == nil
-		isData := r != nil && r.Kind <= view.KindTombstone
-		if isStillInLog || !isData || committedOnly && row.Log.Aborted(r) {
-			continue
-		}
-		h := heldRecord{cell: f.cellOf(row, r), from: f.leading(read.TP).boxOf(offset),
-			progress: turn, undecided: row.Log.Undecided(r)}
-		h.cell.ID = fmt.Sprint(read.Step, "-", read.Event, "-", offset)
-		if f.live != nil { // folding the clock renumbers the steps
-			h.cell.ID, h.offset, h.isRead = number(offset), offset, true
-			h.cell.Marks |= row.Cell(r).Marks & logview.ReadTwice
-			h.isLate = f.isReordered(source.id, read.TP, source.log, offset)
-			if h.cell.Marks&logview.ReadTwice != 0 && f.isFirstOfSeveral(read, offset) {
-				h.cell.Marks &^= logview.ReadTwice
-			}
-		}
-		// A consumer's copy says nothing about its transaction.
-		h.cell.Marks &^= logview.Selected | logview.Open | logview.Aborted
-		held = append(held, h)
-	}
-	return held
+	return h
 }
 
-// lossAfter returns the damage that has taken a record since it was read, or nil. Another record
-// may have its offset now.
-func (f *flow) lossAfter(read Read, offset int64) *world.Damage {
-	for i := range f.Damage {
-		d := &f.Damage[i]
-		isLater := read.At != 0 && d.At > read.At
-		coversRecord := d.TP == read.TP && d.From <= offset && offset < d.To
-		if d.Kind == "lost" && isLater && coversRecord {
-			return d
-		}
-	}
-	return nil
-}
-
-// heldLost is a consumer's copy of such a record. Of a long loss, only the first are known.
-func (f *flow) heldLost(loss *world.Damage, offset int64) (held []heldRecord) {
-	for _, r := range loss.Records {
-		if r.Offset == offset {
-			cell := f.writtenCell(loss.TP, r)
-			cell.ID = "lost-" + number(offset)
-			held = append(held, heldRecord{cell: cell, progress: 1})
-		}
-	}
-	return held
-}
-
-// mayLack reports whether a log may since have compacted, deleted or truncated what was read.
-func (f *flow) mayLack(now *log.Log, read Read) bool {
-	for offset := max(read.From, read.To-heldMost); offset < read.To; offset++ {
-		if r := logrow.RecordAt(f.in, now, offset); r == nil || r.Kind == view.KindEmpty {
-			return true
-		}
-	}
-	return f.in.After.Outcome().Lost > 0
+// isSuperseded reports whether a log lacks a record for another reason than its cleanup: it ends
+// before it, or has its offset from another leader.
+func isSuperseded(got *world.Receipt, l *log.Log) bool {
+	epoch, _ := l.Epochs.EpochAt(got.Record.Offset)
+	isInRange := got.Record.Offset >= l.LogStart
+	return got.Record.Offset >= l.EndOffset || isInRange && epoch != got.Record.Epoch
 }
 
 // lastValues keeps the last record of each key, in the place of its first.

@@ -60,6 +60,8 @@ type flowLayout struct {
 	// withRequests is set if a machine draws the part "requests".
 	withRequests bool
 	withLedgers  bool // likewise
+	// sideBySide gives each partition of a machine a column, so that its brokers keep their height.
+	sideBySide bool
 
 	hosts  []host
 	panels []panel
@@ -68,8 +70,8 @@ type flowLayout struct {
 // layOutFlow plans a scene. If it has no room for all that it names, fewer partitions get a row.
 func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 	const edge, rowsUsual = 2, 4
-	c := castOf(in)
-	c.live, c.width = live, area.W
+	c := castOf(in, live)
+	c.width = area.W
 	if live {
 		c.columns = liveColumns
 		if c.names(partSegments) {
@@ -94,7 +96,6 @@ func layOutFlow(in *view.Input, area draw.Box, live bool) *flowLayout {
 	}
 	l.Lacking, l.panels = lacking, panelsOf(l.Consumers)
 	for _, p := range c.partitions {
-		l.partitions = append(l.partitions, p.tp)
 		if p.pointedAt && l.countRows(func(r logRow) bool { return r.mayShow(p.tp) }) == 0 {
 			l.Dropped = append(l.Dropped, p.name)
 		}
@@ -112,6 +113,10 @@ func (c *cast) plan(stage planner.Stage, clients planner.Cast, rowsMost int) *fl
 	}
 	var brokers []planner.Brokers
 	for _, l := range choices {
+		for _, p := range c.partitions {
+			l.partitions = append(l.partitions, p.tp)
+		}
+		l.sideBySide = c.live && l.byBroker() && len(c.partitions) > 1
 		l.withRequests = c.drawsRequests()
 		l.labelsSlow = !c.live && len(c.partitions) == 1
 		brokers = append(brokers, c.brokers(l, stage.Area.W))
@@ -120,7 +125,7 @@ func (c *cast) plan(stage planner.Stage, clients planner.Cast, rowsMost int) *fl
 	l := choices[planned.Choice]
 	l.Layout, l.cell = planned, c.cellIn(l, planned.Columns)
 	for i := range l.hosts {
-		l.hosts[i].place(&planned.Brokers[i], &l.cell)
+		l.place(&l.hosts[i], &planned.Brokers[i])
 	}
 	for _, p := range panelsOf(planned.Consumers) {
 		for _, card := range p.cards {
@@ -206,11 +211,13 @@ func (c *cast) usualCell() draw.Pt {
 // cellIn is the size of a record with which the logs and the consumers hold all of theirs.
 func (c *cast) cellIn(l *flowLayout, columns planner.Columns) draw.Pt {
 	const upright, twoLines = 0.95, 40
-	room := columns.Rows - l.nameWidth - cellGap
+	room := l.columnOf(api.TP{}, draw.Box{W: columns.Rows}).W - l.nameWidth - cellGap
 	width := min(columns.Record-cellGap, room/max(c.columns, 1)-l.recordGap)
 	width = max(width, min(c.leastCell().X, room/2))
 	height := min(c.usualCell().Y, max(width*upright, twoLines))
-	if c.isCompact() {
+	if l.sideBySide { // its logs are short, and its brokers' buttons need the height
+		width, height = min(width, c.leastCell().X), c.usualCell().Y
+	} else if c.isCompact() {
 		height = min(height, max(logview.HeightForLabel(width), logview.RecordHeight))
 	}
 	return draw.P(width, height)
@@ -238,6 +245,9 @@ func (c *cast) rows(l *flowLayout, columns planner.Columns) planner.Rows {
 		others.Size = textLine
 	}
 	for _, h := range l.hosts {
+		if l.sideBySide {
+			h.rows = []logRow{h.sharedRow()}
+		}
 		var inside []planner.Row
 		for i := range h.rows {
 			own := c.logRows(&h.rows[i], cell.Y, i == len(h.rows)-1)
@@ -293,7 +303,7 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 			Priority: keepPointers, Named: true}
 	case log.first:
 		rows[logAbove] = planner.Row{Name: rowAbove, Size: textLine, Least: theme.Body + 3,
-			Priority: keepOffsets, Named: len(c.partitions) == 1}
+			Priority: keepOffsets, Named: len(c.partitions) == 1 || c.live}
 	}
 	rows[logRecords] = planner.Row{Name: rowRecords, Size: height, Least: c.leastCell().Y,
 		Priority: fit.Essential}
@@ -344,19 +354,25 @@ func (c *cast) logRows(log *logRow, height float32, isLast bool) (rows [logRowCo
 	return rows
 }
 
-// place takes a host's boxes from the planner, and lowers a cell to the height that its logs have.
-func (h *host) place(b *planner.Broker, cell *draw.Pt) {
+// place takes a host's boxes from the planner, and lowers the cell to the height of its logs.
+func (l *flowLayout) place(h *host, b *planner.Broker) {
 	const quietMargin = 0.1 // of its height
 	h.Broker, h.others = b, b.Rows[len(b.Rows)-1]
 	for i := range h.rows {
-		log, rows := &h.rows[i], b.Rows[i*logRowCount:]
+		log, rows := &h.rows[i], slices.Clone(b.Rows)
+		if !l.sideBySide {
+			rows = rows[i*logRowCount:]
+		}
+		for j := range rows {
+			rows[j] = l.columnOf(log.choices[0], rows[j])
+		}
 		log.above, log.segments, log.pointers = rows[logAbove], rows[logSegments], rows[logPointers]
 		log.cleaner = rows[logCleaner]
 		if log.quiet {
 			log.box = rows[logRecords].Pad(0, quietMargin*rows[logRecords].H)
 		} else {
 			log.box = rows[logTopMargin].Join(rows[logBottomMargin])
-			cell.Y = min(cell.Y, rows[logRecords].H)
+			l.cell.Y = min(l.cell.Y, rows[logRecords].H)
 		}
 	}
 	h.rows = slices.DeleteFunc(h.rows, func(r logRow) bool { return r.quiet && r.box.Empty() })

@@ -53,6 +53,11 @@ func (f *flow) leading(tp api.TP) *shownLog {
 	return nil
 }
 
+// logsOfPartition lists the drawn logs of a partition, from the top.
+func (f *flow) logsOfPartition(tp api.TP) []*shownLog {
+	return slices.DeleteFunc(slices.Clone(f.logs), func(l *shownLog) bool { return l.tp != tp })
+}
+
 // clusterTitle names the box that has all logs.
 func clusterTitle(in *view.Input) string {
 	if len(cluster.Brokers(in.After)) == 1 {
@@ -89,7 +94,7 @@ func (f *flow) drawHost(h *host) {
 			f.drawMemory(p, f.logs[0], afterLabel)
 		}
 		if f.live != nil && h.broker != 0 {
-			f.in.Moves.On(h.broker.String()).Draw(f.Kit, buttons)
+			f.drawButtons(h.broker.String(), buttons)
 		}
 	})
 }
@@ -186,6 +191,9 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 		ground.Say = sentence(name, f.in.Say("cluster.no-leader"))
 	} else if node.Condition(f.World, id).Halted() {
 		ground.Role, ink = logview.Offline, f.T.Off().Edge
+	}
+	if f.sideBySide && l.leads && ground.Role != logview.Offline {
+		ground.Edge = f.T.Ink
 	}
 	ground.InFiles = !row.segments.Empty()
 	if ground.InFiles {
@@ -377,6 +385,9 @@ func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	hasRoom := l.host.broker == 0 || l.row.box.H >= nameWithState
 	if !ruler.Empty() && l.log.EndOffset > 0 && hasRoom {
 		left := l.host.Box.X + flowGap
+		if f.sideBySide {
+			left = l.row.box.X
+		}
 		title := nodeview.Text{Forms: []string{f.in.Say("replicas.offset")},
 			Words: k.T.Words(theme.Body).In(k.T.Mute).At(draw.End)}
 		title.Write(k, draw.B(left, ruler.Y, l.window.box.X-left, ruler.H))

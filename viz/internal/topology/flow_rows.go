@@ -99,11 +99,30 @@ func (c *cast) replicaHosts() (hosts []host) {
 			rows++
 		}
 	}
-	if rows > replicaRowsMost {
+	if rows > replicaRowsMost && !c.live {
 		return nil
 	}
 	slices.SortFunc(hosts, func(a, b host) int { return cmp.Compare(a.broker, b.broker) })
 	return hosts
+}
+
+// sharedRow stands for the logs of a host that are side by side.
+func (h *host) sharedRow() (shared logRow) {
+	for _, row := range h.rows {
+		shared.first, shared.read = shared.first || row.first, shared.read || row.read
+	}
+	return shared
+}
+
+// columnOf is a partition's part of a row that spans the logs. Unless they are side by side, that
+// is all of it.
+func (l *flowLayout) columnOf(tp api.TP, row draw.Box) draw.Box {
+	if l.sideBySide {
+		pitch := (row.W + flowGap) / float32(len(l.partitions))
+		row.X += float32(pitch * float32(slices.Index(l.partitions, tp)))
+		row.W = pitch - flowGap
+	}
+	return row
 }
 
 func (r *logRow) mayShow(tp api.TP) bool { return slices.Contains(r.choices, tp) }

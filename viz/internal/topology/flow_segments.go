@@ -131,32 +131,36 @@ func (f *flow) segmentLabels(l *log.Log, index int) []string {
 }
 
 // drawWatermark draws the leader's high watermark through all replicas, and names it under them.
-func (f *flow) drawWatermark() {
+func (f *flow) drawWatermark(tp api.TP) {
 	row := f.Row(rowWatermark)
-	leader := f.leading(f.partitions[0])
+	leader := f.leading(tp)
 	if row.Empty() || leader == nil {
 		return
 	}
 	x := leader.window.way(leader.in(f.in.Before).HW, leader.log.HW, f.afterWrites())
 	marker := logview.Marker{ID: "hw", Label: "high watermark", Tint: f.T.Flight,
 		Say: "high watermark " + number(leader.log.HW), Names: subject.NameHW}
-	f.drawPole(marker, x, row)
+	f.drawPole(tp, marker, x, row)
 }
 
-// drawPole draws a line through all replicas, down to its marker in a row.
-func (f *flow) drawPole(marker logview.Marker, x float32, row draw.Box) {
-	width := marker.Width(f.T)
+// drawPole draws a line through a partition's replicas, down to its marker in a row.
+func (f *flow) drawPole(tp api.TP, marker logview.Marker, x float32, row draw.Box) {
+	width, logs := marker.Width(f.T), f.logsOfPartition(tp)
+	if f.sideBySide {
+		marker.ID += "-" + f.World.PartName(tp.Topic, tp.Partition)
+		row.X, row.W = logs[0].row.box.X, logs[0].row.box.W
+	}
 	group := draw.Group{ID: marker.ID + "-line", Role: draw.RoleMarker, Box: draw.B(x, row.Y, 1, 1)}
 	f.Group(group, func() {
 		f.At(draw.Fx, func() {
 			const half = 1.5
-			for i, l := range f.logs {
+			for i, l := range logs {
 				pole := draw.B(x-half, l.row.box.Y, 2*half, l.row.box.H)
 				if f.isOutOfView(l) { // its row has words
 					pole, _ = pole.CutBottom(gapLeast, 0)
 				}
 				fill := draw.Fill(marker.Tint.Edge).MayCross()
-				if i == len(f.logs)-1 {
+				if i == len(logs)-1 {
 					if !l.row.cleaner.Empty() { // it passes behind the bar's words
 						f.Rect(pole, fill)
 						pole.Y = l.row.cleaner.Bottom()

@@ -2,6 +2,7 @@ package topology
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -28,8 +29,8 @@ type Live struct {
 	Worlds []*world.World
 	// Recent are the latest LossTicks clock steps.
 	Recent []event.Step
-	// ReadAt returns when the reads of a step happened. It is 0 for those that are long past.
-	ReadAt func(step int) api.Time
+	// ReadAt returns when the records of a poll at some time set out. It is 0 if they do not move.
+	ReadAt func(poll api.Time) api.Time
 	// KeepsHarm keeps the records of the gravest harm in view, for a verdict that names them.
 	KeepsHarm bool
 }
@@ -62,16 +63,6 @@ func (c *cast) pressesMessages() bool {
 	return len(c.moves().Where(func(m *invite.Move) bool { return isMessageKind(m.Object) })) > 0
 }
 
-// atOnce leaves out the power switches that take turns with another.
-func atOnce(moves invite.Moves) invite.Moves {
-	switched := false
-	return moves.Where(func(m *invite.Move) bool {
-		repeats := m.Power && switched
-		switched = switched || m.Power
-		return !repeats
-	})
-}
-
 // isDense is true of a machine on a phone, where it shares one screen with its line and its cards.
 func (c *cast) isDense() bool {
 	const phoneWidth = 480
@@ -86,7 +77,8 @@ func (c *cast) makeLive(clients *planner.Cast) {
 		len(c.replicaHosts()) > 1
 	for i := range clients.Producers {
 		p := &clients.Producers[i]
-		p.Records = max(atOnce(c.moves().On(p.Name)).BriefWidth(t)/clients.RecordLeast.X, 2)
+		buttons := invite.AtOnce(c.moves().On(p.Name), t)
+		p.Records = max(buttons.BriefWidth(t)/clients.RecordLeast.X, 2)
 		p.Named = true
 		p.Lines[0].Texts = append(p.Lines[0].Texts, c.stops[0].Say("flow.connecting"))
 		if c.drawsRequests() {
@@ -116,7 +108,10 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	if l.withRequests {
 		b.Names, b.Name.Y, b.NameLeast.Y = planner.NamesAbove, textLine, textLine
 	}
-	if c.drawsLedgers() {
+	if l.sideBySide {
+		b.Width.Least *= float32(len(c.partitions))
+	}
+	if c.drawsLedgers() || l.sideBySide && c.isDense() {
 		l.nameWidth = cellGap
 	}
 	if widest > 0 {
@@ -365,21 +360,32 @@ func (f *flow) drawTopic() {
 	})
 }
 
-// drawISR writes the size of the ISR and its minimum above the brokers of a machine about acks.
-func (f *flow) drawISR() {
-	c, tp, lane := &f.World.Clusters[0], f.partitions[0], f.Row(rowLane).Pad(flowGap, 0)
-	p := c.Partition(tp.Topic, tp.Partition)
-	if !f.in.Cue.Parts.Names(partAcks) || lane.Empty() || p == nil || len(f.logs) < 2 {
+// drawHeading writes above a partition's logs the size of its ISR and the minimum, in a machine
+// about acks. Partitions that are side by side have their names there too.
+func (f *flow) drawHeading(tp api.TP) {
+	lane, logs := f.Row(rowLane).Pad(flowGap, 0), f.logsOfPartition(tp)
+	if lane.Empty() || len(logs) == 0 {
 		return
 	}
-	least, words := p.MinISR(f.logs[0].log.Config), f.T.Words(theme.Body).In(f.T.Mute)
-	if len(p.ISR) < least {
-		words = words.Bold().In(f.T.Gone.Edge)
+	var forms []string
+	p, words := f.World.Clusters[0].Partition(tp.Topic, tp.Partition), f.muted(theme.Body)
+	if f.in.Cue.Parts.Names(partAcks) && len(logs) > 1 {
+		least := p.MinISR(logs[0].log.Config)
+		forms = []string{f.in.Say("machine.isr", "n", len(p.ISR), "least", least)}
+		if len(p.ISR) < least {
+			words = words.Bold().In(f.T.Gone.Edge)
+		}
 	}
-	logview.Part(f.Kit, "isr", lane, func() {
-		text := f.in.Say("machine.isr", "n", len(p.ISR), "least", least)
-		f.label(f.besideLosses(lane), words, text)
-	})
+	id := "isr"
+	if f.sideBySide {
+		id = f.World.PartName(tp.Topic, tp.Partition)
+		lane.X, lane.W = logs[0].row.box.X, logs[0].row.box.W
+		forms = []string{strings.Join(append([]string{id}, forms...), " · "),
+			id + " · ISR " + number(len(p.ISR)), id}
+	}
+	if len(forms) > 0 {
+		logview.Part(f.Kit, id, lane, func() { f.label(f.besideLosses(lane), words, forms...) })
+	}
 }
 
 // isOutOfView reports whether a machine's replica ends before the records in view.
@@ -429,21 +435,34 @@ func (f *flow) withButtons(object string, room draw.Box) draw.Box {
 	if f.live == nil {
 		return room
 	}
-	all := atOnce(f.in.Stops()[0].Moves.On(object))
+	all := f.allButtons(object)
 	width := all.Width(f.T) + invite.Gap
 	if width > room.W/2 {
 		width = all.BriefWidth(f.T)
 	}
 	buttons, rest := room.CutRight(min(width, room.W), invite.Gap)
-	f.in.Moves.On(object).Draw(f.Kit, buttons)
+	f.drawButtons(object, buttons)
 	return rest
+}
+
+func (f *flow) drawButtons(object string, room draw.Box) {
+	invite.DrawAmong(f.Kit, f.in.Moves.On(object), f.allButtons(object), room)
+}
+
+// allButtons has one for each place that the layout keeps on an object.
+func (f *flow) allButtons(object string) invite.Moves {
+	return invite.AtOnce(f.in.Stops()[0].Moves.On(object), f.T)
 }
 
 // withoutButtons returns a broker's place without the room for its buttons, and that room: a column
 // of their own, or the end of its name's row.
 func (f *flow) withoutButtons(h *host) (place planner.Broker, buttons draw.Box) {
 	place, buttons = *h.Broker, h.Aside
-	if moves := f.in.Moves.On(h.broker.String()); len(moves) > 0 && h.NameInLine {
+	moves := f.in.Moves.On(h.broker.String())
+	if len(moves) > 0 && moves[0].Place != "" {
+		moves = f.allButtons(h.broker.String())
+	}
+	if len(moves) > 0 && h.NameInLine {
 		buttons, place.Name = h.Name.CutRight(moves.BriefWidth(f.T), invite.Gap)
 		buttons.Y-- // level with the name
 	}

@@ -92,9 +92,9 @@ func (f *flow) drawSweep(l *shownLog, bar logview.Bar, box draw.Box) bool {
 }
 
 // drawMTRO draws the agreed limit for tombstones through all replicas, and explains it under them.
-func (f *flow) drawMTRO() {
-	row, leader := f.Row(rowLimit), f.leading(f.partitions[0])
-	for _, l := range f.logs { // the limit outlasts an election
+func (f *flow) drawMTRO(tp api.TP) {
+	row, leader, logs := f.Row(rowLimit), f.leading(tp), f.logsOfPartition(tp)
+	for _, l := range logs { // the limit outlasts an election
 		if leader == nil && cluster.Up(f.World, l.id) {
 			leader = l
 		}
@@ -113,10 +113,10 @@ func (f *flow) drawMTRO() {
 		_, end := f.cleanBar(l)
 		return end <= limit
 	}
-	if !slices.ContainsFunc(f.logs, holdsLimit) {
+	if !slices.ContainsFunc(logs, holdsLimit) {
 		marker.Label = f.in.Say("flow.mtro-stale", "n", limit)
 	}
-	for _, l := range f.logs {
+	for _, l := range logs {
 		if holdsLimit(l) && !cluster.Up(f.World, l.id) {
 			marker.Label = f.in.Say("flow.mtro-held", "n", limit, "broker", cluster.Number(l.id))
 		}
@@ -129,5 +129,5 @@ func (f *flow) drawMTRO() {
 			limit = c.From
 		}
 	}
-	f.drawPole(marker, leader.window.way(limit, limit, 1), row)
+	f.drawPole(tp, marker, leader.window.way(limit, limit, 1), row)
 }

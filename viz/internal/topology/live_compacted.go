@@ -173,12 +173,16 @@ func (h harmedKeys) markOf(offset int64) logview.Mark {
 }
 
 func (f *flow) writtenCell(tp api.TP, r world.DamagedRecord) logview.Cell {
+	return f.in.Cell(tp.Topic, writtenRecord(r))
+}
+
+func writtenRecord(r world.DamagedRecord) *view.Record {
 	key, _ := r.Whole()
-	record := view.Record{Offset: r.Offset, Key: key, Value: r.Value, NoKey: r.Key == ""}
+	record := &view.Record{Offset: r.Offset, Key: key, Value: r.Value, NoKey: r.Key == ""}
 	if r.Tombstone {
 		record.Kind = view.KindTombstone
 	}
-	return f.in.Cell(tp.Topic, &record)
+	return record
 }
 
 // drawAbsent draws a column of a machine's log that has no record of its own.

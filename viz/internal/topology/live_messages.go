@@ -140,13 +140,16 @@ func (f *flow) drawMessages() {
 		if f.in.Steps.Hides(m.ID) {
 			continue
 		}
+		drawn := 0 // of its records
 		for _, l := range f.logs {
-			if sender := f.senderOf(m.To); m.Request.Kind == api.Produce && sender != nil &&
-				m.From == l.id {
+			isAnswer := m.Request.Kind == api.Produce && m.From == l.id &&
+				m.Request.Parts[0].TP == l.tp
+			if sender := f.senderOf(m.To); isAnswer && sender != nil {
 				f.drawResponse(m, l, sender)
 			}
-			for i, r := range f.cargo(m, l) {
-				f.drawCargo(m, l, &r, i)
+			for _, r := range f.cargo(m, l) {
+				f.drawCargo(m, l, &r, drawn)
+				drawn++
 			}
 		}
 	}

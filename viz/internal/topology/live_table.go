@@ -31,11 +31,11 @@ func (f *flow) keptTable(m *world.Member) (held []heldRecord) {
 				h.cell.Marks = logview.Wrong
 			}
 		}
-		for _, read := range f.reads { // the rows of a table that is being built come from the log
-			isOwnRead := read.Consumer == m.ID && read.TP == tp && read.Step <= f.in.Step.N
-			if l := f.leading(tp); l != nil && isOwnRead && read.From <= l.log.LogStart &&
-				row.Offset < read.To {
-				h.from, h.progress = l.boxOf(row.Offset), f.delivery(read)
+		// The rows of a table that is being built come from the log.
+		for _, got := range f.in.After.Receipts(m.ID) {
+			hasRow := got.TP == tp && row.Offset < got.To
+			if l := f.leading(tp); l != nil && hasRow && got.From <= l.log.LogStart {
+				h.from, h.progress = l.boxOf(row.Offset), f.delivery(m.ID, got)
 			}
 		}
 		held = append(held, h)

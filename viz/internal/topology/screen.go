@@ -87,8 +87,6 @@ type Screen struct {
 	Only *api.TP
 	// Original is the run that a grid is compared with, whose damaged records it points out.
 	Original *Summary
-	// Reads is what consumers receive in the run. Only a flow needs it.
-	Reads []Read
 	// Live is nil unless the flow is a machine's.
 	Live *Live
 }

@@ -1,9 +1,10 @@
 package workbench
 
 import (
-	"fmt"
 	"slices"
 
+	"highwater/core/api"
+	"highwater/core/producer"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/parts/invite"
@@ -13,81 +14,105 @@ import (
 // Say returns the translated text for a key.
 type Say func(key string, args ...any) string
 
-// press is a button on an object. The layout keeps room for it even while it is not offered.
+// press is a button on an object. The layout keeps room for it even while it is not offered. The
+// buttons of one place take turns there, and are never offered together.
 type press struct {
-	object, objectName, label, command string
-	isPower, isOffered                 bool
+	place, label, command string
+	isOffered             bool
 }
+
+// The places of an object's buttons.
+const (
+	placePower, placeSpeed = "power", "speed"
+	placeSend, placeFault  = "send", "fault"
+	placeNextCall          = "call"
+)
 
 // Presses returns the buttons that a world offers now. With all set, it returns every button for
 // which the layout keeps room. Each button runs one command, and writes that command into the
 // history.
 func (s *Stage) Presses(w *world.World, say Say, all bool) (moves invite.Moves) {
-	for _, p := range slices.Concat(brokerPresses(w, say), s.clientPresses(w, say)) {
-		if all || p.isOffered {
-			moves = append(moves, invite.Move{Line: "do " + p.command, Label: p.label,
-				Name: p.objectName + ": " + p.label, Object: p.object, Power: p.isPower})
+	add := func(object, name string, presses ...press) {
+		for _, p := range presses {
+			if all || p.isOffered {
+				moves = append(moves, invite.Move{Line: "do " + p.command, Label: p.label,
+					Name: name + ": " + p.label, Object: object, Place: p.place,
+					Power: p.place == placePower})
+			}
 		}
+	}
+	for _, id := range brokersOf(w) {
+		add(id.String(), say("stage.broker", "n", cluster.Number(id)), brokerPresses(w, id, say)...)
+	}
+	for _, p := range w.Producers {
+		add(p.Client.Name, p.Client.Name, s.producerPresses(w, p, say)...)
+	}
+	for i := range w.Members {
+		name, runs := w.Members[i].Name, w.Members[i].Live()
+		add(name, name, powerPresses(say, "close "+name, "restart "+name, runs)...)
 	}
 	return moves
 }
 
-func brokerPresses(w *world.World, say Say) (presses []press) {
-	const slowBy = "5s"
-	for _, tp := range topology.Partitions(w) {
-		partition := cluster.PartitionOf(w, tp.Topic, tp.Partition)
-		if partition == nil {
-			continue
-		}
-		for _, id := range partition.Replicas {
-			add := func(key, command string, isPower, isOffered bool) {
-				presses = append(presses, press{object: id.String(), label: say("workbench." + key),
-					objectName: say("stage.broker", "n", cluster.Number(id)),
-					command:    fmt.Sprintf(command, id), isPower: isPower, isOffered: isOffered})
-			}
-			isUp, isSlow := cluster.Up(w, id), w.Broker(id).FetchDelay > 0
-			follows := isUp && partition.Leader != id
-			if len(partition.Replicas) > 1 {
-				add("slow", "slow %s by="+slowBy, false, follows && !isSlow)
-				add("fast", "slow %s by=0s", false, follows && isSlow)
-			}
-			add("off", "kill %s", true, isUp)
-			add("on", "start %s async", true, !isUp)
-		}
-	}
-	return presses
+func powerPresses(say Say, off, on string, runs bool) []press {
+	return []press{
+		{place: placePower, label: say("workbench.off"), command: off, isOffered: runs},
+		{place: placePower, label: say("workbench.on"), command: on, isOffered: !runs}}
 }
 
-func (s *Stage) clientPresses(w *world.World, say Say) (presses []press) {
-	add := func(client, label, command string, isPower, isOffered bool) {
-		presses = append(presses, press{object: client, objectName: client, label: label,
-			command: command, isPower: isPower, isOffered: isOffered})
+// brokerPresses can slow a broker down while it follows in some partition.
+func brokerPresses(w *world.World, id api.NodeID, say Say) []press {
+	name, isUp, isSlow := id.String(), cluster.Up(w, id), w.Broker(id).FetchDelay > 0
+	power := powerPresses(say, "kill "+name, "start "+name+" async", isUp)
+	var isReplicated, follows bool
+	for _, tp := range topology.Partitions(w) {
+		p := cluster.PartitionOf(w, tp.Topic, tp.Partition)
+		if p != nil && len(p.Replicas) > 1 && slices.Contains(p.Replicas, id) {
+			isReplicated, follows = true, follows || isUp && p.Leader != id
+		}
 	}
+	if !isReplicated {
+		return power
+	}
+	return append([]press{
+		{place: placeSpeed, label: say("workbench.slow"), command: "slow " + name + " by=5s",
+			isOffered: follows && !isSlow},
+		{place: placeSpeed, label: say("workbench.fast"), command: "slow " + name + " by=0s",
+			isOffered: isUp && isSlow}}, power...)
+}
+
+// producerPresses write to the first topic.
+func (s *Stage) producerPresses(w *world.World, p *world.Producer, say Say) (presses []press) {
 	partitions := topology.Partitions(w)
-	for _, producer := range w.Producers {
-		name, config := producer.Client.Name, producer.Client.Config
-		// A transactional producer gets no buttons, because its calls are in its menu.
-		if len(partitions) == 0 || config.TransactionalID != "" {
-			continue
-		}
-		send := "send " + name + " " + cluster.TopicName(w, partitions[0].Topic)
-		runs := !producer.Client.Closed
-		hasTraffic := slices.ContainsFunc(w.Traffic,
-			func(t world.Traffic) bool { return t.Producer == producer.ID })
-		if !hasTraffic {
-			add(name, say("workbench.send"), send+" customers=(bob)", false, runs)
-		}
-		if s.Key != "" {
-			tombstone := send + " records=(" + s.Key + ")"
-			add(name, say("workbench.delete", "key", s.Key), tombstone, false, runs)
-		} else if config.Acks != 0 {
-			add(name, say("workbench.lose-response"), "drop-response "+name, false, runs)
-		}
+	if len(partitions) == 0 {
+		return nil
 	}
-	for i := range w.Members {
-		name, runs := w.Members[i].Name, w.Members[i].Live()
-		add(name, say("workbench.off"), "close "+name, true, runs)
-		add(name, say("workbench.on"), "restart "+name, true, !runs)
+	name, runs := p.Client.Name, !p.Client.Closed
+	add := func(place, label, command string, isPossible bool) {
+		presses = append(presses,
+			press{place: place, label: label, command: command, isOffered: runs && isPossible})
+	}
+	send := "send " + name + " " + cluster.TopicName(w, partitions[0].Topic)
+	if p.Client.Config.TransactionalID != "" {
+		state := p.Client.Txn.State
+		isOpen := state == producer.InTransaction
+		call := func(place, call string, isPossible bool) {
+			add(place, say("workbench.txn-"+call), "txn "+name+" "+call+" async", isPossible)
+		}
+		add(placeSend, say("workbench.send"), send+" customers=(bob)", isOpen)
+		call(placeNextCall, "init", state == producer.Uninitialized)
+		call(placeNextCall, "begin", state == producer.Ready)
+		call(placeNextCall, "commit", isOpen)
+		call(placeFault, "abort", isOpen || state == producer.AbortableError)
+		return presses
+	}
+	if !slices.ContainsFunc(w.Traffic, func(t world.Traffic) bool { return t.Producer == p.ID }) {
+		add(placeSend, say("workbench.send"), send+" customers=(bob)", true)
+	}
+	if s.Key != "" {
+		add(placeFault, say("workbench.delete", "key", s.Key), send+" records=("+s.Key+")", true)
+	} else if p.Client.Config.Acks != 0 {
+		add(placeFault, say("workbench.lose-response"), "drop-response "+name, true)
 	}
 	return presses
 }

@@ -1,6 +1,7 @@
 package workbench
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,9 +15,9 @@ import (
 	"highwater/viz/internal/topology"
 )
 
-// The games' picture has room for this many replicas and clients. A larger cluster is drawn as the
-// grid.
-const replicasMax, clientsMax = 4, 3
+// The games' picture has room for this many partitions, brokers with replicas, and clients. A
+// larger cluster is drawn as the grid.
+const partitionsMax, brokersMax, clientsMax = 2, 4, 3
 
 // Stage is what the picture of a run is laid out for. It changes only with the cast (see castOf) or
 // the last deleted key, so that other presses do not move the buttons under the reader's pointer.
@@ -30,53 +31,77 @@ type Stage struct {
 }
 
 // Holds reports whether the games' picture can show a world of the stage's run. A world from early
-// in the run may not have the topic yet.
+// in the run may have no topic yet, or one that has since been deleted.
 func (s *Stage) Holds(w *world.World) bool {
-	return s.Layout != nil && len(topology.Partitions(w)) == 1
+	partitions := topology.Partitions(w)
+	lacksRow := func(tp api.TP) bool {
+		return !slices.Contains(s.Layout.Summary().Partitions, tp)
+	}
+	return s.Layout != nil && len(partitions) > 0 && !slices.ContainsFunc(partitions, lacksRow)
 }
 
 // Stages keeps the latest stage, because every frame needs it. Its zero value is ready to use.
 type Stages struct {
 	stage *Stage
 	of    stageKey
+	// casts are those of the worlds after some steps, by the steps' hashes.
+	casts map[uint64]string
 }
 
 // stageKey is all that a stage depends on.
 type stageKey struct {
 	home, written *player.Run
-	layoutStep    uint64 // its hash; 0 for the step at which the reader began
+	layoutStep    uint64 // its hash; 0 if the cast has changed since the last command
 	cast, deleted string
 }
 
 // Of returns the stage of a run. The caller must not change it.
 func (s *Stages) Of(r *player.Run) *Stage {
-	begun := r.Home()
-	if r.Written != nil {
-		begun = r.Written
-	}
 	key := stageKey{home: r.Home(), written: r.Written, deleted: lastDeletedKey(r.Timeline),
 		cast: castOf(r.World(r.Timeline.Len()))}
-	if key == s.of {
-		return s.stage
+	if key.home != s.of.home {
+		s.casts = map[uint64]string{}
 	}
-	source, step := begun, begun.Timeline.Len()
-	if key.cast != castOf(begun.PastWorld(step)) {
-		source, step = r, lastCommandStep(r.Timeline)
-		key.layoutStep = r.Timeline.Step(step).Hash
+	source := cmp.Or(r.Written, r.Home())
+	step := source.Timeline.Len()
+	if s.castAfter(source.Timeline, step) != key.cast {
+		source, step = r, s.castSince(r.Timeline, key.cast)
 	}
-	if s.stage == nil || key != s.of {
+	if step > 0 && source.Timeline.ClockSpan(step) == 0 {
+		key.layoutStep = source.Timeline.Step(step).Hash
+	}
+	if key != s.of {
 		layout := source.StateOf(step, source.Timeline.World(step))
 		s.stage, s.of = newStage(layout, key.deleted), key
 	}
 	return s.stage
 }
 
-func lastCommandStep(timeline *trace.Timeline) int {
-	step := timeline.Len()
-	for timeline.ClockSpan(step) > 0 {
-		step--
+// castSince returns the end of the first command after which a timeline has kept its last cast. If
+// the clock has changed that cast since the last command, it returns the last step.
+func (s *Stages) castSince(timeline *trace.Timeline, cast string) int {
+	since, end := timeline.Len(), timeline.Len()
+	for _, entry := range slices.Backward(timeline.Journal().Lines) {
+		if !entry.IsClock() {
+			if s.castAfter(timeline, end) != cast {
+				break
+			}
+			since = end
+		}
+		end = entry.At
 	}
-	return step
+	return since
+}
+
+func (s *Stages) castAfter(timeline *trace.Timeline, step int) string {
+	if step == 0 {
+		return ""
+	}
+	hash := timeline.Step(step).Hash
+	if s.casts[hash] == "" {
+		s.casts[hash] = castOf(timeline.World(step))
+	}
+	return s.casts[hash]
 }
 
 // castOf describes a world's cast: its clusters, clients, partitions and replicas, whether it has
@@ -108,18 +133,31 @@ func clientsOf(w *world.World) (names []string) {
 
 func newStage(state *player.State, deletedKey string) *Stage {
 	w, partitions := state.World, topology.Partitions(state.World)
-	if cluster.Clusters(w) != 1 || len(partitions) != 1 || len(clientsOf(w)) > clientsMax {
+	isTooLarge := cluster.Clusters(w) > 1 || len(partitions) > partitionsMax ||
+		len(brokersOf(w)) > brokersMax || len(clientsOf(w)) > clientsMax
+	if isTooLarge || len(partitions) == 0 {
 		return &Stage{}
 	}
 	tp := partitions[0]
-	if len(cluster.PartitionOf(w, tp.Topic, tp.Partition).Replicas) > replicasMax {
-		return &Stage{}
-	}
 	stage := &Stage{Layout: state, Parts: partsOf(w, tp), Key: deletedKey}
+	if !slices.Equal(stage.Parts, partsOf(w, partitions[len(partitions)-1])) {
+		return &Stage{} // the logs share their rows
+	}
 	if stage.Key == "" && slices.Contains(stage.Parts, partCleaner) {
 		stage.Key = quietestKey(w, tp)
 	}
 	return stage
+}
+
+// brokersOf lists those that have replicas of the users' topics, in ascending order.
+func brokersOf(w *world.World) (brokers []api.NodeID) {
+	for _, tp := range topology.Partitions(w) {
+		if p := cluster.PartitionOf(w, tp.Topic, tp.Partition); p != nil {
+			brokers = append(brokers, p.Replicas...)
+		}
+	}
+	slices.Sort(brokers)
+	return slices.Compact(brokers)
 }
 
 const partCleaner = "cleaner"

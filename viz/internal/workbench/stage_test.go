@@ -20,7 +20,10 @@ func TestTheStageHasThePartsThatItsPartitionNeeds(t *testing.T) {
 		{rule: "Five need the grid.", history: topic + " replicas=5", want: "grid"},
 		{rule: "Three clients fit.", history: threeClients, want: plain},
 		{rule: "Four need the grid.", history: threeClients + "; producer d", want: "grid"},
-		{rule: "So do two partitions.", history: topic + " partitions=2", want: "grid"},
+		{rule: "Two partitions fit.", history: topic + " partitions=2 replicas=3", want: plain},
+		{rule: "Three need the grid.", history: topic + " partitions=3", want: "grid"},
+		{rule: "So do two topics that need different parts.", want: "grid",
+			history: topic + "; topic users cleanup.policy=compact"},
 		{rule: "So do two clusters.", history: topic + "; cluster brokers=1", want: "grid"},
 		{rule: "So does a cluster without a topic.", history: "cluster brokers=1", want: "grid"},
 		{rule: "A compacted log shows its cleaner and its segments.",
@@ -59,6 +62,7 @@ func TestTheStageChangesOnlyWithItsCast(t *testing.T) {
 		{presses: "kill b2; clock 1s"},
 		{presses: "producer app; clock 1s; clock 1s", changes: true},
 		{presses: "clock 1s"},
+		{presses: "slow b1 by=5s"},
 		{presses: "traffic shop orders", changes: true},
 		{presses: "alter orders retention.ms=60000", changes: true},
 		{presses: "send shop orders records=(bob)", changes: true},
@@ -75,6 +79,7 @@ func TestTheLayoutIsTheLastWorldThatACommandHasAddedTo(t *testing.T) {
 	end := r.Timeline.Len()
 	assert.Equal(t, end, stageOf(pressed(t, r, "kill b1; clock 1s")).Layout.Step)
 	assert.Equal(t, end+1, stageOf(pressed(t, r, "producer app; clock 1s; clock 1s")).Layout.Step)
+	assert.Equal(t, end+1, stageOf(pressed(t, r, "producer app; clock 1s; kill b1")).Layout.Step)
 }
 
 func TestTheKeyToDeleteIsTheLastDeletedOrTheQuietest(t *testing.T) {
@@ -126,6 +131,7 @@ func buttonsOf(r *player.Run, object string, all bool) string {
 func TestAnObjectOffersTheButtonsThatCanChangeIt(t *testing.T) {
 	const send, lose = "send shop orders customers=(bob)", "drop-response shop"
 	const topic = "cluster brokers=1; topic orders; "
+	const bank = topic + "producer shop transactional.id=a"
 	const member = topic + "consumer app orders group=g"
 	for _, row := range []struct {
 		rule, history, object, want string
@@ -152,9 +158,19 @@ func TestAnObjectOffersTheButtonsThatCanChangeIt(t *testing.T) {
 			want:    send + "; send shop orders records=(a)"},
 		{rule: "A crashed producer has no buttons.", history: oneBroker + "; crash shop",
 			object: "shop"},
-		{rule: "Nor has a transactional one.", history: topic + "producer shop transactional.id=a",
-			object: "shop"},
 		{rule: "Nor has one without a topic.", history: "cluster brokers=1; producer shop"},
+		{rule: "A transactional producer is initialized first.", history: bank, object: "shop",
+			want: "txn shop init async"},
+		{rule: "Then it can begin.", history: bank + "; txn shop init", object: "shop",
+			want: "txn shop begin async"},
+		{rule: "In a transaction it sends, commits or aborts.", object: "shop",
+			history: bank + "; txn shop init; txn shop begin",
+			want:    send + "; txn shop commit async; txn shop abort async"},
+		{rule: "A broker with two replicas has one set of buttons.", object: "b1",
+			history: "cluster brokers=2; topic orders partitions=2 replicas=2",
+			want:    "slow b1 by=5s; kill b1"},
+		{rule: "A slow leader can be sped up.", history: twoBrokers + "; slow b1 by=1s",
+			object: "b1", want: "slow b1 by=0s; kill b1"},
 		{rule: "A consumer can be closed.", history: member, object: "app", want: "close app"},
 		{rule: "A closed one can be restarted.", history: member + "; close app", object: "app",
 			want: "restart app"},

@@ -30,6 +30,8 @@ type Move struct {
 	// Key is the key whose colour it has, in Tint.
 	Key  string
 	Tint theme.Pair
+	// Place, if set, is shared by those of its object's buttons that take turns there.
+	Place string
 	// Power makes it a power switch, which can do without its label.
 	Power bool
 	// Setting names its row under a machine, and Chosen marks the value in effect.
@@ -149,6 +151,37 @@ func (ms Moves) Places(t *theme.Theme, room draw.Box) []draw.Box {
 func (ms Moves) Draw(k ui.Kit, room draw.Box) {
 	for i, b := range ms.Places(k.T, room) {
 		ms[i].Draw(k, b)
+	}
+}
+
+// AtOnce leaves one of the buttons that take turns: the widest of a place, or else the first power
+// switch.
+func AtOnce(ms Moves, t *theme.Theme) (kept Moves) {
+	for _, m := range ms {
+		i := slices.IndexFunc(kept,
+			func(other Move) bool { return m.sharesPlace(other) || m.Power && other.Power })
+		if i < 0 {
+			kept = append(kept, m)
+		} else if m.sharesPlace(kept[i]) && m.Width(t) > kept[i].Width(t) {
+			kept[i] = m
+		}
+	}
+	return kept
+}
+
+func (m *Move) sharesPlace(other Move) bool { return m.Place != "" && m.Place == other.Place }
+
+// DrawAmong draws each button in its place among all that its object has at once, so that none
+// moves when another comes or goes. If one has no place there, it is Moves.Draw.
+func DrawAmong(k ui.Kit, ms, all Moves, room draw.Box) {
+	lacksPlace := func(m Move) bool { return !slices.ContainsFunc(all, m.sharesPlace) }
+	if slices.ContainsFunc(ms, lacksPlace) {
+		ms.Draw(k, room)
+		return
+	}
+	boxes := all.Places(k.T, room)
+	for _, m := range ms {
+		m.Draw(k, boxes[slices.IndexFunc(all, m.sharesPlace)])
 	}
 }
 
