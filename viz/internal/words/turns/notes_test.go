@@ -138,7 +138,7 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: twoMirror + "consumer c t" + fromStart + "; wait 2min; " +
 			"produce p t records=(a=1); wait 10s; close c; mirror m stop topics=(t); wait 5s; " +
 			"consumer d t on=2" + fromStart + "; wait 20s",
-		says: "latest commit had not been copied|No Kafka release has cluster mirroring"},
+		says: "No Kafka release has cluster mirroring|latest commit had not been copied"},
 	{rule: "markers and aborted records are not skipped records",
 		commands: "cluster; topic t retention.ms=3600000; producer p transactional.id=x; " +
 			"consumer c t group.id=g isolation.level=read_committed; wait 10s; close c; " +
