@@ -1,6 +1,7 @@
 package app
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -61,4 +62,72 @@ func TestTheImageOfAWorkbenchsLinkSkipsItsImpossibleLineAndDatesAnOutput(t *test
 	image := exporter.HistoryImage(720)
 	require.NotNil(t, image)
 	assert.Regexp(t, `(?s)start b1.*30.s.+after.+the.+start`, strings.Join(drawnWords(image), " "))
+}
+
+func TestTheVerdictNamesAFailedSendThatWasWrittenAndSentAgain(t *testing.T) {
+	const failed = `cluster brokers=1
+topic pay
+producer shop retries=0 enable.idempotence=false request.timeout.ms=5000
+producer other
+produce shop pay records=(bob=5)
+drop-response shop
+produce shop pay records=(alice=10)
+`
+	s := atWorkbench(t)
+	edit(t, s, failed+"produce shop pay records=(alice=10)")
+	assert.Equal(t, "1 record is in the log twice; 1 send failed",
+		spaced(s.Status().Workbench.Verdict))
+	assert.Contains(t, cardOf(s), "the same key and value again, which is at offset 2")
+
+	for _, later := range []string{"produce shop pay records=(alice=11)",
+		"produce shop pay records=(bob=5)", "produce other pay records=(alice=10)"} {
+		edit(t, s, failed+later)
+		assert.NotContains(t, cardOf(s), "twice", later)
+		assert.Contains(t, cardOf(s), "1 record reached the log despite the error", later)
+	}
+	lostRequest := strings.Replace(failed, "drop-response", "drop-request", 1)
+	edit(t, s, lostRequest+"produce shop pay records=(alice=10)")
+	assert.NotRegexp(t, "twice|reached the log", cardOf(s))
+}
+
+func TestAnOpenTransactionsVerdictNamesItsProducerAndItsStepsTheConsumer(t *testing.T) {
+	s := atWorkbench(t)
+	edit(t, s, `cluster brokers=3 latency=300ms
+topic orders replicas=3
+producer shop
+traffic shop orders every=2s
+consumer billing orders group=b isolation.level=read_committed auto.offset.reset=earliest
+consumer audit orders group=a auto.offset.reset=earliest
+producer bank transactional.id=bank
+txn bank init
+txn bank begin
+send bank orders records=(a=1)
+clock 20s`)
+	assert.Contains(t, s.Status().Workbench.Text, "producer `bank`")
+	do(t, s, s.Status().Workbench.Offers[0].Line)
+	steps := spaced(s.HistoryMarkdown(""))
+	assert.Contains(t, steps, "Consumer `billing` waits at offset 2, and gets nothing.")
+	assert.NotContains(t, steps, "`audit` waits")
+}
+
+func TestAfterAFailoverTheCardOffersNoneAndTheTableHasThePicturesDowntime(t *testing.T) {
+	s := atWorkbench(t)
+	edit(t, s, `cluster brokers=3 latency=300ms mirror.version=1
+topic orders replicas=3
+producer shop
+add-mirror
+jump 10s
+traffic shop orders
+clock 8s
+outage begin on=1
+clock 8s`)
+	require.Contains(t, cardOf(s), "You can fail over")
+	perform(t, s, "mirror a-to-b stop topics=(orders)")
+	assert.NotContains(t, cardOf(s), "You can fail over")
+	assert.Contains(t, cardOf(s), "not all clients have moved")
+	perform(t, s, "restart shop on=2; 15s")
+	drawn := spaced(strings.Join(drawnWords(s.Frame(1000, 560)), " "))
+	downtime := regexp.MustCompile(`\d+ s without writes`).FindString(drawn)
+	require.NotEmpty(t, downtime, drawn)
+	assert.Contains(t, spaced(s.HistoryMarkdown("")), "There were "+downtime)
 }

@@ -41,15 +41,15 @@ func (r *reader) answer(c *Conversation) {
 	} else if tellsRest {
 		ch.tellNews(ch.followsCommands())
 	}
-	results := ch.conclude(c)
-	if r.WithMoves || results[0].Outcome.isHeldUp() {
+	last, result := ch.conclude(c)
+	if r.WithMoves || result.Outcome.isHeldUp() {
 		ch.tellNews(func(t *Turn) bool { return t.role == move && t.Name != Consume })
 	}
 	ch.foldLoops()
 	ch.applyEdits()
 	ch.bringMessages()
 	ch.mentionFolded()
-	c.Turns = ch.presses(c, results, tellsRest)
+	c.Turns = ch.presses(c, last, tellsRest)
 }
 
 // isInScene reports whether a scene's subject=, play= or why= asks for a turn.

@@ -175,6 +175,7 @@ const (
 const (
 	Consume          Name = "read"
 	Poll             Name = "member-fetched"
+	PollBlocked      Name = "poll-blocked"
 	Commit           Name = "commit"
 	MemberJoined     Name = "member-joined"
 	MemberLeft       Name = "member-left"

@@ -38,8 +38,8 @@ type Outcome struct {
 	Branch *Branch
 }
 
-// conclude returns the last turns, and tells their causes.
-func (ch *chooser) conclude(c *Conversation) (results []*Turn) {
+// conclude returns the last turns, which end with the result, and tells their causes.
+func (ch *chooser) conclude(c *Conversation) (last []*Turn, main *Turn) {
 	at := ch.at
 	if n := len(ch.turns); n > 0 {
 		at = ch.turns[n-1].Address
@@ -48,15 +48,15 @@ func (ch *chooser) conclude(c *Conversation) (results []*Turn) {
 	if at.Step < c.Last || at.Happening < ch.at.Happening {
 		at = Address{Step: c.Last, Happening: ch.at.Happening}
 	}
-	add := func(o Outcome) *Turn {
+	harm := ch.harmOf(c.Followed)
+	main = &Turn{Kind: Result, Name: Ending, Outcome: &Outcome{Harm: harm},
+		Event: event.Event{Topic: -1}}
+	last = append(ch.blockedConsumers(harm), main)
+	for _, t := range last {
 		at.Cut++
-		t := &Turn{Address: at, Kind: Result, Name: Ending, At: ch.end.Now, Outcome: &o,
-			Event: event.Event{Topic: -1}, Before: ch.end, After: ch.end, World: ch.end,
-			role: mishap}
-		results = append(results, t)
-		return t
+		t.Address, t.At, t.role = at, ch.end.Now, mishap
+		t.Before, t.After, t.World = ch.end, ch.end, ch.end
 	}
-	main := add(Outcome{Harm: ch.harmOf(c.Followed)})
 	ch.noteLimits(main)
 	if main.Outcome.Harm != nil {
 		ch.findFate(main, &main.Outcome.Harm[0])
@@ -73,10 +73,33 @@ func (ch *chooser) conclude(c *Conversation) (results []*Turn) {
 		main.Outcome.Branch = ch.Branch
 		main.follow(first(ch.turns, called(Duplicate, Fail)))
 	}
-	for _, t := range results {
-		ch.trace(t)
+	ch.trace(main)
+	return last, main
+}
+
+// blockedConsumers has a turn for each read_committed member that stands at the last stable offset
+// of some blocked records. Its empty fetches are no events. A scene tells its own polls instead.
+func (ch *chooser) blockedConsumers(harm []world.Damage) (turns []*Turn) {
+	if len(harm) == 0 || harm[0].Kind != blocked || ch.Scene != nil {
+		return nil
 	}
-	return results
+	d := &harm[0]
+	leader, _ := ch.end.ActiveLeader(d.Cluster, d.TP)
+	for _, m := range ch.end.Members {
+		isReading := m.Cluster == d.Cluster && m.Polling() && !m.Paused && m.Config.ReadCommitted
+		for _, own := range m.Owned {
+			if !isReading || leader == 0 || m.TP(own.Partition) != d.TP || own.Offset != d.From {
+				continue
+			}
+			t := &Turn{Kind: Decision, Name: PollBlocked, From: m.ID,
+				Event: event.Event{Node: m.ID, Peer: leader, Topic: d.TP.Topic,
+					Part: d.TP.Partition, From: d.From, To: d.From},
+				Test: decision.Test{Rule: decision.Stable, Value: d.From, Limit: d.To}}
+			t.Lit = []Object{{Part: RecordAt, Node: leader, TP: d.TP, Offset: d.From}}
+			turns, ch.told[t] = append(turns, t), true
+		}
+	}
+	return turns
 }
 
 // findCaveat looks for records that a copy has skipped, or has ended with the wrong marker.

@@ -195,6 +195,22 @@ func (w Words) delayCause(d delay) string {
 	return strings.Join(sentences, " ")
 }
 
+// downtimeAround is the time without writes of the switchover in which a producer has waited. That
+// is the time in the picture of two clusters, and goes on while sends fail at once.
+func (w Words) downtimeAround(d delay) (down world.Period, isPart bool) {
+	const precision = 4 * api.Second
+	for _, s := range w.World.Switchovers() {
+		down.From = cmp.Or(s.FailedAt, s.LastWrite)
+		down.To = down.From.Add(s.Downtime)
+		own := d.whole()
+		isWithin := down.From.Add(-precision) < own.From && own.To < down.To.Add(precision)
+		if isWithin && !d.parts[0].Reads && s.Downtime >= precision {
+			return down, true
+		}
+	}
+	return down, false
+}
+
 // hasNoLimit reports whether a wait's obstacle names no time after which it ends.
 func hasNoLimit(wait world.Wait) bool { return !strings.HasSuffix(wait.Obstacle.Config, ".ms") }
 
@@ -215,6 +231,12 @@ func Delays(w Words) iter.Seq2[string, string] {
 			slices.SortFunc(d.partitions, api.TP.Compare)
 			text := w.say(key, "client", d.parts[0].Client, "parts", w.partitions(d.partitions),
 				"time", w.about(length(d.whole())), "clock", w.clock(d.whole().From))
+			if down, isPart := w.downtimeAround(d); isPart {
+				text = w.say("cost.downtime", "time", w.about(length(down)),
+					"clock", w.clock(down.From), "client", d.parts[0].Client,
+					"own", w.about(min(length(d.whole()), length(down))),
+					"parts", w.partitions(d.partitions))
+			}
 			if d.hasOthers {
 				text += " " + w.say("cost.other-waits")
 			}

@@ -54,8 +54,8 @@ type paragraph struct {
 
 // addCauses gives a card its causes. In view are those of the headline's measures that no damage
 // explains, and a last remaining copy.
-func (w Words) addCauses(card *Card, o *world.Outcome, actions []Action, named []*replay.Measure) {
-	folded := slices.Concat(w.mirroring(o), w.causes(o))
+func (w Words) addCauses(card *Card, o *world.Outcome, folded []paragraph, actions []Action,
+	named []*replay.Measure) {
 	show := func(i int) {
 		card.Causes = append(card.Causes, folded[i].text)
 		folded = slices.Delete(folded, i, i+1)

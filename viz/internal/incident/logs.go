@@ -2,6 +2,7 @@ package incident
 
 import (
 	"cmp"
+	"iter"
 	"slices"
 	"strings"
 
@@ -63,14 +64,13 @@ func logWaits(w *world.World, deadlines []world.Deadline) (waits []Wait) {
 	return slices.CompactFunc(waits, func(a, b Wait) bool { return a.Kind == b.Kind })
 }
 
-// leaderLogs yields the running leaders of the user's partitions that have records. It leaves out
-// tiered ones, whose records outlive their local segments.
-func leaderLogs(w *world.World) func(yield func(api.NodeID, *broker.Replica) bool) {
+// leaderLogs yields the running leaders of the user's partitions that have records.
+func leaderLogs(w *world.World) iter.Seq2[api.NodeID, *broker.Replica] {
 	return func(yield func(api.NodeID, *broker.Replica) bool) {
 		for b := range w.AllBrokers() {
 			for _, r := range b.Replicas {
 				leader, _ := w.ActiveLeader(b.ID.Cluster(), r.TP())
-				isUsers := !w.Topics()[r.Topic].Internal() && !r.Log.Config.Tiered()
+				isUsers := !w.Topics()[r.Topic].Internal()
 				hasRecords := r.Log.EndOffset > r.Log.LogStart
 				if leader == b.ID && b.Up && isUsers && hasRecords && !yield(b.ID, r) {
 					return
@@ -80,22 +80,24 @@ func leaderLogs(w *world.World) func(yield func(api.NodeID, *broker.Replica) boo
 	}
 }
 
+// retentionOf is the deadline of a log's oldest segment. A tiered log's records outlive that.
 func retentionOf(deadlines []world.Deadline, id api.NodeID, r *broker.Replica) (world.Deadline,
 	bool) {
 	for _, d := range deadlines {
 		if d.Kind == world.SegmentRetention && d.Node == id && d.TP == r.TP() {
-			return d, true
+			return d, !r.Log.Config.Tiered()
 		}
 	}
 	return world.Deadline{}, false
 }
 
-// Keeping says what keeps or removes the records, and when: once for each topic that has any.
+// Keeping says what keeps or removes the records, and when: once for each topic that has any,
+// unless it is tiered.
 func (w Words) Keeping() (paragraphs []string) {
 	var told []int32
 	deadlines := w.World.Deadlines()
 	for leader, r := range leaderLogs(w.World) {
-		if !slices.Contains(told, r.Topic) {
+		if !slices.Contains(told, r.Topic) && !r.Log.Config.Tiered() {
 			told = append(told, r.Topic)
 			paragraphs = append(paragraphs, w.keeping(deadlines, leader, r))
 		}

@@ -36,6 +36,8 @@ func (w Words) differing(m *world.Mirroring) (sentences []string) {
 		sentences = append(sentences, w.say(key, args...))
 	}
 	switch {
+	case m.CanFailOver && w.hasFailedOver(m):
+		add("outcome.failed-over")
 	case m.CanFailOver && m.OnlyInSource > 0:
 		add("outcome.can-fail-over", "n", w.real(m.OnlyInSource))
 	case m.CanFailOver:
@@ -64,6 +66,11 @@ func (w Words) differing(m *world.Mirroring) (sentences []string) {
 		add("outcome.uncounted", "group", group)
 	}
 	return sentences
+}
+
+// hasFailedOver reports whether a mirror has been stopped, or the writes have moved to its target.
+func (w Words) hasFailedOver(m *world.Mirroring) bool {
+	return m.Stopped || w.World != nil && w.World.WritingSite() == m.Target
 }
 
 // EarlyStop says why a mirror that was stopped early has left records behind.

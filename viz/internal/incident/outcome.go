@@ -49,7 +49,11 @@ func (w Words) Card(o *world.Outcome, actions []Action) *Card {
 		card.leading = order[0].ID
 	}
 	var phrases []string
+	twice, resent := w.sentAgain(o)
 	for _, m := range order {
+		if m.ID == "failed" && twice > 0 {
+			phrases = append(phrases, w.say("outcome.twice", "n", w.real(twice)))
+		}
 		phrases = append(phrases, w.Measure(m, o))
 	}
 	if card.harmless {
@@ -68,8 +72,28 @@ func (w Words) Card(o *world.Outcome, actions []Action) *Card {
 	named := min(len(phrases), headlineMost)
 	card.Headline = events.Capital(strings.Join(phrases[:named], "; "))
 	card.Totals = w.totals(o, phrases[named:])
-	w.addCauses(card, o, actions, order[:min(len(order), headlineMost)])
+	causes := slices.Concat(w.mirroring(o), resent, w.causes(o))
+	w.addCauses(card, o, causes, actions, order[:min(len(order), headlineMost)])
 	return card
+}
+
+// sentAgain counts the failed sends that were written and then repeated by their applications. It
+// has a paragraph for each partition.
+func (w Words) sentAgain(o *world.Outcome) (n int64, paragraphs []paragraph) {
+	if o.FailedYetWritten == 0 || w.World == nil {
+		return 0, nil
+	}
+	for leader, r := range leaderLogs(w.World) {
+		offsets := w.World.SentAgain(leader, r.TP())
+		if len(offsets) == 0 {
+			continue
+		}
+		n += int64(len(offsets))
+		paragraphs = append(paragraphs, paragraph{measures: []string{"failed"},
+			text: w.say("outcome.sent-again", "parts", w.partitions([]api.TP{r.TP()}),
+				"offset", offsets[0])})
+	}
+	return n, paragraphs
 }
 
 // IsOver reports whether nothing has been damaged, and nothing waits any longer.
@@ -216,6 +240,9 @@ func (w Words) causes(o *world.Outcome) (paragraphs []paragraph) {
 	if o.Expired {
 		failure = w.say("outcome.where-expired")
 	}
+	if o.FailedYetWritten > 0 {
+		failure += " " + w.say("outcome.where-written", "n", w.real(o.FailedYetWritten))
+	}
 	stalls := func(open bool) {
 		switch {
 		case o.Writes.Length == 0 || o.Writes.Open != open:
@@ -255,8 +282,27 @@ func (w Words) causes(o *world.Outcome) (paragraphs []paragraph) {
 		if obstacle.Reason != "" {
 			paragraphs[i].text += " " + w.obstacle(obstacle)
 		}
+		if obstacle.Reason == "open-transaction" && obstacle == o.Unreadable.Obstacle {
+			paragraphs[i].text += w.transactionOwners()
+		}
 	}
 	return paragraphs
+}
+
+// transactionOwners names the producers whose open transactions block records now, if any is known.
+func (w Words) transactionOwners() string {
+	var names []string
+	for _, d := range w.World.Damage() {
+		name := "`" + d.Cause.Client + "`"
+		if d.Kind == "blocked" && d.Cause.Client != "" && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	if names == nil {
+		return ""
+	}
+	return " " + w.say("outcome.open-by", "n", len(names),
+		"list", events.List(w.Texts, w.Lang, names))
 }
 
 func (w Words) stalled(key string, s *world.Stall) string {
