@@ -77,17 +77,17 @@ produce shop pay records=(alice=10)
 	edit(t, s, failed+"produce shop pay records=(alice=10)")
 	assert.Equal(t, "1 record is in the log twice; 1 send failed",
 		spaced(s.Status().Workbench.Verdict))
-	assert.Contains(t, cardOf(s), "the same key and value again, which is at offset 2")
+	assert.Contains(t, cardWords(s), "the same key and value again, which is at offset 2")
 
 	for _, later := range []string{"produce shop pay records=(alice=11)",
 		"produce shop pay records=(bob=5)", "produce other pay records=(alice=10)"} {
 		edit(t, s, failed+later)
-		assert.NotContains(t, cardOf(s), "twice", later)
-		assert.Contains(t, cardOf(s), "1 record reached the log despite the error", later)
+		assert.NotContains(t, cardWords(s), "twice", later)
+		assert.Contains(t, cardWords(s), "1 record reached the log despite the error", later)
 	}
 	lostRequest := strings.Replace(failed, "drop-response", "drop-request", 1)
 	edit(t, s, lostRequest+"produce shop pay records=(alice=10)")
-	assert.NotRegexp(t, "twice|reached the log", cardOf(s))
+	assert.NotRegexp(t, "twice|reached the log", cardWords(s))
 }
 
 func TestAnOpenTransactionsVerdictNamesItsProducerAndItsStepsTheConsumer(t *testing.T) {
@@ -121,10 +121,10 @@ traffic shop orders
 clock 8s
 outage begin on=1
 clock 8s`)
-	require.Contains(t, cardOf(s), "You can fail over")
+	require.Contains(t, cardWords(s), "You can fail over")
 	perform(t, s, "mirror a-to-b stop topics=(orders)")
-	assert.NotContains(t, cardOf(s), "You can fail over")
-	assert.Contains(t, cardOf(s), "not all clients have moved")
+	assert.NotContains(t, cardWords(s), "You can fail over")
+	assert.Contains(t, cardWords(s), "not all clients have moved")
 	perform(t, s, "restart shop on=2; 15s")
 	drawn := spaced(strings.Join(drawnWords(s.Frame(1000, 560)), " "))
 	downtime := regexp.MustCompile(`\d+ s without writes`).FindString(drawn)

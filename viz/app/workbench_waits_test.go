@@ -39,7 +39,7 @@ func waitEntry(t testing.TB, s *Session, words string) Control {
 	return entries[i]
 }
 
-func cardOf(s *Session) string {
+func cardWords(s *Session) string {
 	bench := s.Status().Workbench
 	return spaced(bench.Verdict + " " + bench.Text + " " + bench.News)
 }
@@ -48,9 +48,9 @@ func TestAnHourKeepsTheTrafficOnAndSoExpiresATombstone(t *testing.T) {
 	s := atWorkbench(t)
 	edit(t, s, shortTombstone)
 	do(t, s, waitEntry(t, s, "+1 hour").Line)
-	assert.Contains(t, cardOf(s), "thinned to one record every 15 s")
+	assert.Contains(t, cardWords(s), "thinned to one record every 15 s")
 	do(t, s, "start b3", "wait 20s")
-	assert.Contains(t, cardOf(s), "came back")
+	assert.Contains(t, cardWords(s), "came back")
 
 	reopened := atWorkbench(t)
 	edit(t, reopened, linesOf(s))
@@ -69,8 +69,8 @@ func TestTheCardSaysWhatAJumpHasDoneWithTheTraffic(t *testing.T) {
 	} {
 		s := atWorkbench(t)
 		edit(t, s, oneWriter+history)
-		assert.Contains(t, cardOf(s), want)
-		assert.Equal(t, min(len(want), 1), strings.Count(cardOf(s), "Background traffic"), history)
+		assert.Contains(t, cardWords(s), want)
+		assert.Equal(t, min(len(want), 1), strings.Count(cardWords(s), "Background traffic"), history)
 	}
 }
 
@@ -128,9 +128,9 @@ func TestWaitForThisServesARollAndRetention(t *testing.T) {
 		s := atWorkbench(t)
 		edit(t, s, oneWriter+"alter orders "+settings+"\nclock 5s")
 		do(t, s, waitEntry(t, s, "can roll").Line)
-		assert.Contains(t, cardOf(s), "`orders-0` has rolled to a new segment", settings)
+		assert.Contains(t, cardWords(s), "`orders-0` has rolled to a new segment", settings)
 		do(t, s, "undo", waitEntry(t, s, "retention can delete").Line)
-		assert.Contains(t, cardOf(s), "`retention.ms` has removed the records", settings)
+		assert.Contains(t, cardWords(s), "`retention.ms` has removed the records", settings)
 	}
 }
 
@@ -138,7 +138,7 @@ func TestWithoutHarmEveryFormSaysWhatKeepsTheRecords(t *testing.T) {
 	s := atWorkbench(t)
 	edit(t, s, readRecords)
 	const want = "removes the oldest segment of `stats-0`, read or not, in 4 d at the earliest"
-	assert.Contains(t, cardOf(s), want)
+	assert.Contains(t, cardWords(s), want)
 	assert.Contains(t, spaced(s.HistoryMarkdown("")), want)
 	assert.Contains(t, strings.Join(drawnWords(s.HistoryImage(720)), " "), "retention.ms")
 	require.Error(t, s.Do("skip"), "a healthy log has nothing due")
@@ -150,6 +150,6 @@ func TestWithoutHarmEveryFormSaysWhatKeepsTheRecords(t *testing.T) {
 		"retention.ms=1000":                     "waits for the next retention check",
 	} {
 		edit(t, s, readRecords+"\nwait 40s\nalter stats "+settings)
-		assert.Contains(t, cardOf(s), want)
+		assert.Contains(t, cardWords(s), want)
 	}
 }
