@@ -68,6 +68,15 @@ func (r *runner) skip(found *problems) {
 	found.list = nil
 }
 
+// checkGoal allows one goal line, in a history. Only a library of lessons knows what it names.
+func (l *Lesson) checkGoal(i int) error {
+	isGoal := func(b Block) bool { return b.Verb == "goal" }
+	if !l.hasOnlyLines() || slices.ContainsFunc(l.Blocks[:i], isGoal) {
+		return errors.New("only a file of commands has a goal, and it has one at most")
+	}
+	return nil
+}
+
 var errNoCluster = errors.New("no command makes a cluster; begin with: cluster brokers=1")
 
 // commentsIn has the printable text of each line that is only a comment.

@@ -63,6 +63,19 @@ func (s *Stop) OutcomesAt(w *world.World, tl *trace.Timeline, step int,
 	return all
 }
 
+// AnswerAt is OutcomeAt for the timeline of a history, all of whose events count. It returns the
+// text of the case and its because text, which are empty if none holds.
+func (s *Stop) AnswerAt(w *world.World, tl *trace.Timeline, step int,
+	lang string) (text, because string) {
+	whole, history := outcome{cases: s.outcome.cases}, timelinePrefix{tl, step}
+	result, c := whole.withCase(s.Picture.Owner, w, history, lang)
+	because, err := facts(w, history, c.because.In(lang), lang)
+	if err != nil {
+		return "", "" // an edit has removed what one of its facts is about
+	}
+	return result.Text, because
+}
+
 func (o *outcome) of(owner string, w *world.World, history timelinePrefix,
 	lang string) subject.Outcome {
 	result, _ := o.withCase(owner, w, history, lang)

@@ -224,6 +224,8 @@ func (l *Lesson) take(b *Block, i int) error {
 		return cmp.Or(l.checkEditsWhatIf(i, ln), l.checkEdit(b, ln))
 	case ln.Verb == whatIfVerb:
 		return l.takeWhatIf(i, ln)
+	case ln.Verb == "goal":
+		return l.checkGoal(i)
 	case ln.Verb == "verdict":
 		return l.takeVerdict(b, ln)
 	case v.Group == line.OnStory && !isTiming(ln):

@@ -63,6 +63,11 @@ func storyVerbs() []Verb {
 		{Name: "interrupt", Group: OnStory,
 			Help: "Plays only the first steps of the next command, one by default.",
 			Args: []Spec{number("steps", 1, 20_000)}},
+		{Name: "goal", Group: OnStory,
+			Help: "Gives a history the tasks of a challenge, or the answer of an example. The " +
+				"lines above it set the scene. lesson= names a live scenario of your own.",
+			Args: []Spec{optional(place("name", IsName)), {Name: "lesson", Kind: IsName}},
+			Free: true},
 		{Name: "ask", Group: OnStory,
 			Help: "Adds a question; the answers follow, with * marking the correct one. was= " +
 				"lists former stop names; outcome= names the stop at which holds: is checked.",

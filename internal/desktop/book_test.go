@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/core/world"
 	"highwater/internal/course"
 	"highwater/internal/publish/article"
 	"highwater/viz/draw"
@@ -151,4 +152,38 @@ func TestAReaderWhoOnlyPagesSeesEveryCueOfTheChapters(t *testing.T) {
 			u.assertEveryCueHasItsStill()
 		}
 	})
+}
+
+func TestEveryFigureOpensAsLinesThatLeadToTheSameWorld(t *testing.T) {
+	for _, r := range course.Builtin().Chapters() {
+		t.Run(r.ID, func(t *testing.T) {
+			t.Parallel()
+			u := openChapter(t, "en/articles/"+r.ID+"/")
+			u.unfoldAll()
+			p := u.book.page
+			shown := func() *world.World {
+				return u.session.Timeline().World(max(u.session.Status().Step, 1))
+			}
+			for _, f := range p.figures {
+				if len(f.player.Report.Stops) > 1 && !f.player.Report.Endless {
+					f.player.Scrub(1)
+				}
+				link := f.player.LessonLink()
+				require.NoError(t, u.openLink(link))
+				u.do("steps off")
+				want, keepsOffsets := shown(), u.session.Timeline().Journal().KeepOffsets
+				u.showPage(p)
+				view := figureView{Player: f.player}
+				view.column, view.page = &column{App: u.App}, p
+				u.showMenu("", draw.Pt{}, view.menuItems())
+				u.click("Open as lines")
+				if assert.NotNil(t, u.session.Status().Workbench, link) {
+					assert.Equal(t, want.Now, shown().Now, link)
+					assert.Equal(t, want.Counters(), shown().Counters(), link)
+					assert.True(t, keepsOffsets || want.Hash() == shown().Hash(), link)
+				}
+				u.showPage(p)
+			}
+		})
+	}
 }

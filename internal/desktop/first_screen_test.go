@@ -148,7 +148,7 @@ func TestTheTypedTextOfAChallengeSurvivesUndoALinkAndItsDraft(t *testing.T) {
 	require.NoError(t, u.openLink(link))
 	u.look()
 	assert.Equal(t, first, u.lines())
-	assert.Equal(t, "challenge-loss", u.session.Status().Variant)
+	assert.Len(t, u.session.Status().Goals, 1)
 }
 
 func TestEnterBeginsALineAfterASpace(t *testing.T) {

@@ -196,6 +196,12 @@ func (v figureView) menuItems() (items []action) {
 		items = append(items, action{label: v.say("embed.copy-link"),
 			run: func() { v.copyAddress(v.LessonLink()) }})
 	}
+	if v.page.chapter != nil && v.File == "" {
+		items = append(items, action{label: v.say("embed.open-lines"), run: func() {
+			link := strings.Replace(v.LessonLink(), "lesson=", "lesson=lines&of=", 1)
+			v.reportOpenError(v.openLink(link))
+		}})
+	}
 	return append(items, action{label: v.say("embed.source"), run: v.showSource})
 }
 

@@ -170,11 +170,12 @@ func TestTheTypedTextOfAChallengeSurvivesUndoAReloadAndItsDraft(t *testing.T) {
 	p.await("the address", "location.hash === highwater.last.link")
 	p.reloadEditor()
 	p.awaitLines(first)
-	assertValue(p, "challenge-loss", "highwater.last.variant")
+	assertValue(p, "lose", "highwater.last.goals[0].id")
 
 	p.chooseLines("option:nth-child(3)")
 	p.click("#history-back")
 	p.awaitLines(first)
+	p.await("the draft's goal", "highwater.last.goals?.length === 1")
 }
 
 func TestADraftSurvivesAReloadAnExampleBackAndALink(t *testing.T) {

@@ -104,8 +104,9 @@ func (s *Session) editDrill(l line.Line) error {
 	}
 	if workload != d.Workload {
 		old, beat := s.run(), s.playhead.Beat
-		own := player.WithSetting(slices.Clone(old.Settings), d.Param, workload.String())
-		if err := s.open(old.Lesson.ID, old.Variant, own); err != nil {
+		scenario := old.GoalRun()
+		own := player.WithSetting(slices.Clone(scenario.Settings), d.Param, workload.String())
+		if err := s.open(scenario.Lesson.ID, scenario.Variant, own); err != nil {
 			return err
 		}
 		s.playhead.AllowUndoTo(old, beat)

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/course/lessonfile"
 	"highwater/viz/draw"
 	"highwater/viz/internal/historyview"
 )
@@ -111,7 +112,7 @@ clock 1m`)
 func TestAHistorysImageIsLegible(t *testing.T) {
 	histories := []string{twoIsolationLevels, tooFewReplicas, lateRetention, slowConsumer,
 		"cluster"}
-	for _, example := range open(t, Options{}).examples("en") {
+	for _, example := range lessonfile.Examples("en") {
 		histories = append(histories, example.Text)
 	}
 	for _, history := range histories {

@@ -14,6 +14,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/trace"
 	"highwater/internal/base/packed"
+	"highwater/internal/course/lessonfile"
 	"highwater/viz/draw"
 )
 
@@ -37,7 +38,7 @@ func TestEachExampleShowsItsMechanism(t *testing.T) {
 		{"stage", "drops the tombstone"}, {"producer", "has seen sequence 1"},
 		{"replicas", "wait for broker 3"}, {"mirror", "bumps the leader epoch"},
 		{"cluster", "ABORT"}, {"producer", "reverses their order"}}
-	for i, example := range open(t, Options{}).examples("en") {
+	for i, example := range lessonfile.Examples("en") {
 		s := withHistory(t, example.Text)
 		assert.Equal(t, example.Title, s.Status().Title)
 		assert.Equal(t, want[i].screen, s.run().Lesson.Screen)
@@ -193,8 +194,8 @@ func TestAStrangersWordsStayTextInMarkdown(t *testing.T) {
 }
 
 func TestTheClocksStepComesFromTheWait(t *testing.T) {
-	s := open(t, Options{Lang: "en"})
-	require.NoError(t, s.OpenLesson(Source{Text: s.examples("en")[2].Text}))
+	s := withHistory(t, "cluster\ntopic t segment.ms=3600000\nproducer p\nproduce p t key=a\n"+
+		"wait 2h\nproduce p t key=b")
 	assert.Contains(t, s.HistoryMarkdown(""), "`wait 2h` → The clock")
 }
 

@@ -36,6 +36,9 @@ func (s *snapshot) otherViewControl() Control {
 func (s *snapshot) sitesInput(in *view.Input, r *player.Run) {
 	const recentTicks = int(api.Second / player.TickLength)
 	parts := []string{"tiles", "positions", "losses", "group-sync", "costs", "state-graph"}
+	if declared := r.AnswerParts("mirror"); declared != nil {
+		parts = declared
+	}
 	in.Cue = view.Cue{Subject: &subject.Subject{All: true},
 		Parts: subject.Parts{ByName: true, Shown: parts}}
 	in.Screen = s.sandboxBar(pictures.Screen{})

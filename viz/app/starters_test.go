@@ -106,10 +106,10 @@ func TestScenariosAreOneListByTheme(t *testing.T) {
 			missing = append(missing, v.ID)
 		}
 	}
-	assert.Equal(t, []string{"storage", "producer", "compaction-bug", "mirroring",
-		"restart-cooperative", "restart-consumer", "offset-expiry", "challenge-duplicate",
-		"challenge-reorder", "challenge-quorum", "challenge-hot-key"}, missing)
-	assert.Equal(t, MenuItem{ID: "0", Label: "Larger clusters"}, menu.Items[1])
+	assert.Equal(t, []string{"defaults", "producer", "compaction-bug", "mirroring", "zones",
+		"restart-eager", "restart-cooperative", "restart-consumer", "offset-expiry",
+		"challenge-reorder", "challenge-quorum", "challenge-lag", "challenge-hot-key"}, missing)
+	assert.Equal(t, MenuItem{ID: "0", Label: "Prepared clusters"}, menu.Items[1])
 	for _, former := range []string{"presets", "challenges"} {
 		perform(t, s, "menu; menu * "+former)
 		assert.Equal(t, menu, s.Status().Menu)
@@ -118,7 +118,7 @@ func TestScenariosAreOneListByTheme(t *testing.T) {
 	for _, key := range []string{"ArrowDown", "ArrowUp", "ArrowDown", "ArrowDown", "Enter"} {
 		s.Key(key)
 	}
-	assert.Equal(t, "zones", s.run().Variant, "the arrows pass over the heading")
+	assert.Equal(t, "drill", s.run().Variant, "the arrows pass over the heading")
 }
 
 func TestTimeMenuStaysOpenForSteps(t *testing.T) {

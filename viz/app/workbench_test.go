@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
 	"highwater/core/trace"
 	"highwater/internal/base/packed"
 )
@@ -166,18 +165,6 @@ func TestAnEditPlaysAgainAndSkipsWhatItHasMadeImpossible(t *testing.T) {
 		"only the workbench skips")
 	do(t, s, "undo")
 	assert.Equal(t, pressed, linesOf(s))
-}
-
-func TestAnEditKeepsAChallengesTask(t *testing.T) {
-	s := atWorkbench(t)
-	do(t, s, "link #lesson=sandbox&variant=challenge-loss", "wait 3s", "kill b3", "wait 2s")
-	edit(t, s, strings.Replace(linesOf(s), "kill b3", "kill b2", 1))
-	assert.Equal(t, "challenge-loss", s.Status().Variant)
-	assert.NotEmpty(t, s.Status().Goals)
-	assert.Contains(t, linesOf(s), "kill b2")
-
-	edit(t, s, strings.Replace(linesOf(s), "brokers=3", "brokers=4", 1))
-	assert.Equal(t, lesson.LinesID, s.Status().Lesson, "another cluster is no longer the challenge")
 }
 
 func TestTheLinkOfTheWorkbenchHasItsLinesAndItsMoment(t *testing.T) {

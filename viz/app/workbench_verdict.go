@@ -70,6 +70,7 @@ func (s *snapshot) workbench() *Workbench {
 		s.addStaleTable(bench)
 	}
 	s.addTimeNews(bench)
+	s.addAnswer(bench)
 	return bench
 }
 
@@ -77,7 +78,7 @@ func (s *snapshot) workbench() *Workbench {
 // roll, and without other news it says what keeps or removes the records.
 func (s *snapshot) addTimeNews(bench *Workbench) {
 	a := s.account()
-	if s.closeControl() != nil {
+	if s.closeControl() != nil || s.followsExample() {
 		return
 	}
 	if bench.Verdict == "" {

@@ -361,6 +361,8 @@ export class Bare extends View {
       lacksValues && { key: "all-values", choose: () => this.#rules.simulate([]) },
       this.#level && this.#tour && { ...copyItem(() => this.#tour), key: "share-design" },
       this.#isMachine && this.#href && copyItem(() => this.#href),
+      this.element.closest("[data-route]") && !this.fileQuery &&
+        { key: "open-lines", choose: () => location.assign(this.#href.replace(/\blesson=/, "lesson=lines&of=")) },
       sourceItem(this.element),
     ].filter((item) => !!item);
   }

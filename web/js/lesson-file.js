@@ -156,8 +156,7 @@ function openPlayed(file, search) {
     if (awaitingFile() && linkedLesson() === id) simulator.open(location.hash);
     delete data.awaitingFile;
     data.lesson = id;
-    const isScenario = isHistory && id !== historyID; // an edit of its lines has stayed in it
-    if (!isScenario) useFilePage(id, isHistory && search === "?from=tab" ? "" : search);
+    useFilePage(id, isHistory && search === "?from=tab" ? "" : search);
   }
   if (isHistory) {
     showOpened(file.name === typedName ? new TextDecoder().decode(file.bytes) : undefined);

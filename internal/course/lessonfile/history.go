@@ -1,7 +1,6 @@
 package lessonfile
 
 import (
-	"embed"
 	"regexp"
 	"slices"
 	"strings"
@@ -54,7 +53,7 @@ type Editor struct {
 	// Link is Text as a link has it. Only a scenario has one, whose own link is another.
 	Link string `json:"link,omitempty"`
 	// Opened is the text that was opened, to which presses and the clock have added since. It is
-	// empty for a scenario into which nothing has been typed.
+	// empty for a scenario.
 	Opened string `json:"opened,omitempty"`
 	// Remarks are its comments after the title.
 	Remarks string `json:"remarks"`
@@ -87,29 +86,4 @@ func Remarks(r *lesson.Run) []*lesson.Error {
 		_, isRemark := e.Err.(*proofread.Remark)
 		return !isRemark
 	})
-}
-
-// Example is a short history to start from. Its Text begins with its Title.
-type Example struct {
-	Title string `json:"title"`
-	Text  string `json:"text"`
-}
-
-//go:embed examples
-var examples embed.FS
-
-// Examples returns two clusters that run, and histories of the book's mechanisms. The workbench
-// starts with the first.
-func Examples(titleOf func(name string) string) (list []Example) {
-	names := []string{"start", "compacted", "roll", "tombstone", "retry", "replica", "mirror",
-		"transaction", "order"}
-	for _, name := range names {
-		commands, err := examples.ReadFile("examples/" + name + ".txt")
-		if err != nil {
-			panic(err) // the files are embedded
-		}
-		title := titleOf(name)
-		list = append(list, Example{Title: title, Text: "# " + title + "\n" + string(commands)})
-	}
-	return list
 }

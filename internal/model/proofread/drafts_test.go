@@ -95,7 +95,7 @@ func TestDrafts(t *testing.T) {
 
 // TestTheOffersForAnyDamagedDraftWork drops, swaps and repeats the words and lines of the examples.
 func TestTheOffersForAnyDamagedDraftWork(t *testing.T) {
-	examples := lessonfile.Examples(func(name string) string { return name })
+	examples := lessonfile.Examples("en")
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.SampledFrom(examples).Draw(t, "example").Text
 		lines := strings.Split(strings.TrimSpace(text), "\n")[1:]
@@ -123,7 +123,7 @@ func TestTheOffersForAnyDamagedDraftWork(t *testing.T) {
 }
 
 func TestNoExampleNeedsARemark(t *testing.T) {
-	for _, example := range lessonfile.Examples(func(name string) string { return name }) {
+	for _, example := range lessonfile.Examples("en") {
 		remarks, _ := remarksOn(example.Text)
 		require.Empty(t, remarks, example.Title)
 	}

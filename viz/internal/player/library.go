@@ -165,7 +165,7 @@ func (lib *Library) similarTo(l *lesson.Lesson) *trace.Timeline {
 func (lib *Library) newRun(played *lesson.Run, variant string, own []lesson.Setting) *Run {
 	r := &Run{Lesson: played.Lesson, Variant: variant, Settings: own, Played: played,
 		Stops: played.Stops, Timeline: played.Timeline, walk: played.Timeline.Walk(),
-		caches: lib.caches}
+		Goal: lib.goalOf(played), caches: lib.caches}
 	r.finish()
 	return r
 }

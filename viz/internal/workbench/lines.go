@@ -1,7 +1,6 @@
 package workbench
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -39,15 +38,16 @@ func lastCommand(timeline *trace.Timeline, step int) int {
 	return step
 }
 
-// writtenOf is the run of the typed history from which a run has come, or nil.
-func writtenOf(r *player.Run) *player.Run { return cmp.Or(r.Typed, r.Written) }
-
 // Text returns the lines of a run up to the step end. If nothing has been typed for it, they begin
-// with the title.
+// with the title, and a scenario's goal follows its scene.
 func (l *Lines) Text(r *player.Run, title string, end int) string {
 	typed := typedPart{lines: []string{"# " + title}}
-	if writtenOf(r) != nil {
+	if r.Written != nil {
 		typed = l.typedPart(r, end)
+	} else if goal := r.GoalLine(); goal != "" && end >= r.Steps[0] {
+		typed.step = r.Steps[0]
+		scene := l.writer.Between(r.Timeline, 0, typed.step)
+		typed.lines = slices.Concat(typed.lines, scene, []string{goal})
 	}
 	added := l.writer.Between(r.Timeline, typed.step, end)
 	if typed.idle > 0 {
@@ -68,11 +68,6 @@ func joined(first, second []string) []string {
 	return slices.Concat(first, second)
 }
 
-// Typed returns the typed lines that an edited scenario still follows.
-func (l *Lines) Typed(r *player.Run) string {
-	return strings.Join(l.typedPart(r, r.Timeline.Len()).lines, "\n")
-}
-
 // typedPart is the typed lines that a run follows. They, and then the time idle, lead to a step.
 type typedPart struct {
 	lines []string
@@ -82,7 +77,7 @@ type typedPart struct {
 
 // typedPart finds the most such lines for the steps up to end.
 func (l *Lines) typedPart(r *player.Run, end int) typedPart {
-	written := writtenOf(r)
+	written := r.Written
 	l.index(written)
 	history := written.Lesson.History
 	lines := strings.Split(history.Text, "\n")
@@ -141,7 +136,7 @@ func EndsRunning(text string) bool {
 // PressedLine is the number of the line that a run's last press has written into its text, counted
 // from 1. It is 0 if there has been no press.
 func PressedLine(text string, r *player.Run) int {
-	if !r.Live() || !r.Forked || r.Before == nil || writtenOf(r.Before) != writtenOf(r) {
+	if !r.Live() || !r.Forked || r.Before == nil || r.Before.Written != r.Written {
 		return 0
 	}
 	number := strings.Count(text, "\n") + 1

@@ -47,10 +47,6 @@ func TestLinesThatNobodyHasTypedComeFromTheTimeline(t *testing.T) {
 	r.Written = nil
 	assert.Equal(t, "# Title; cluster brokers=2; topic orders",
 		inOneLine(new(Lines).Text(&r, "Title", 2)))
-	r.Typed = played(t, oneBroker)
-	assert.Equal(t, "cluster brokers=2; topic orders",
-		inOneLine(new(Lines).Text(&r, "Title", 2)),
-		"the run follows no line of that text, which has no title")
 }
 
 func TestARunningClockIsWrittenInWholeSeconds(t *testing.T) {

@@ -73,6 +73,9 @@ func (s *Stages) Of(r *player.Run) *Stage {
 	if key != s.of {
 		layout := source.StateOf(step, source.Timeline.World(step))
 		s.stage, s.of = newStage(layout, key.deleted), key
+		if declared := r.AnswerParts("cluster"); declared != nil {
+			s.stage.Parts = declared
+		}
 	}
 	return s.stage
 }

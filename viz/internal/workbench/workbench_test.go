@@ -82,35 +82,3 @@ func TestAPlaceNamesATimeOnlyWithItsMark(t *testing.T) {
 		assert.False(t, isTime, place)
 	}
 }
-
-func TestAHistoryContinuesItsScene(t *testing.T) {
-	const sends = "send shop orders count=1"
-	for _, row := range []struct{ rule, scene, clock, history, want string }{
-		{rule: "The scene alone adds nothing.", scene: oneBroker, history: oneBroker},
-		{rule: "The commands after the scene are given again, even those of the same instant.",
-			scene: oneBroker, history: oneBroker + "; producer app; kill b1; clock 2s",
-			want: "producer app; kill b1; clock 2s"},
-		{rule: "The clock may have run on past the scene's end.", scene: oneBroker,
-			clock: "clock 1s", history: oneBroker + "; clock 3s; kill b1",
-			want: "clock 2s; kill b1"},
-		{rule: "The scene's clock may have run in other steps.", scene: oneBroker,
-			clock:   "clock 1s; clock 1s; clock 1s",
-			history: oneBroker + "; clock 3s; " + sends + "; interrupt steps=1; wait 1s; kill b1",
-			want:    sends + "; interrupt steps=1; wait 1s; kill b1"},
-	} {
-		scene := pressed(t, running(t, row.scene), row.clock).Timeline
-		got, err := Continue(scene, played(t, row.history).Timeline)
-		require.NoError(t, err, row.rule)
-		added := new(script.Writer).Between(got, scene.Len(), got.Len())
-		assert.Equal(t, row.want, strings.Join(added, "; "), row.rule)
-	}
-}
-
-func TestAHistoryWithAnotherSceneDoesNotContinueIt(t *testing.T) {
-	scene := played(t, oneBroker).Timeline
-	for _, history := range []string{"cluster brokers=1; topic orders", twoBrokers,
-		"cluster brokers=1; topic orders; clock 1s; producer shop linger.ms=0"} {
-		_, err := Continue(scene, played(t, history).Timeline)
-		assert.ErrorIs(t, err, errOtherScene, history)
-	}
-}

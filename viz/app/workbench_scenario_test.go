@@ -11,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
-	"highwater/internal/base/packed"
 	"highwater/internal/course/lessonfile"
 )
 
@@ -42,10 +41,13 @@ func TestAnEditOfAScenarioKeepsItsTaskAndTheTypedText(t *testing.T) {
 		require.NoError(t, s.Do("play"))
 		letRun(s, 2)
 		require.NoError(t, s.Do("pause"))
+		goals, actions := s.Status().Goals, s.Status().TaskActions
 		typed := linesOf(s) + "\n# my note\n\nstart b1\nkill b2"
 		edit(t, s, typed)
-		assert.Equal(t, variant, s.Status().Variant)
+		assert.Equal(t, variant, s.run().GoalRun().Variant)
 		assert.Equal(t, typed, linesOf(s))
+		assert.Len(t, s.Status().Goals, len(goals))
+		assert.Equal(t, actions, s.Status().TaskActions)
 		isSkipped := func(n lessonfile.Note) bool { return n.IsSkipped }
 		skipped := slices.IndexFunc(s.Status().History.Notes, isSkipped)
 		require.GreaterOrEqual(t, skipped, 0, variant)
@@ -90,7 +92,7 @@ func TestTheLinkOfAChallengeHasItsTypedTextAndItsTask(t *testing.T) {
 		s, start := inChallenge(t)
 		edit(t, s, start+typed)
 		for _, command := range []string{"pause", rewindBy(s, api.Second), "end", "wait 2s",
-			"do kill b3"} {
+			"do produce shop orders count=1"} {
 			do(t, s, command, "pause")
 			other := reopened(t, s)
 			assert.True(t, strings.HasPrefix(linesOf(other), start+typed), linesOf(other))
@@ -99,22 +101,6 @@ func TestTheLinkOfAChallengeHasItsTypedTextAndItsTask(t *testing.T) {
 			assert.Equal(t, s.Status().Clock, other.Status().Clock, command)
 		}
 	}
-}
-
-func TestALinkLeavesOutTypedLinesThatAPressHasDropped(t *testing.T) {
-	s, start := inChallenge(t)
-	edit(t, s, start+"\n# kept\nclock 5s\nkill b2\n# private")
-	do(t, s, rewindBy(s, 2*api.Second), "do kill b3")
-	keys := splitLink(s.Link(), nil)
-	assert.Equal(t, packed.Pack(start+"\n# kept"), keys[historyKey])
-}
-
-func TestADamagedTextLeavesTheRestOfAChallengesLink(t *testing.T) {
-	s, _ := inChallenge(t)
-	do(t, s, "do kill b2", "pause")
-	other := atWorkbench(t)
-	assert.ErrorContains(t, other.OpenLink(s.Link()+"&history=a!!"), "damaged")
-	assert.Equal(t, linesOf(s), linesOf(other))
 }
 
 func TestSeededEditsAndPressesInAScenarioSurviveUndoAndALink(t *testing.T) {

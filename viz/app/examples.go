@@ -1,0 +1,47 @@
+package app
+
+import (
+	"slices"
+	"strings"
+
+	"highwater/internal/course/lessonfile"
+)
+
+// isExample reports whether a text is an example to the letter.
+func isExample(text string) bool {
+	text = strings.TrimSpace(text)
+	return slices.ContainsFunc(slices.Concat(lessonfile.Examples("en"), lessonfile.Examples("ru")),
+		func(e lessonfile.Example) bool { return strings.TrimSpace(e.Text) == text })
+}
+
+// playExample plays an example that has an answer from its goal on. Any other only runs on.
+func (s *Session) playExample() error {
+	r := s.run()
+	if !r.Live() || !isExample(r.Lesson.History.Text) || s.display.reduced() {
+		return nil
+	}
+	if r.GoalRun() != r {
+		return s.playhead.PlayFromGoal()
+	}
+	s.playhead.Playing = true
+	return nil
+}
+
+// addAnswer says what the goal of an example makes of the moment, unless a harm is the verdict.
+func (s *snapshot) addAnswer(bench *Workbench) {
+	r, step := s.run(), s.playhead.Told()
+	if r.GoalRun().Live() || bench.Verdict != "" || s.closeControl() != nil ||
+		s.caption() != s.runningCaption() || s.zoomLevel() != levelCluster {
+		return
+	}
+	stop := &r.GoalRun().Stops[0]
+	answer, because := stop.AnswerAt(s.playhead.World(), r.Timeline, step, string(s.lang))
+	if answer != "" {
+		bench.Verdict, bench.Text = answer, because
+	}
+}
+
+// followsExample reports whether an example tells its own story, because the reader has not acted.
+func (s *snapshot) followsExample() bool {
+	return !s.run().GoalRun().Live() && s.run().Before == nil
+}

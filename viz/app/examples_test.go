@@ -1,0 +1,153 @@
+package app
+
+import (
+	"io/fs"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course"
+	"highwater/internal/course/lessonfile"
+	"highwater/viz/draw"
+	"highwater/web"
+)
+
+// exampleWithGoal returns the lines of the example that has a goal.
+func exampleWithGoal(t testing.TB, name string) string {
+	examples := lessonfile.Examples("en")
+	i := slices.IndexFunc(examples,
+		func(e lessonfile.Example) bool { return strings.Contains(e.Text, "\ngoal "+name+"\n") })
+	require.GreaterOrEqual(t, i, 0, name)
+	return examples[i].Text
+}
+
+func verdictWithText(s *Session) string {
+	bench := s.Status().Workbench
+	return spaced(bench.Verdict + ". " + bench.Text)
+}
+
+func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
+	for _, row := range []struct{ goal, drawn, answer string }{
+		{"roll", "rolled segment", "as here, finds it older than `segment.ms`"},
+		{"tombstone", "compacted", "It took two passes"},
+		{"retry", "seq 1", "sent `paid` again under its old number"},
+		{"replica", "await broker 3", "The tombstone waits for broker 3"},
+		{"mirror", "leader epoch 18", "B keeps its epoch above A's: 18 and 8"},
+		{"transaction", "ABORT", "2 by `audit`, and 1 by `billing`"},
+		{"order", "placed", "out of order"},
+	} {
+		t.Run(row.goal, func(t *testing.T) {
+			s, text := atWorkbench(t), exampleWithGoal(t, row.goal)
+			edit(t, s, text)
+			assert.True(t, s.Status().Playing)
+			assert.Empty(t, s.Status().Workbench.Verdict)
+			assert.Equal(t, strings.TrimSpace(text), linesOf(s))
+			letRun(s, 20)
+			assert.Contains(t, verdictWithText(s), row.answer)
+			assert.NotEmpty(t, labelsLike(s.Frame(1000, 520), ".*"+row.drawn+".*"))
+			do(t, s, "pause")
+			assert.Empty(t, draw.Check(s.Frame(1000, 520)))
+			assert.Equal(t, verdictWithText(s), verdictWithText(reopened(t, s)))
+		})
+	}
+}
+
+func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
+	for _, row := range []struct{ goal, old, new, answer string }{
+		{"roll", "segment.ms=6000", "segment.ms=60000", "One segment so far"},
+		{"roll", "segment.ms=6000", "internal.segment.bytes=100", "as here, does not fit"},
+		{"tombstone", "retention.ms=4000", "retention.ms=60000", "The first pass keeps"},
+		{"tombstone", "segment.ms=3000", "segment.ms=60000", "waits for a first pass"},
+		{"retry", "idempotence=true", "idempotence=false", "has 1 duplicate"},
+		{"replica", "stop b3", "stop b2", "The tombstone waits for broker 2"},
+		{"replica", "stop b3\n", "", "The tombstone is no longer needed"},
+		{"mirror", "count=4", "count=1", "above A's: 10 and 5"},
+		{"transaction", "=read_uncommitted", "=read_committed", "1 by `audit`"},
+		{"order", "idempotence=false", "idempotence=true", "the order has held"},
+	} {
+		s := atWorkbench(t)
+		edit(t, s, strings.Replace(exampleWithGoal(t, row.goal), row.old, row.new, 1))
+		assert.Contains(t, verdictWithText(s), row.answer, row.new)
+	}
+}
+
+func TestAReplayOfAnExampleHasThePartsOfItsPicture(t *testing.T) {
+	s := atWorkbench(t)
+	edit(t, s, exampleWithGoal(t, "order"))
+	do(t, s, "end", "again enable.idempotence=true", "end")
+	assert.Len(t, labelsLike(s.Frame(1200, 700), "remembers .*"), 2)
+}
+
+func TestAChallengeKeepsItsGoalThroughAnEditOfItsSceneADraftAndALink(t *testing.T) {
+	s, start := inChallenge(t)
+	goals, caption := s.Status().Goals, s.Status().Workbench.Text
+	edit(t, s, start+"\n# a note")
+	assert.Equal(t, caption, s.Status().Workbench.Text)
+
+	draft := strings.Replace(start, "every=1s", "every=2s", 1)
+	edit(t, s, draft)
+	assert.Equal(t, goals, s.Status().Goals)
+	assert.NotEqual(t, caption, s.Status().Workbench.Text, "it describes the unchanged scene")
+	assert.Equal(t, goals, reopened(t, s).Status().Goals)
+
+	other := atWorkbench(t)
+	edit(t, other, draft)
+	assert.Equal(t, goals, other.Status().Goals)
+	do(t, other, "do split brokers=(b1)", "wait 20s")
+	assert.True(t, other.Status().Solved)
+	assert.True(t, reopened(t, other).Status().Solved)
+	assert.Contains(t, offered(other), "next")
+	do(t, other, "variant challenge-duplicate")
+	assert.Equal(t, "duplicate", other.Status().Goals[0].ID)
+}
+
+func TestAnEditedDrillKeepsItsWorkloadAndItsForm(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=drill", "drill rate=500 bandwidth=1Gbit", "drill off",
+		"pause")
+	workload := s.drill().Workload
+	edit(t, s, linesOf(s)+"\n# a note")
+	assert.Equal(t, workload, reopened(t, s).drill().Workload)
+	do(t, s, "drill rate=700")
+	assert.NotEqual(t, workload, s.drill().Workload)
+}
+
+func TestAGoalThatNamesNothingGetsANoteAndASecondOneIsRefused(t *testing.T) {
+	s := atWorkbench(t)
+	for line, want := range map[string]string{"goal challenge-los": "challenge-loss",
+		"goal lesson=segments": "segments", "goal drill pace=5": "pace"} {
+		edit(t, s, "cluster\n"+line)
+		notes := s.Status().History.Notes
+		require.Len(t, notes, 1, line)
+		assert.Equal(t, 2, notes[0].Line)
+		assert.Contains(t, notes[0].Text, want)
+	}
+	edit(t, s, "goal retry\ncluster")
+	assert.Empty(t, s.Status().History.Notes)
+	assert.ErrorContains(t, s.OpenLesson(Source{Text: "cluster\ngoal retry\ngoal roll"}),
+		"one at most")
+}
+
+func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
+	var listed []string
+	for _, scenario := range atWorkbench(t).Status().Workbench.Scenarios {
+		listed = append(listed, scenario.ID)
+	}
+	link := regexp.MustCompile(course.Sandbox + `/#\S*variant=([a-z-]+)`)
+	chapters, err := fs.Glob(web.Chapters, "articles/*.md")
+	require.NoError(t, err)
+	var linked []string
+	for _, name := range chapters {
+		text, err := web.Chapters.ReadFile(name)
+		require.NoError(t, err)
+		for _, match := range link.FindAllSubmatch(text, -1) {
+			linked = append(linked, string(match[1]))
+		}
+	}
+	require.NotEmpty(t, linked)
+	assert.Subset(t, listed, linked)
+}
