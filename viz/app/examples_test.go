@@ -32,6 +32,7 @@ func verdictWithText(s *Session) string {
 
 func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 	for _, row := range []struct{ goal, drawn, answer string }{
+		{"compacted", "came back", "came back on broker 3"},
 		{"roll", "rolled segment", "as here, finds it older than `segment.ms`"},
 		{"tombstone", "compacted", "It took two passes"},
 		{"retry", "seq 1", "sent `paid` again under its old number"},
@@ -58,6 +59,8 @@ func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 
 func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
 	for _, row := range []struct{ goal, old, new, answer string }{
+		{"compacted", "start b3 async\n", "", "The tombstone is gone"},
+		{"compacted", "jump 1h thin=15s\nclock 3s\nstart b3 async\n", "", "has missed the delete"},
 		{"roll", "segment.ms=6000", "segment.ms=60000", "One segment so far"},
 		{"roll", "segment.ms=6000", "internal.segment.bytes=100", "as here, does not fit"},
 		{"tombstone", "retention.ms=4000", "retention.ms=60000", "The first pass keeps"},
@@ -103,6 +106,23 @@ func TestAChallengeKeepsItsGoalThroughAnEditOfItsSceneADraftAndALink(t *testing.
 	assert.Contains(t, offered(other), "next")
 	do(t, other, "variant challenge-duplicate")
 	assert.Equal(t, "duplicate", other.Status().Goals[0].ID)
+}
+
+func TestAnHourUnderWaitExpiresAScenariosTombstoneAsItsHintSays(t *testing.T) {
+	for variant, presses := range map[string][]string{"compaction-bug": nil,
+		"challenge-deleted-key": {"Broker 3: Switch off", "shop: Delete carol"}} {
+		s := atWorkbench(t)
+		do(t, s, "link #lesson=sandbox&variant="+variant)
+		for _, label := range presses {
+			pressOn(t, s, label)
+		}
+		waits := s.timeControls()
+		isHour := func(c Control) bool { return spaced(c.Label) == "+1 hour" }
+		do(t, s, waits[slices.IndexFunc(waits, isHour)].Line)
+		pressOn(t, s, "Broker 3: Switch on")
+		letRun(s, 10)
+		assert.Contains(t, verdictWithText(s), "came back", variant)
+	}
 }
 
 func TestAnEditedDrillKeepsItsWorkloadAndItsForm(t *testing.T) {

@@ -57,12 +57,13 @@ type stageKey struct {
 
 // Of returns the stage of a run. The caller must not change it.
 func (s *Stages) Of(r *player.Run) *Stage {
-	key := stageKey{home: r.Home(), written: r.Written, deleted: lastDeletedKey(r.Timeline),
-		cast: castOf(r.World(r.Timeline.Len()))}
+	source := cmp.Or(r.Written, r.Home())
+	key := stageKey{home: r.Home(), written: r.Written,
+		deleted: cmp.Or(lastDeletedKey(r.Timeline), lastDeletedKey(source.Timeline)),
+		cast:    castOf(r.World(r.Timeline.Len()))}
 	if key.home != s.of.home {
 		s.casts = map[uint64]string{}
 	}
-	source := cmp.Or(r.Written, r.Home())
 	step := source.Timeline.Len()
 	if s.castAfter(source.Timeline, step) != key.cast {
 		source, step = r, s.castSince(r.Timeline, key.cast)
