@@ -16,7 +16,6 @@ import (
 	"highwater/internal/model/fate"
 	"highwater/internal/testutil/suite"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/invite"
 )
 
 // drawnRecord is a record in a broker's log, or in a consumer's card.
@@ -27,10 +26,12 @@ type drawnRecord struct {
 	isGone          bool // it is only the outline of a removed one
 }
 
-// recordsIn reads the records of a picture from its groups, as a screen reader would.
-func recordsIn(f *draw.Frame) (records []drawnRecord) {
+// recordsIn reads the records of a picture from its groups, as a screen reader would. half is
+// "own/" or "other/" in a replay, and else empty.
+func recordsIn(f *draw.Frame, half string) (records []drawnRecord) {
 	for i, g := range f.Groups {
-		if g.Role != draw.RoleRecord || strings.Contains(g.Names, subject.NameMarker) {
+		isRecord := g.Role == draw.RoleRecord && strings.HasPrefix(f.Path(i), half)
+		if !isRecord || strings.Contains(g.Names, subject.NameMarker) {
 			continue
 		}
 		r := drawnRecord{isGone: strings.Contains(g.Names, subject.NameGap)}
@@ -62,8 +63,9 @@ func textOfRow(row *fate.Row) string {
 
 // harmOfTag has the tags that name a harm, in their long and short forms.
 var harmOfTag = map[string]string{"lost": "lost", "duplicate": "duplicated", "dup.": "duplicated",
-	"out of order": "reordered", "swapped": "reordered", "came back": "resurrected",
-	"back": "resurrected"}
+	"out of order": "reordered", "swapped": "reordered", "late": "reordered",
+	"came back": "resurrected",
+	"back":      "resurrected"}
 
 // agreement compares one picture with the table of its moment.
 type agreement struct {
@@ -71,13 +73,14 @@ type agreement struct {
 	table *fate.Table
 	drawn []drawnRecord
 	frame *draw.Frame
+	half  string
 }
 
 // checkAgainstTable does so on a wide stage and on a phone's, whose logs have to choose.
-func checkAgainstTable(t *testing.T, s *Session, table *fate.Table) {
+func checkAgainstTable(t *testing.T, s *Session, half string, table *fate.Table) {
 	for _, size := range []draw.Pt{draw.P(1400, 700), draw.P(390, 600)} {
 		f := s.Frame(size.X, size.Y)
-		agreement{T: t, table: table, drawn: recordsIn(f), frame: f}.check()
+		agreement{T: t, table: table, drawn: recordsIn(f, half), frame: f, half: half}.check()
 	}
 }
 
@@ -167,12 +170,18 @@ func (a agreement) checkConsumer(name string, polled []string) {
 		require.GreaterOrEqual(a, i, 0, "no poll has returned %v", r)
 		polled = slices.Delete(polled, i, i+1)
 	}
-	card, _ := invite.Find(a.frame, name)
 	isDots := func(op draw.Op) bool {
-		return strings.HasPrefix(op.Text, "·") && card.Has(op.Box().Mid())
+		path := a.frame.Path(int(op.Group))
+		return strings.HasPrefix(op.Text, "·") && strings.HasPrefix(path, a.half) &&
+			strings.HasSuffix(path, name)
+	}
+	isCard := func(g draw.Group) bool { return g.Nodes == name }
+	lacksRoom := a.half != "" && a.frame.W < 400 && !slices.ContainsFunc(a.frame.Groups, isCard)
+	if lacksRoom { // two pictures on a phone
+		return
 	}
 	if len(held) == 0 || !slices.ContainsFunc(a.frame.Ops, isDots) {
-		assert.Empty(a, polled, "%s lacks these", name)
+		assert.Empty(a, polled, "%s%s lacks these at a width of %v", a.half, name, a.frame.W)
 	}
 }
 
@@ -241,6 +250,20 @@ func pressAtRandom(t *testing.T, s *Session, dice *rand.Rand) {
 	do(t, s, "pause", "end")
 }
 
+// checkReplay compares each half of a replay with its own table, where it rests and at its end.
+func checkReplay(t *testing.T, s *Session) {
+	for _, moment := range []string{"pause", "end"} {
+		s.playhead.Finish()
+		do(t, s, moment)
+		s.playhead.Finish()
+		own, step := s.run(), s.run().Complete(s.playhead.Beat)
+		other, beat := s.comparison.Moment(&s.playhead)
+		require.NotNil(t, other)
+		checkAgainstTable(t, s, "own/", fate.Read(own.Timeline, 1, step, nil))
+		checkAgainstTable(t, s, "other/", fate.Read(other.Timeline, 1, other.Complete(beat), nil))
+	}
+}
+
 func TestThePictureOfSeededPressesAgreesWithTheTable(t *testing.T) {
 	const presses = 8
 	games := len(pressedClusters)
@@ -253,22 +276,32 @@ func TestThePictureOfSeededPressesAgreesWithTheTable(t *testing.T) {
 			edit(t, s, pressedClusters[seed%len(pressedClusters)])
 			defer func() { t.Log(linesOf(s)) }()
 			for i := 0; i < presses && !t.Failed(); i++ {
+				if i == presses/2 && seed%2 == 0 {
+					do(t, s, "do alter orders partitions=2")
+				}
 				pressAtRandom(t, s, dice)
-				checkAgainstTable(t, s, tableOf(t, s))
+				checkAgainstTable(t, s, "", tableOf(t, s))
 			}
 
-			reopened := atWorkbench(t)
-			require.NoError(t, reopened.OpenLink(s.Link()))
-			do(t, reopened, "pause", "end")
-			checkAgainstTable(t, reopened, tableOf(t, s))
+			shared := reopened(t, s)
+			do(t, shared, "pause", "end")
+			checkAgainstTable(t, shared, "", tableOf(t, s))
 			// They are counted, because the key to delete is chosen where the typed lines end.
-			assert.Len(t, buttonsIn(reopened.Frame(1000, 560)), len(s.Status().Workbench.Presses))
+			assert.Len(t, buttonsIn(shared.Frame(1000, 560)), len(s.Status().Workbench.Presses))
+
+			setting := "min.insync.replicas=2"
+			if strings.Contains(linesOf(s), "acks=1") {
+				setting = "acks=all"
+			}
+			do(t, s, "again "+setting)
+			checkReplay(t, s)
+			checkReplay(t, reopened(t, s))
 		})
 	}
 }
 
 func heldBy(s *Session, consumer string) (texts []string) {
-	for _, r := range recordsIn(s.Frame(1000, 560)) {
+	for _, r := range recordsIn(s.Frame(1000, 560), "") {
 		if r.node == consumer {
 			texts = append(texts, r.text)
 		}
@@ -317,6 +350,9 @@ func TestATransactionIsMadeOnItsProducersCard(t *testing.T) {
 		pressOn(t, s, "shop: "+label)
 		s.playhead.Playing = true
 		letRun(s, 3)
+		if label == "Begin" {
+			assert.Contains(t, drawnWords(s.Frame(1000, 560)), "transaction open")
+		}
 	}
 	assert.Equal(t, []string{"bob #2"}, heldBy(s, "billing"))
 }
@@ -374,4 +410,17 @@ wait 30s`)
 	assert.Equal(t, places["19"][0], places["19"][1], "an offset has one column")
 	assert.Greater(t, places["21"][0], places["19"][0])
 	assert.Len(t, places["pile 0"], 2, "each log counts what is out of view")
+}
+
+func TestAReplayMarksASavedRecordInTheSecondPartition(t *testing.T) {
+	s := harmed(t, threeBrokers+`topic orders replicas=3 partitions=2
+producer shop acks=1 request.timeout.ms=4000
+traffic shop orders every=2s customers keys=3 partition=1
+clock 9s
+drop-response shop
+clock 10s`)
+	replayOffered(t, s)
+	marks := marksIn(s.Frame(1400, 640), "no duplicate")
+	require.Len(t, marks, 1)
+	assert.Regexp(t, `^other/.*orders-1`, marks[0])
 }

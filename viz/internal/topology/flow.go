@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/story"
@@ -20,7 +21,8 @@ type flow struct {
 	logs    []*shownLog    // those that this frame has drawn so far
 	losses  []draw.Box     // likewise, the crosses of lost messages
 	detours []draw.Box     // and the messages beside the brokers
-	saved   []int64        // the offsets that a machine's fix has saved, in its leader's log
+	// saved has the offsets that a machine's fix has saved, in the leaders' logs that have any.
+	saved map[api.TP][]int64
 	// settled is what readers see: the earlier world, until the step's writes have landed.
 	settled *Summary
 	// counted gives the lags: the earlier world, until the markers have moved.
@@ -70,8 +72,11 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	if f.afterWrites() < 1 {
 		f.counted = sc.Before
 	}
-	if f.live != nil {
-		f.saved = logrow.Saved(s.in, f.leaderLog(0, f.partitions[0]))
+	f.saved = map[api.TP][]int64{}
+	for _, tp := range f.partitions {
+		if offsets := logrow.Saved(s.in, f.leaderLog(0, tp)); offsets != nil {
+			f.saved[tp] = offsets
+		}
 	}
 	if f.withLedgers {
 		f.drawLedgers()

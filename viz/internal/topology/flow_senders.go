@@ -222,6 +222,9 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 	}
 	acks := f.draws(partAcks)
 	transaction := transactionTexts[transactionState(f.World, p)]
+	if txn := &p.Client.Txn; f.live != nil && txn.State == producer.InTransaction && !txn.Started {
+		transaction = "open" // its coordinator still has the state of the one before
+	}
 	switch {
 	case p.Client.Closed:
 		return node.Stopped.Text(f.in, words)

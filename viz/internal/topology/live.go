@@ -81,6 +81,9 @@ func (c *cast) makeLive(clients *planner.Cast) {
 		p.Records = max(buttons.BriefWidth(t)/clients.RecordLeast.X, 2)
 		p.Named = true
 		p.Lines[0].Texts = append(p.Lines[0].Texts, c.stops[0].Say("flow.connecting"))
+		if c.names(partTransactions) {
+			p.Lines[0].Texts = append(p.Lines[0].Texts, c.stops[0].Say("flow.txn-commit"))
+		}
 		if c.drawsRequests() {
 			p.Lines[0].Texts = append(p.Lines[0].Texts,
 				c.stops[0].Say("flow.timeout", "ms", (8*api.Second).MS()))
@@ -226,7 +229,7 @@ func (f *flow) damageWords(marks logview.Mark) []string {
 func (f *flow) tagRecord(l *shownLog, offset int64, cell *logview.Cell, b draw.Box) {
 	switch {
 	case f.live == nil:
-	case l.leads && l.tp == f.partitions[0] && slices.Contains(f.saved, offset):
+	case l.leads && slices.Contains(f.saved[l.tp], offset):
 		logrow.MarkSaved(f.Kit, f.in, cell, b)
 	case cell.Marks&(logview.Wrong|logview.Duplicate) == logview.Wrong &&
 		f.isReordered(l.id, l.tp, l.log, offset):
@@ -399,13 +402,14 @@ func (f *flow) drawLag(l *shownLog, ink draw.RGBA) {
 	if !f.isOutOfView(l) {
 		return
 	}
-	text := f.in.Say("flow.behind", "n", endOffset(f.World, l.tp)-l.log.EndOffset)
+	lag := endOffset(f.World, l.tp) - l.log.EndOffset
+	forms := []string{f.in.Say("cluster.behind", "n", lag), f.in.Say("cluster.lag-of", "n", lag)}
 	if l.log.EndOffset == 0 {
-		text = f.emptyLogWords(l)
+		forms[0] = f.emptyLogWords(l)
 	} else if l.leads {
-		text = f.in.Say("flow.ends", "n", l.log.EndOffset)
+		forms = []string{f.in.Say("flow.ends", "n", l.log.EndOffset)}
 	}
-	f.label(l.window.box.Pad(flowGap, 0), f.T.Words(theme.Body).In(ink), text)
+	f.label(l.window.box.Pad(flowGap, 0), f.T.Words(theme.Body).In(ink), forms...)
 }
 
 // takeFencing takes the countdown to a broker's fencing from the callouts, which have no room

@@ -94,7 +94,7 @@ func (f *flow) tellingOffsets(tp api.TP, kept []int64) (telling, removed []int64
 		}
 	}
 	slices.Reverse(removed)
-	return slices.Concat(f.saved, telling, named, limits), removed
+	return slices.Concat(f.saved[tp], telling, named, limits), removed
 }
 
 // removedTombstones lists those of a replica's latest pass. A level's move or a step may bring

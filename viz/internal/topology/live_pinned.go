@@ -38,7 +38,7 @@ func (f *flow) namedOffsets(tp api.TP) []int64 {
 	const harmedMax = 2
 	worst := worstFirst(f.Damage, tp)
 	if !f.live.KeepsHarm || len(worst) == 0 {
-		return f.saved
+		return f.saved[tp]
 	}
 	var offsets []int64
 	for _, r := range worst[0].Records {

@@ -116,7 +116,7 @@ func castOf(w *world.World) string {
 	fmt.Fprint(&cast, cluster.Clusters(w), clientsOf(w), len(w.Traffic) > 0)
 	for _, tp := range topology.Partitions(w) {
 		if p := cluster.PartitionOf(w, tp.Topic, tp.Partition); p != nil {
-			fmt.Fprint(&cast, tp, p.Replicas, partsOf(w, tp))
+			fmt.Fprint(&cast, tp, p.Replicas, partsOf(w, tp.Topic))
 		}
 	}
 	return cast.String()
@@ -143,8 +143,8 @@ func newStage(state *player.State, deletedKey string) *Stage {
 		return &Stage{}
 	}
 	tp := partitions[0]
-	stage := &Stage{Layout: state, Parts: partsOf(w, tp), Key: deletedKey}
-	if !slices.Equal(stage.Parts, partsOf(w, partitions[len(partitions)-1])) {
+	stage := &Stage{Layout: state, Parts: partsOf(w, tp.Topic), Key: deletedKey}
+	if !slices.Equal(stage.Parts, partsOf(w, partitions[len(partitions)-1].Topic)) {
 		return &Stage{} // the logs share their rows
 	}
 	if stage.Key == "" && slices.Contains(stage.Parts, partCleaner) {
@@ -166,14 +166,15 @@ func brokersOf(w *world.World) (brokers []api.NodeID) {
 
 const partCleaner = "cleaner"
 
-// partsOf chooses the parts of the picture by what a partition and its clients are set up to do.
-func partsOf(w *world.World, tp api.TP) []string {
+// partsOf chooses the parts of the picture by what a topic and its clients are set up to do. It asks
+// the first partition, because one that was added may have no log yet.
+func partsOf(w *world.World, topic int32) []string {
 	const defaultSegmentMS, defaultSegmentBytes = 7 * 24 * 3_600_000, 1 << 30
 	parts := []string{"followers", "timers"}
-	for replica := range cluster.Assigned(w, tp.Topic, tp.Partition) {
+	for replica := range cluster.Assigned(w, topic, 0) {
 		config := replica.Log.Config
 		switch {
-		case config.Compact && len(cluster.PartitionOf(w, tp.Topic, tp.Partition).Replicas) == 1:
+		case config.Compact && len(cluster.PartitionOf(w, topic, 0).Replicas) == 1:
 			// Segments are shown only for a single replica. More replicas would need their room.
 			return append(parts, partCleaner, "segments")
 		case config.Compact:
