@@ -212,6 +212,7 @@ const (
 // pressedClusters are where the presses begin.
 var pressedClusters = []string{
 	threeReplicas + reads + flows,
+	threeReplicas + reads + flows + "\ndrop-response shop\n" + slowThenKill,
 	threeReplicas + " partitions=2 unclean.leader.election.enable=true" + reads + flows,
 	"cluster brokers=2 log.retention.check.interval.ms=1000\n" +
 		"topic orders replicas=2 segment.ms=3000 retention.ms=5000" + reads + flows,
@@ -276,7 +277,8 @@ func TestThePictureOfSeededPressesAgreesWithTheTable(t *testing.T) {
 			edit(t, s, pressedClusters[seed%len(pressedClusters)])
 			defer func() { t.Log(linesOf(s)) }()
 			for i := 0; i < presses && !t.Failed(); i++ {
-				if i == presses/2 && seed%2 == 0 {
+				hasOne := !strings.Contains(linesOf(s), "partitions=2")
+				if i == presses/2 && hasOne && dice.IntN(2) == 0 {
 					do(t, s, "do alter orders partitions=2")
 				}
 				pressAtRandom(t, s, dice)
