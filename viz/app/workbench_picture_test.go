@@ -206,19 +206,19 @@ const (
 	reads = "\nconsumer billing orders group.id=billing auto.offset.reset=earliest"
 	flows = "\nproducer shop acks=1 request.timeout.ms=4000" +
 		"\ntraffic shop orders every=2s customers keys=4\nclock 4s"
-	threeReplicas = "cluster brokers=3 latency=300ms\ntopic orders replicas=3"
+	replicated = "cluster brokers=3 latency=300ms\ntopic orders replicas=3"
 )
 
 // pressedClusters are where the presses begin.
 var pressedClusters = []string{
-	threeReplicas + reads + flows,
-	threeReplicas + reads + flows + "\ndrop-response shop\n" + slowThenKill,
-	threeReplicas + " partitions=2 unclean.leader.election.enable=true" + reads + flows,
+	replicated + reads + flows,
+	replicated + reads + flows + "\ndrop-response shop\n" + slowThenKill,
+	replicated + " partitions=2 unclean.leader.election.enable=true" + reads + flows,
 	"cluster brokers=2 log.retention.check.interval.ms=1000\n" +
 		"topic orders replicas=2 segment.ms=3000 retention.ms=5000" + reads + flows,
 	"cluster brokers=3 log.cleaner.backoff.ms=1000\ntopic orders replicas=3 cleanup.policy=compact " +
 		"segment.ms=3000 delete.retention.ms=5000 min.cleanable.dirty.ratio=0.01" + reads + flows,
-	threeReplicas + reads + " isolation.level=read_committed\nconsumer audit orders group.id=audit" +
+	replicated + reads + " isolation.level=read_committed\nconsumer audit orders group.id=audit" +
 		"\nproducer shop transactional.id=shop\ntxn shop init\ntxn shop begin",
 	"cluster brokers=2\ntopic orders replicas=2\nproducer shop enable.idempotence=false" + reads,
 }
@@ -348,7 +348,7 @@ func TestATransactionIsMadeOnItsProducersCard(t *testing.T) {
 	s := atWorkbench(t)
 	edit(t, s, "cluster brokers=1\ntopic orders"+reads+
 		" isolation.level=read_committed\nproducer shop transactional.id=shop")
-	for _, label := range strings.Fields("Initialize Begin Send Abort Begin Send Commit") {
+	for _, label := range strings.Fields("Init Begin Send Abort Begin Send Commit") {
 		pressOn(t, s, "shop: "+label)
 		s.playhead.Playing = true
 		letRun(s, 3)

@@ -102,7 +102,8 @@ func (s cardSizer) measure(c *Client) cardWidths {
 	if s.crowded {
 		held = min(held, crowdedRecords)
 	}
-	w := cardWidths{narrow: max(stacked, held*s.cast.RecordLeast.X, outcome.X), wide: inline}
+	w := cardWidths{narrow: max(stacked, held*s.cast.RecordLeast.X, outcome.X, c.LeastWidth),
+		wide: inline}
 	records := float32(c.Records*s.cast.Record.X) + c.SpareWidth
 	w.roomy = max(w.narrow, records)
 	if c.Records > 1 && !c.OutcomeReplacesRecords {

@@ -54,6 +54,8 @@ type Client struct {
 	Lines []Line
 	// Records is how many records it must hold, and SpareWidth what it would like beyond those.
 	Records, SpareWidth float32
+	// LeastWidth is what it keeps even if it is crowded, for labels that cannot be cut.
+	LeastWidth float32
 	// Owners are the names whose outcome stands in it.
 	Owners                 []string
 	OutcomeReplacesRecords bool

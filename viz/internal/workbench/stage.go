@@ -166,8 +166,8 @@ func brokersOf(w *world.World) (brokers []api.NodeID) {
 
 const partCleaner = "cleaner"
 
-// partsOf chooses the parts of the picture by what a topic and its clients are set up to do. It asks
-// the first partition, because one that was added may have no log yet.
+// partsOf chooses the parts of the picture by what a topic and its clients are set up to do. It
+// asks the first partition, because one that was added may have no log yet.
 func partsOf(w *world.World, topic int32) []string {
 	const defaultSegmentMS, defaultSegmentBytes = 7 * 24 * 3_600_000, 1 << 30
 	parts := []string{"followers", "timers"}
