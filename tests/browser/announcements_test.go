@@ -103,7 +103,7 @@ func TestAnIncidentAnnouncesItsHeadlineAndFocusesTheComparison(t *testing.T) {
 	p.say("why settings")
 	p.await("a setting", `document.querySelector("#again-choices button")`)
 	p.pressOn("#again-choices button")
-	p.await("the focus", `document.activeElement.id === "caption"`)
+	p.await("the focus", `document.activeElement.matches("[data-comparing] #now *")`)
 }
 
 func TestEnterOnATermOpensNoMenu(t *testing.T) {

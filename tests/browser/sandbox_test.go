@@ -208,9 +208,9 @@ func TestAVerdictIsWholeAndLeavesThePictureInPlace(t *testing.T) {
 		assert.Equal(t, before, eval[string](v.tab, stage))
 		assert.True(t, eval[bool](v.tab, `(() => {
 			const box = (id) => document.getElementById(id).getBoundingClientRect();
-			const words = Math.max(box("caption").bottom, box("news").bottom);
-			return box("harm").bottom <= innerHeight && words <= box("offers").top + 1 &&
-				box("offers").bottom <= box("now").bottom;
+			return box("harm").bottom <= innerHeight &&
+				box("caption").bottom <= box("offers").top + 1 &&
+				Math.max(box("offers").bottom, box("news").bottom) <= box("now").bottom;
 		})()`), size)
 	}
 }

@@ -63,7 +63,7 @@ func alone(k ui.Kit, run *view.Input, box draw.Box, form view.Form) {
 // halvesOf divides an area in the way that suits the pictures best, and draws the line between.
 // Where both ways do, a grid has the long rows. An area too small for two goes to the second.
 func halvesOf(k ui.Kit, area draw.Box, isGrid bool) [2]draw.Box {
-	const roomLeast = 0.45
+	const roomLeast, besideHeightMost = 0.45, 500
 	left, right := area.CutLeft((area.W-twinGap)/2, twinGap)
 	upper, lower := area.CutTop((area.H-twinGap)/2, twinGap)
 	line, middle := draw.Edge(k.T.Line, 1).MayCross(), area.Mid()
@@ -74,8 +74,9 @@ func halvesOf(k ui.Kit, area draw.Box, isGrid bool) [2]draw.Box {
 		k.Line(line, draw.P(area.X, middle.Y), draw.P(area.Right(), middle.Y))
 		return [2]draw.Box{upper, lower}
 	}
-	k.Line(line, draw.P(middle.X, area.Y), draw.P(middle.X, area.Bottom()))
-	return [2]draw.Box{left, right}
+	spare := max(area.H-besideHeightMost, 0) / 2 // so that the names stay close to the pictures
+	k.Line(line, draw.P(middle.X, area.Y+spare), draw.P(middle.X, area.Bottom()-spare))
+	return [2]draw.Box{left.Pad(0, spare), right.Pad(0, spare)}
 }
 
 // roomIn is the share, of at most 1, that a box has of the size in which a picture is whole.
