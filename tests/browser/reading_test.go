@@ -22,13 +22,15 @@ const visibleControls = `[...document.querySelectorAll("a[href], button, select,
 	.filter((e) => !e.closest(".home, .parts, #part, #task-actions"))
 	.map((e) => e.id || e.textContent)`
 
-// cutText names the panels whose text does not fit, or lies under the transport bar.
+// cutText names the panels whose text does not fit, or lies under the transport bar. In the
+// sandbox, the verdict and its cause must be on screen, and the page may scroll to what follows.
 const cutText = `["now", "deeds"].filter((id) => {
 	const e = document.getElementById(id);
 	const bar = document.getElementById("transport").getBoundingClientRect();
-	const limit = highwater.last.workbench ? innerHeight : bar.top; // its bar is above the words
+	const [words, limit] = highwater.last.workbench ?
+		[document.getElementById("caption"), innerHeight] : [e, bar.top];
 	return e.scrollHeight > e.clientHeight + 1 ||
-		id === "now" && e.getBoundingClientRect().bottom > limit + 1;
+		id === "now" && words.getBoundingClientRect().bottom > limit + 1;
 })`
 
 func (p *tab) visible(selector string) bool {
