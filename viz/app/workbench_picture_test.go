@@ -342,6 +342,11 @@ func TestASecondPartitionKeepsOffsetsAndRecordNumbers(t *testing.T) {
 	do(t, s, "do alter orders partitions=2")
 	assert.Subset(t, drawnWords(s.Frame(1000, 560)),
 		[]string{"orders-0", "orders-1", "offset", "3", "#4", "Switch off"})
+	s.playhead.Playing = true
+	letRun(s, 2)
+	assert.Len(t, marksIn(s.Frame(1000, 560), "leader"), 2)
+	perform(t, s, "pause; rewind 5s")
+	assert.Len(t, marksIn(s.Frame(1000, 560), "in ISR"), 2, "before the partition was added")
 }
 
 func TestATransactionIsMadeOnItsProducersCard(t *testing.T) {

@@ -99,14 +99,16 @@ func (f *flow) drawHost(h *host) {
 	})
 }
 
-// broker returns a host's broker with its label, which has the state of its only replica.
+// broker returns a host's broker with its label, which has the state of its only replica, or of
+// the most telling one of those that are side by side.
 func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 	a := f.focusing(actor.Broker(f.in, f.World, h.broker))
-	state, tp := node.Offline, h.rows[0].choices[0]
+	state := node.Offline
+	tp, isOnlyOne := f.tellingReplica(h)
 	if a.Exists() {
 		state = node.Condition(f.World, h.broker)
 	}
-	if len(f.partitions) == 1 && !state.Halted() {
+	if (len(f.partitions) == 1 || f.sideBySide) && !state.Halted() {
 		state = node.ReplicaOf(f.World, h.broker, tp.Topic, tp.Partition).State()
 	}
 	text := state.Text(f.in, f.T.Words(theme.Body))
@@ -122,6 +124,10 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 		label.Note = f.takeFencing(h.broker)
 	} else if f.live != nil {
 		label.Note = f.replicaNote(h.broker, tp)
+		if label.Note.Forms == nil && f.sideBySide && isOnlyOne {
+			label.Note = nodeview.Text{Words: f.T.Data(theme.Body),
+				Forms: []string{f.World.PartName(tp.Topic, tp.Partition)}}
+		}
 	} else if f.in.InSteps && state.Halted() && len(f.partitions) == 1 && f.draws(partFollowers) {
 		label.Note = f.membership(h.broker, tp).Text(f.in, text.Words)
 	}
@@ -139,6 +145,24 @@ func (f *flow) broker(h *host) (actor.Actor, nodeview.Label) {
 	}
 	a.Follows = state == node.InSync || state == node.OutOfSync
 	return a.Telling(f.in.Say(state.Key())), label
+}
+
+// tellingReplica prefers one of a host's that is out of the ISR, and then a leader. It reports
+// whether that is the only one in its state.
+func (f *flow) tellingReplica(h *host) (tp api.TP, isOnlyOne bool) {
+	stateOf := func(row logRow) node.State {
+		tp := row.choices[0]
+		return node.ReplicaOf(f.World, h.broker, tp.Topic, tp.Partition).Role
+	}
+	first, last := h.rows[0], h.rows[len(h.rows)-1]
+	hasLast := slices.Contains(f.Partitions, last.choices[0]) // it may be added later
+	if !f.sideBySide || !hasLast || stateOf(first) == stateOf(last) {
+		return first.choices[0], false
+	}
+	if stateOf(last) == node.OutOfSync || stateOf(first) == node.InSync {
+		return last.choices[0], true
+	}
+	return first.choices[0], true
 }
 
 // membership says whether the controller counts a broker in the ISR, as it may one that is down.
@@ -385,7 +409,7 @@ func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	hasRoom := l.host.broker == 0 || l.row.box.H >= nameWithState
 	if !ruler.Empty() && l.log.EndOffset > 0 && hasRoom {
 		left := l.host.Box.X + flowGap
-		if f.sideBySide {
+		if f.sideBySide && l.tp != f.partitions[0] {
 			left = l.row.box.X
 		}
 		title := nodeview.Text{Forms: []string{f.in.Say("replicas.offset")},

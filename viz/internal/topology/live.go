@@ -115,10 +115,7 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	if l.withRequests {
 		b.Names, b.Name.Y, b.NameLeast.Y = planner.NamesAbove, textLine, textLine
 	}
-	if l.sideBySide {
-		b.Width.Least *= float32(len(c.partitions))
-	}
-	if c.drawsLedgers() || l.sideBySide && c.isDense() {
+	if c.drawsLedgers() || l.sideBySide {
 		l.nameWidth = cellGap
 	}
 	if widest > 0 {
