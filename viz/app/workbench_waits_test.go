@@ -69,8 +69,9 @@ func TestTheCardSaysWhatAJumpHasDoneWithTheTraffic(t *testing.T) {
 	} {
 		s := atWorkbench(t)
 		edit(t, s, oneWriter+history)
-		assert.Contains(t, cardWords(s), want)
-		assert.Equal(t, min(len(want), 1), strings.Count(cardWords(s), "Background traffic"), history)
+		said := cardWords(s)
+		assert.Contains(t, said, want)
+		assert.Equal(t, min(len(want), 1), strings.Count(said, "Background traffic"), history)
 	}
 }
 
