@@ -60,7 +60,7 @@ func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
 	for _, row := range []struct{ goal, old, new, answer string }{
 		{"compacted", "start b3 async\n", "", "The tombstone is gone"},
-		{"compacted", "jump 1h thin=15s\nclock 3s\nstart b3 async\n", "", "has missed the delete"},
+		{"compacted", "jump 1m thin=6s\nclock 3s\nstart b3 async\n", "", "has missed the delete"},
 		{"roll", "segment.ms=6000", "segment.ms=60000", "One segment so far"},
 		{"roll", "segment.ms=6000", "internal.segment.bytes=100", "as here, does not fit"},
 		{"tombstone", "retention.ms=4000", "retention.ms=60000", "The first pass keeps"},
