@@ -71,6 +71,7 @@ func TestAComparisonNamesEverySettingThatItChanges(t *testing.T) {
 	const both = "`enable.idempotence=true`, and so `acks=all`"
 	assert.Contains(t, s.Status().Incident.Table.Title, both)
 	assert.Contains(t, s.caption(), both)
+	assert.Contains(t, spaced(s.caption()), "`orders-0` has lost 10 records")
 }
 
 func TestAComparisonTellsLuckFromAnEffect(t *testing.T) {

@@ -78,8 +78,14 @@ func (r *Replay) Saved(original, changed *world.World) (kind, key, value string)
 }
 
 func describeDamage(w *world.World, d *world.Damage) phrase {
-	first := d.Records[0]
-	return say("fix.with-"+string(d.Kind), "n", d.Count, "records", names(d.Records, d.Count),
+	first, count := d.Records[0], int64(0)
+	for _, other := range w.Damage() { // two transactions can block the same records
+		if other.Kind == d.Kind && other.TP == d.TP && d.Kind != "blocked" {
+			count += other.Count
+		}
+	}
+	count = max(count, d.Count)
+	return say("fix.with-"+string(d.Kind), "n", count, "records", names(d.Records, count),
 		"partition", w.PartName(d.Topic, d.Partition), "record", names(d.Records[:1], 1),
 		"key", code(first.Key), "offset", first.Offset, "related", first.Related,
 		"broker", cluster.Number(d.Cause.Broker))
