@@ -70,7 +70,8 @@ func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
 		a.pitch = min(a.pitch, tilePitchMost)
 	}
 	for _, l := range first.logs { // a pile counts the records that have scrolled out of view
-		if columns := a.families[l.family]; a.named && first.isLive() && l.made {
+		if a.named && first.isLive() && l.made {
+			columns := a.families[l.family]
 			columns[0].From = min(columns[0].From, l.After.LogStart+l.shift)
 		}
 	}

@@ -84,7 +84,7 @@ func (c *cast) makeLive(clients *planner.Cast) {
 		own := c.stops[0].After.Producer(p.Name)
 		if c.names(partTransactions) && own != nil && own.Client.Config.TransactionalID != "" {
 			p.Lines[0].Texts = append(p.Lines[0].Texts, c.stops[0].Say("flow.txn-commit"))
-			p.Records++ // a waiting record beside the calls
+			p.Records++              // a waiting record beside the calls
 			const widestShare = 0.52 // of the stage, so that a second producer stays beside it
 			p.LeastWidth = min(buttons.BriefWidth(t), c.width*widestShare)
 		}
