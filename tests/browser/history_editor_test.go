@@ -167,15 +167,17 @@ func TestTheTypedTextOfAChallengeSurvivesUndoAReloadAndItsDraft(t *testing.T) {
 	}
 	p.click(`#history [data-id="undo"]`)
 	p.awaitLines(first)
+
+	p.chooseLines("option:nth-child(3)")
+	p.await("the example", `highwater.last.history.text.includes("goal compacted")`)
+	p.click("#history-back")
+	p.awaitLines(first)
+	p.await("the draft's goal", "highwater.last.goals?.length === 1")
+
 	p.await("the address", "location.hash === highwater.last.link")
 	p.reloadEditor()
 	p.awaitLines(first)
 	assertValue(p, "lose", "highwater.last.goals[0].id")
-
-	p.chooseLines("option:nth-child(3)")
-	p.click("#history-back")
-	p.awaitLines(first)
-	p.await("the draft's goal", "highwater.last.goals?.length === 1")
 }
 
 func TestADraftSurvivesAReloadAnExampleBackAndALink(t *testing.T) {
@@ -227,6 +229,15 @@ func TestADraftThatCannotBeStoredSaysSoAndSurvivesAnExample(t *testing.T) {
 			p.awaitLines(refusedDraft)
 		})
 	}
+}
+
+func TestTheProgressOfLongLinesTakesTheFocusWithoutPlayingThemAgain(t *testing.T) {
+	p := openEditor(t, setup{})
+	p.writeLines("# Long\ncluster\ntopic t\nproducer p\ntraffic p t every=1s\nclock 30m")
+	p.do(`document.activeElement.dispatchEvent(
+		new KeyboardEvent("keydown", { key: "Enter", ctrlKey: true }))`)
+	p.await("the run", `highwater.last.title === "Long"`)
+	assertValue(p, false, `document.getElementById("history-wait").open`)
 }
 
 func TestTheEditorShowsALinesFormAndCompletesIt(t *testing.T) {

@@ -58,7 +58,7 @@ function playEdits() {
 /** @param {FocusEvent} event */
 function playOnLeaving({ relatedTarget }) {
   const staysAtLines = relatedTarget instanceof Element &&
-    relatedTarget.closest("#history-words, #history-run, #history-errors, #history-examples");
+    relatedTarget.closest("#history-words, #history-run, #history-errors, #history-examples, #history-wait");
   if (!staysAtLines && document.hasFocus()) playEdits();
 }
 
