@@ -85,7 +85,10 @@ func (l Line) live(c world.Command) world.Command {
 			c.Racks = []string{l.Value("rack")}
 		}
 	case "jump":
-		c.Verb, c.Span, c.PeakEvery = world.Jump, l.span("time", 0), l.span("thin", 0)
+		c.Verb, c.Span = world.Jump, l.span("time", 0)
+		if _, keepsTraffic := l.Get("thin"); keepsTraffic { // no traffic is denser than this
+			c.Thin = max(l.span("thin", 0), api.Millisecond)
+		}
 	}
 	return c
 }
@@ -114,6 +117,6 @@ func (b *builder) live(c world.Command) {
 			b.text("rack", c.Racks[0])
 		}
 	case world.Jump:
-		b.words("jump", c.Span.String()).span("thin", c.PeakEvery, 0)
+		b.words("jump", c.Span.String()).span("thin", c.Thin, 0)
 	}
 }

@@ -74,7 +74,9 @@ func (s *step) jump(span, gap api.Span) error {
 	if s.w.Now < end {
 		e.Why = why.TooMuchHappened
 		eventview.WaitedFields{Happenings: int64(s.fell)}.Put(&e)
-		s.shiftTraffic(api.Span(s.w.Now - end))
+		if gap <= 0 {
+			s.shiftTraffic(api.Span(s.w.Now - end))
+		}
 	} else if gap <= 0 && slices.ContainsFunc(s.w.Traffic, isUnsteady) {
 		e.Why = why.TrafficSuspended
 	}

@@ -136,7 +136,7 @@ func (s *step) command(c *world.Command) error {
 	case world.AddBroker:
 		return s.addBroker(c.Racks)
 	case world.Jump:
-		return s.jump(c.Span, c.PeakEvery)
+		return s.jump(c.Span, c.Thin)
 	case world.Produce, world.Send:
 		return s.produce(c)
 	case world.Consume:

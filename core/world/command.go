@@ -244,6 +244,8 @@ type Command struct {
 	Scale int64
 	// PeakEvery is the time from one background record to the next, for the first PeakFor.
 	PeakEvery, PeakFor api.Span
+	// Thin is the least time between background records in a Jump. Without it they are suspended.
+	Thin api.Span
 	// Keep is what a new client's application keeps: memory or outbox; results, ids or table.
 	// Commit is when a member's application commits a batch: first or after.
 	Keep, Commit string

@@ -209,7 +209,7 @@ func wait(a *action) string {
 }
 
 func jump(a *action) string {
-	gap := a.command.PeakEvery
+	gap := a.command.Thin
 	for _, t := range a.after.Traffic {
 		if gap == 0 && !t.Steady {
 			a.hint = a.format("sandbox.traffic-suspended")
