@@ -59,8 +59,8 @@ func (s *snapshot) addTwin(in *view.Input, other *player.Run, beat float32) {
 	second := s.at(other, beat)
 	twin := second.input(other, beat, shot{size: draw.P(in.W, in.H)})
 	second.addScene(twin)
-	in.Twin = &view.Twin{Input: twin}
-	in.Twin.Names[0], in.Twin.Names[1] = s.sideNames()
+	in.Twin = twin
+	in.Name, twin.Name = s.sideNames()
 	if !s.replaying() {
 		return
 	}

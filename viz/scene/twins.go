@@ -28,11 +28,11 @@ func twins(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 		in.Room.Rail = strip.Draw(k, row)
 	}
 	hits, halves := len(k.Hits), halvesOf(k, area, in.Cue.Subject == nil)
-	for i, run := range []view.Input{*in, *in.Twin.Input} {
+	for i, run := range []view.Input{*in, *in.Twin} {
 		if halves[i].Empty() {
 			continue
 		}
-		name, words := strings.ReplaceAll(in.Twin.Names[i], "`", ""), k.T.Words(theme.Lead).Bold()
+		name, words := strings.ReplaceAll(run.Name, "`", ""), k.T.Words(theme.Lead).Bold()
 		heading, box := halves[i].CutTop(twinHeading, 0)
 		heading = heading.Pad(twinMargin, 0)
 		title := name
@@ -55,7 +55,7 @@ func alone(k ui.Kit, run *view.Input, box draw.Box, form view.Form) {
 		k.T = legible(k.T)
 	}
 	start := lengthsOf(k.Frame)
-	run.W, run.H, run.Theme = box.W, box.H, k.T
+	run.W, run.H, run.Theme, run.Name = box.W, box.H, k.T, ""
 	picture(k, run, draw.B(0, 0, box.W, box.H), form)
 	start.shiftRest(k.Frame, draw.P(box.X, box.Y))
 }

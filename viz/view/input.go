@@ -84,8 +84,9 @@ type Input struct {
 	// Beside is a second run at the same stop, drawn under the first one; nil if there is none.
 	Beside *Input
 	Name   string // of the variant, when two are shown
-	// Twin is a second run of a running cluster, or nil. Unlike Beside, no screen knows of it.
-	Twin *Twin
+	// Twin is a second run of a running cluster, or nil. Unlike Beside, no screen knows of it: each
+	// run has a whole picture, under its Name.
+	Twin *Input
 	// Hover is where the pointer rests, and Tip what is said there; no tip if empty.
 	Hover  draw.Pt
 	Tip    string
@@ -125,13 +126,6 @@ type Input struct {
 	drawn [symbolCount]bool // for the legend
 	// clients are the cards that the screen has laid out, from which written records fly.
 	clients *Clients
-}
-
-// Twin is a whole second picture, which shares the stage with the first.
-type Twin struct {
-	Input *Input
-	// Names are the headings of the first picture and of this one.
-	Names [2]string
 }
 
 // Screen draws what a lesson is about. Where Input.Beside is a second run, it is drawn as well.
