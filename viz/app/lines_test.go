@@ -36,3 +36,12 @@ func TestTheLinesOfSeededPressesLeadToTheSameWorld(t *testing.T) {
 		})
 	}
 }
+
+func TestOpeningTheSandboxAsLinesKeepsItsUndo(t *testing.T) {
+	s, start := inChallenge(t)
+	do(t, s, "do kill b2", "pause", "lines")
+	require.NotNil(t, s.run().Written)
+	require.NotEmpty(t, s.Status().Goals)
+	do(t, s, "undo", "undo")
+	assert.Equal(t, start, linesOf(s))
+}

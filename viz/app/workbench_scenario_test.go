@@ -58,6 +58,14 @@ func TestAnEditOfAScenarioKeepsItsTaskAndTheTypedText(t *testing.T) {
 	}
 }
 
+func TestAChallengesUnchangedLinesOpenAsAHistoryWithItsTask(t *testing.T) {
+	s, start := inChallenge(t)
+	goals := s.Status().Goals
+	edit(t, s, start)
+	assert.Equal(t, start, linesOf(s))
+	assert.Equal(t, goals, s.Status().Goals)
+}
+
 func TestUndoAndRedoBringBackEachEditOfAChallenge(t *testing.T) {
 	s, start := inChallenge(t)
 	texts := []string{start, start + "\n# only a note", start + "\n# why\nkill  b2\nwait 3s",
