@@ -28,16 +28,20 @@ const readingMax = 600
 // NewReadings reads the consumers off a run.
 func NewReadings(src Source, cache *Cache) []Reading {
 	var out []Reading
-	for _, read := range readlog.Scan(src) {
-		if !read.Polled {
-			out = append(out, readingOf(read, src.World(read.Step), out, cache))
+	for n := 1; n <= src.Len(); n++ {
+		events := src.Step(n).Events
+		for i := range events {
+			if read, isRead := readlog.Of(&events[i]); isRead && !read.Polled {
+				out = append(out, readingOf(read, n, src.World(n), out, cache))
+			}
 		}
 	}
 	return out
 }
 
-func readingOf(read readlog.Read, w *world.World, before []Reading, cache *Cache) Reading {
-	r := Reading{Step: read.Step, Client: read.Consumer, Topic: read.TP.Topic,
+func readingOf(read readlog.Read, step int, w *world.World, before []Reading,
+	cache *Cache) Reading {
+	r := Reading{Step: step, Client: read.Consumer, Topic: read.TP.Topic,
 		Part: read.TP.Partition, From: read.From, To: read.To, Records: read.Records,
 		At: w.Now.MS()}
 	l := cluster.Log(w, cluster.LeaderOf(w, r.Topic, r.Part), r.Topic, r.Part)

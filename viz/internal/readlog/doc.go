@@ -1,3 +1,3 @@
-// Package readlog lists what the consumers of a run have read. The screens' cards, tables and
-// actions are views of that list.
+// Package readlog gives the events of both kinds of consumers one form, for the screens' cards,
+// tables and actions.
 package readlog
