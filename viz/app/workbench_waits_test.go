@@ -103,6 +103,8 @@ func TestNoThinnedWaitIsOfferedWhereTheNumberOfRecordsDecides(t *testing.T) {
 		{history: oneWriter + "alter orders retention.bytes=10000\ntraffic shop orders every=1m",
 			day: "retention.bytes"},
 		{history: oneWriter + "alter orders retention.bytes=10000\ntraffic shop orders stop"},
+		{history: oneWriter + "alter orders retention.ms=60000", day: "between two records"},
+		{history: oneWriter + "alter orders retention.ms=60000 segment.ms=20000"},
 		{history: mirrored},
 		{history: mirrored + "configure on=2 mirror.replication.throttled.rate=20",
 			hour: "mirror cannot keep up", day: "mirror cannot keep up"},
@@ -133,6 +135,19 @@ func TestWaitForThisServesARollAndRetention(t *testing.T) {
 		do(t, s, "undo", waitEntry(t, s, "retention can delete").Line)
 		assert.Contains(t, cardWords(s), "`retention.ms` has removed the records", settings)
 	}
+}
+
+func TestSparseTrafficDoesNotPutRetentionOffUntilARoll(t *testing.T) {
+	s := atWorkbench(t)
+	edit(t, s, oneWriter+"alter orders retention.ms=5000\ntraffic shop orders every=1h\nclock 2s")
+	do(t, s, waitEntry(t, s, "In 3 s retention can delete").Line)
+	assert.Contains(t, cardWords(s), "`retention.ms` has removed the records")
+}
+
+func TestNoWaitIsOfferedBeyondTheLongestJump(t *testing.T) {
+	s := atWorkbench(t)
+	edit(t, s, readRecords+"\nalter stats retention.ms=400000000000")
+	assert.ErrorContains(t, s.Do("skip retention"), s.say("error.nothing-due"))
 }
 
 func TestWithoutHarmEveryFormSaysWhatKeepsTheRecords(t *testing.T) {

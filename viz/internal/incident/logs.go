@@ -38,7 +38,8 @@ func rollWait(w *world.World, leader api.NodeID, r *broker.Replica) (wait Wait, 
 	return wait, wait.At > w.Now
 }
 
-// logWaits are the next roll and the next deletion by retention.ms, among all leaders' logs.
+// logWaits are the next roll and the next deletion by retention.ms, among all leaders' logs, as
+// far as one jump can reach.
 func logWaits(w *world.World, deadlines []world.Deadline) (waits []Wait) {
 	for leader, r := range leaderLogs(w) {
 		roll, rolls := rollWait(w, leader, r)
@@ -46,7 +47,8 @@ func logWaits(w *world.World, deadlines []world.Deadline) (waits []Wait) {
 			waits = append(waits, roll)
 		}
 		expiry, expires := retentionOf(deadlines, leader, r)
-		if len(r.Log.Segments) == 1 && trafficInterval(w, r.Topic) > 0 {
+		every := trafficInterval(w, r.Topic)
+		if len(r.Log.Segments) == 1 && 0 < every && every <= expiry.Length {
 			// Each record makes the only segment young again, until that rolls.
 			expiry.At, expires = roll.At.Add(expiry.Length), expires && rolls
 		}
@@ -55,6 +57,7 @@ func logWaits(w *world.World, deadlines []world.Deadline) (waits []Wait) {
 			waits = append(waits, Wait{Deadline: expiry, late: min(check, api.Day)})
 		}
 	}
+	waits = slices.DeleteFunc(waits, func(wait Wait) bool { return wait.span(w.Now) > api.SpanMax })
 	slices.SortStableFunc(waits, func(a, b Wait) int {
 		return cmp.Or(cmp.Compare(b.Kind, a.Kind), cmp.Compare(a.At, b.At))
 	})

@@ -59,9 +59,11 @@ func (w Words) needsEveryRecord(topic int32, span api.Span) string {
 			}
 			isThrottled := r.Mirror != nil && b.Config.Mirror.Rate < bytesIn(api.Second, every)
 			isTooSlow = isTooSlow || isThrottled
+			parts := []api.TP{r.TP()}
 			if limit := decidingLimit(r.Log, span, every); limit != "" {
-				return w.say("thinning.bytes", "config", limit,
-					"parts", w.partitions([]api.TP{r.TP()}))
+				return w.say("thinning.bytes", "config", limit, "parts", w.partitions(parts))
+			} else if expiresOnlyIfThinned(r.Log, thinnedGap(span), every) {
+				return w.say("thinning.retention", "parts", w.partitions(parts))
 			}
 		}
 	}
@@ -69,6 +71,14 @@ func (w Words) needsEveryRecord(topic int32, span api.Span) string {
 		return w.say("thinning.mirror")
 	}
 	return ""
+}
+
+// expiresOnlyIfThinned reports whether retention could delete the active segment in a gap between
+// records, although all the traffic would keep it young and unrolled.
+func expiresOnlyIfThinned(l *log.Log, gap, every api.Span) bool {
+	c := l.Config
+	return c.Delete && every.MS() <= c.RetentionMs && c.RetentionMs < gap.MS() &&
+		gap.MS() < c.MaxSegmentMs()
 }
 
 // trafficInterval is the mean time between the background records of a topic, or 0 without any.
