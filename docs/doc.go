@@ -6,5 +6,5 @@ import _ "embed" // for go:embed
 
 // Differences is the Markdown source of the known differences.
 //
-//go:embed differences.md
+//go:embed reference/differences.md
 var Differences []byte

@@ -6,9 +6,9 @@ import (
 	"go/token"
 	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -29,36 +29,22 @@ func page(t *testing.T, name string) string {
 	return string(text)
 }
 
-// manualPages returns the Markdown pages at the root and in docs/.
-func manualPages(t *testing.T) []string {
+// frontDoor is the manual's first page.
+const frontDoor = "docs/README.md"
+
+func pagesLike(t *testing.T, pattern string) []string {
 	t.Helper()
-	names, err := fs.Glob(os.DirFS(root), "docs/*.md")
+	names, err := fs.Glob(os.DirFS(root), pattern)
 	require.NoError(t, err)
 	require.NotEmpty(t, names)
-	return append(names, "README.md", "README.ru.md", "ARCHITECTURE.md", "LESSONS.md")
+	return names
 }
 
-// startingPages are where a reader, an author, an operator and a maintainer begin.
-var startingPages = []string{"docs/lessons.md", "docs/tutorial.md", "docs/operators.md",
-	"ARCHITECTURE.md"}
-
-func TestAReadmeOrAStartingPageLinksToEveryPage(t *testing.T) {
-	readmes := []string{"README.md", "README.ru.md"}
-	for _, readme := range readmes {
-		for _, start := range startingPages {
-			require.Contains(t, page(t, readme), "]("+start+")", readme)
-		}
-	}
-	link := regexp.MustCompile(`\]\(([^)#]+)\)`)
-	linked := map[string]bool{}
-	for _, name := range append(readmes, startingPages...) {
-		for _, m := range link.FindAllStringSubmatch(page(t, name), -1) {
-			linked[path.Join(path.Dir(name), m[1])] = true
-		}
-	}
-	for _, name := range manualPages(t) {
-		assertOK(t, linked[name], "no README or starting page links to %s", name)
-	}
+// manualPages returns the Markdown pages at the root, the guides and the references.
+func manualPages(t *testing.T) []string {
+	t.Helper()
+	return slices.Concat(pagesLike(t, "*.md"), pagesLike(t, "docs/*.md"),
+		pagesLike(t, "docs/reference/*.md"))
 }
 
 func TestTheManualListsTheChaptersInOrder(t *testing.T) {
@@ -79,7 +65,7 @@ func TestTheManualListsTheChaptersInOrder(t *testing.T) {
 func TestDocumentedLinksOpen(t *testing.T) {
 	example := regexp.MustCompile(`https://your\.host/[^\s"]*#[^\s"]+`)
 	s := session(t, app.Options{})
-	links := example.FindAllString(page(t, "docs/figures.md"), -1)
+	links := example.FindAllString(page(t, "docs/reference/figures.md"), -1)
 	require.NotEmpty(t, links)
 	for _, link := range links {
 		require.NoError(t, s.OpenLink(link), link)
@@ -101,7 +87,7 @@ func openFirstExample(t *testing.T, name string) *app.Session {
 
 // The documented level is searched and played in cmd/highwater.
 func TestDocumentedMachineWinsItsDare(t *testing.T) {
-	s := openFirstExample(t, "docs/machines.md")
+	s := openFirstExample(t, "docs/reference/machines.md")
 	say(t, s, "move off on=b2")
 	require.NotContains(t, s.Status().Link, "won=")
 	for range 150 {
@@ -126,12 +112,12 @@ func TestTheTutorialsWhatIfOpens(t *testing.T) {
 
 func TestDocumentedLessonsPlay(t *testing.T) {
 	for _, c := range []struct{ page, commands, caption string }{
-		{"LESSONS.md", "end", `takes 5.?070 bytes`},
-		{"docs/scenes.md", "end", `in the log: 2`},
-		{"docs/scenes.md", "set idempotent=true; end", `in the log: 1`},
-		{"docs/screens.md", "end", `stays at 1`},
-		{"docs/commands.md", "end", `Broker.2 leads, and has 2 records`},
-		{"docs/facts.md", "end", `ends at 2, and the last value is paid`},
+		{"docs/reference/lesson-reference.md", "end", `takes 5.?070 bytes`},
+		{"docs/reference/scenes.md", "end", `in the log: 2`},
+		{"docs/reference/scenes.md", "set idempotent=true; end", `in the log: 1`},
+		{"docs/reference/screens.md", "end", `stays at 1`},
+		{"docs/reference/commands.md", "end", `Broker.2 leads, and has 2 records`},
+		{"docs/reference/facts.md", "end", `ends at 2, and the last value is paid`},
 	} {
 		t.Run(c.page, func(t *testing.T) {
 			s := openFirstExample(t, c.page)

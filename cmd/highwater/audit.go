@@ -45,7 +45,7 @@ cluster. Up to four partitions at a time are held in temporary files, under TMPD
                                 repeated
   -fail-on LIST                 which of diverged, exposed, not-checked and single-replica fail the
                                 run, separated by commas; diverged always does
-  -json                         print JSON; see docs/cli.md
+  -json                         print JSON; see docs/reference/cli.md
 
 Exit status: 0 all partitions are consistent, 1 some have diverged, 2 the audit could not start,
 3 no divergence was found but some partitions were not checked, 4 some are exposed (only with

@@ -225,7 +225,7 @@ func TestAuditJSONIsDocumented(t *testing.T) {
 	var object json.RawMessage
 	out := m.expect(exitFailed, `"reason": "out-of-sync"`, "-json", "-values")
 	require.NoError(t, json.NewDecoder(strings.NewReader(out)).Decode(&object))
-	page, err := os.ReadFile("../../docs/cli.md")
+	page, err := os.ReadFile("../../docs/reference/cli.md")
 	require.NoError(t, err)
 	_, section, _ := strings.Cut(string(page), "### Fields of audit")
 	section, _, _ = strings.Cut(section, "\n##")

@@ -40,7 +40,7 @@ Kafka's defaults for settings that you do not give. The active segment is skippe
   -roll            roll the active segment first
   -recover         simulate crash recovery first
   -memory MB       memory limit, besides 24 bytes per key (default 64, or up to 1000 if needed)
-  -json            print JSON; see docs/cli.md
+  -json            print JSON; see docs/reference/cli.md
 
 Exit status: 0 the pass completed, 1 it failed, hit a Highwater limit or found corruption, 2
 invalid flags or paths.`

@@ -43,7 +43,7 @@ Repair steps need cleanup.policy. Unless it is given or was saved by audit -o, c
 With delete, every record is compared.
 ` + configHelp + `
   -limit N         list at most N differences (default 50)
-  -json            print JSON; see docs/cli.md
+  -json            print JSON; see docs/reference/cli.md
 
 Exit status: 0 the replicas agree, 1 they differ or some data is unreadable, 2 invalid flags or
 paths.`

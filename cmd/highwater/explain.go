@@ -23,7 +23,7 @@ rebuild-replica, explains that repair and its risks; see docs/on-call.md.
 
   -lang L          language, ru or en (default en)
   -scene           print only the simulation commands, for highwater run
-  -json            print JSON; see docs/cli.md
+  -json            print JSON; see docs/reference/cli.md
 
 Exit status: 0 a message was recognised, 1 none was, 2 invalid flags or paths.`
 

@@ -15,7 +15,7 @@ import (
 )
 
 func levelOfTheManual(t *testing.T) string {
-	manual, err := os.ReadFile("../../docs/levels.md")
+	manual, err := os.ReadFile("../../docs/reference/levels.md")
 	require.NoError(t, err)
 	example := regexp.MustCompile("(?s)(lesson id=one-crash.*?)```")
 	return example.FindStringSubmatch(string(manual))[1]

@@ -52,7 +52,7 @@ func TestTheManualsHistoryIsAnsweredAndDrawn(t *testing.T) {
 }
 
 func TestTheDocumentedFetchIsWhatRunPrints(t *testing.T) {
-	page, err := os.ReadFile("../../docs/internals.md")
+	page, err := os.ReadFile("../../docs/reference/internals.md")
 	require.NoError(t, err)
 	_, section, _ := strings.Cut(string(page), "## One Fetch")
 	section, _, _ = strings.Cut(section, "\n## ")

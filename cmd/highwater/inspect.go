@@ -18,7 +18,7 @@ import (
 const inspectHelp = `
 Lists the segments, batches, codecs, producers and transactions in a partition directory or file.
 Checks CRCs, indexes and the checkpoints in the parent directory, shows where crash recovery would
-truncate the log, and says what it could not check; see docs/files.md. A .log file is read
+truncate the log, and says what it could not check; see docs/reference/files.md. A .log file is read
 together with its indexes. Never modifies files, and works beside a running broker.
 
 For a log directory (log.dirs) or several paths, such as /data/orders-*, prints one line per
@@ -34,7 +34,8 @@ of up to 8 GiB of data, and paths inside them: logs.zip/kafka/orders-0. A batch 
   -offset N        show only the batch and record at this offset
   -start N         log start offset (default: from log-start-offset-checkpoint, else 0)` +
 	configHelp + `
-  -json            print JSON; with -records or -offset, one record per line; see docs/cli.md
+  -json            print JSON; with -records or -offset, one record per line;
+                   see docs/reference/cli.md
   -expect          print the result of loading the directory, in the EXPECT.txt test format
   -now TIME        the broker's clock for -expect (default 0)
 

@@ -17,7 +17,7 @@ import (
 
 const configHelp = `
   -config FILE     topic or broker settings; repeatable, - reads standard input. Takes the output
-                   of kafka-configs.sh --describe --all and other forms; see docs/files.md
+                   of kafka-configs.sh --describe --all and other forms; see docs/reference/files.md
   -set KEY=VALUE   one setting; repeatable, overrides -config
   -topic NAME      topic name, if the directory was renamed
   -kafka VERSION   the broker's version, such as 3.7.1 (default: from a broker's log, or 4.2)`

@@ -40,7 +40,7 @@ func TestTheReferenceListsEveryJSONField(t *testing.T) {
 		fmt.Fprintf(&page, "## %s\n\n| Object | Fields |\n| --- | --- |\n", report.title)
 		page.WriteString(objectRows(reflect.TypeOf(report.value), report.title, "", listed) + "\n")
 	}
-	golden.Section(t, "../../docs/json-fields.md", "fields", page.String())
+	golden.Section(t, "../../docs/reference/json-fields.md", "fields", page.String())
 }
 
 // objectRows has a table row for each object within a type. listed has the places of earlier

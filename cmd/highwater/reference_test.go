@@ -15,7 +15,7 @@ import (
 )
 
 func TestCLIReferenceMatchesTheHelp(t *testing.T) {
-	const path, marker = "../../docs/cli.md", "-rewrite -->\n"
+	const path, marker = "../../docs/reference/cli.md", "-rewrite -->\n"
 	page, err := os.ReadFile(path)
 	require.NoError(t, err)
 	intro, _, found := strings.Cut(string(page), marker)
@@ -36,8 +36,10 @@ func TestCLIReferenceMatchesTheHelp(t *testing.T) {
 func TestTheManualsCommandsHaveOnlyFlagsThatExist(t *testing.T) {
 	pages, err := filepath.Glob("../../docs/*.md")
 	require.NoError(t, err)
+	references, err := filepath.Glob("../../docs/reference/*.md")
+	require.NoError(t, err)
 	var manual strings.Builder
-	for _, page := range append(pages, "../../README.md", "../../LESSONS.md") {
+	for _, page := range slices.Concat(pages, references, []string{"../../README.md"}) {
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
 		manual.Write(text)

@@ -28,7 +28,7 @@ Prints a verdict, a table, causes with cures, and a link to the sandbox. Connect
                    topics, min-isr, brokers, racks, controllers; fails always does
   -site URL        where the links lead (default http://127.0.0.1:8080/, as highwater serve)
   -lang L          language, ru or en (default en)
-  -json            print JSON, with every topic and a link for each cell; see docs/cli.md
+  -json            print JSON, with every topic and a link for each cell; see docs/reference/cli.md
 
 Limits: 32 MiB, 200,000 partitions, 50,000 topics, 300 brokers, 8 replicas of a partition.
 

@@ -39,7 +39,7 @@ large a partition gets, when deletes take effect, and how long a consumer or a b
   -replicas N      without DIR: replication factor (default: from the settings, else 1)
   -record SIZE     without DIR: size of a record on disk (default: 1kB)
   -live SIZE       without DIR: size of a compacted partition's newest values (default: 100MB)
-  -json            print JSON; see docs/cli.md
+  -json            print JSON; see docs/reference/cli.md
 
 Exit status: 0 nothing blocks compaction or the topic is not compacted, 1 compaction is blocked,
 2 invalid flags or paths. A forecast exits with 0 or 2.`

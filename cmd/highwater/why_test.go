@@ -90,7 +90,7 @@ func TestCompareExportsOfOtherTimes(t *testing.T) {
 
 // TestEveryDifferenceIsExplained in the help and where JSON is described.
 func TestEveryDifferenceIsExplained(t *testing.T) {
-	page, err := os.ReadFile("../../docs/cli.md")
+	page, err := os.ReadFile("../../docs/reference/cli.md")
 	require.NoError(t, err)
 	_, help := highwater("help", "compare")
 	for k := compare.DeletedComesBack; k <= compare.OtherRecord; k++ {
@@ -99,10 +99,10 @@ func TestEveryDifferenceIsExplained(t *testing.T) {
 	}
 }
 
-// TestJSONIsDocumented: every field that -json prints stands in docs/cli.md, in the part of its
-// command, and nothing that steers a terminal is in it.
+// TestJSONIsDocumented: every field that -json prints stands in docs/reference/cli.md, in the part
+// of its command, and nothing that steers a terminal is in it.
 func TestJSONIsDocumented(t *testing.T) {
-	page, err := os.ReadFile("../../docs/cli.md")
+	page, err := os.ReadFile("../../docs/reference/cli.md")
 	require.NoError(t, err)
 	dir := writeTopic(t)
 	put(t, dir, "\u009b31m\x7f\u202e", []byte("x"))

@@ -13,7 +13,10 @@ import (
 )
 
 // BenchmarkMachineMemory leaves the largest machine running in both worlds, under the collector of
-// a page's figures. It reports the WebAssembly memory, which never shrinks.
+// a page's figures. It reports the WebAssembly memory, which never shrinks. Run it in Node:
+//
+//	GOOS=js GOARCH=wasm go test -tags svgonly -run '^$' -bench Memory -benchtime 1x \
+//		-exec "$(go env GOROOT)/lib/wasm/go_js_wasm_exec" ./cmd/wasm
 func BenchmarkMachineMemory(b *testing.B) {
 	const name, tick, ticksPerMinute = "machine-two-sites", 100 * time.Millisecond, 75
 	paceCollector()

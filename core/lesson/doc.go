@@ -4,7 +4,7 @@
 //
 // A lesson is played into a timeline by the same lines that a reader types, that a link carries and
 // that tests use. What a built-in lesson prints is kept in tests/golden/traces, so it is also a
-// test of everything below it. The language is described in LESSONS.md.
+// test of everything below it. The language is described in docs/reference/lesson-reference.md.
 //
 // Invariants: parsing then printing gives the same bytes; a lesson that parses plays without a
 // panic, within the limits of package trace.

@@ -21,7 +21,8 @@ const folder = "../../assets/lessons"
 // traces has what each of them prints.
 const traces = "../../tests/golden/traces"
 
-var _ = flag.Bool("rewrite", false, "write the golden traces and the tables of docs/screens.md")
+var _ = flag.Bool("rewrite", false,
+	"write the golden traces and the tables of docs/reference/screens.md")
 
 func lessonFiles(t testing.TB) []string {
 	files, err := filepath.Glob(filepath.Join(folder, "*.lesson"))

@@ -20,7 +20,8 @@ func partsOf(screen string) (names []string) {
 	return names
 }
 
-// PictureParts returns the names that show= and hide= accept. docs/screens.md describes them.
+// PictureParts returns the names that show= and hide= accept. docs/reference/screens.md describes
+// them.
 func PictureParts() []string { return slices.Clone(pictureParts) }
 
 var pictureParts = sortedParts()

@@ -4,7 +4,7 @@ package lesson
 type part struct{ name, draws string }
 
 // partsByScreen has the parts of each group of screens; all screens have those of the first.
-// The table in docs/screens.md is generated from it, and explains † and ‡.
+// The table in docs/reference/screens.md is generated from it, and explains † and ‡.
 var partsByScreen = []struct {
 	screens []string
 	parts   []part

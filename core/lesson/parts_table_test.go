@@ -27,5 +27,5 @@ func TestTheReferenceListsEveryPart(t *testing.T) {
 		table = fmt.Appendf(table, " `%s` means `%s`;", part.Released, part.Current)
 	}
 	table = append(bytes.TrimSuffix(table, []byte(";")), ".\n"...)
-	golden.Section(t, "../../docs/screens.md", "parts", string(table))
+	golden.Section(t, "../../docs/reference/screens.md", "parts", string(table))
 }

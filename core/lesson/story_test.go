@@ -11,7 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// TestLessonStory holds the built-in lessons to the structure described in docs/scenes.md.
+// TestLessonStory holds the built-in lessons to the structure described in
+// docs/reference/scenes.md.
 func TestLessonStory(t *testing.T) {
 	for _, file := range lessonFiles(t) {
 		l := parseFile(t, file)

@@ -246,10 +246,10 @@ func TestLinesAreDatadriven(t *testing.T) {
 	}
 }
 
-// TestEveryVerbIsDocumented holds the table of docs/commands.md to the table of verbs. After a
-// change of a verb run it with -args -rewrite.
+// TestEveryVerbIsDocumented holds the table of docs/reference/commands.md to the table of verbs.
+// After a change of a verb run it with -args -rewrite.
 func TestEveryVerbIsDocumented(t *testing.T) {
-	golden.Section(t, "../../docs/commands.md", "verbs", verbTables())
+	golden.Section(t, "../../docs/reference/commands.md", "verbs", verbTables())
 }
 
 // verbTables prints the verbs as Markdown, one section a group. The story's and the program's get

@@ -22,7 +22,8 @@ type outage struct{ brokers, down int32 }
 const never = math.MaxInt64
 
 // With jitter, the time of a rebootstrap is random, so the model is compared with the range of
-// Kafka 4.2's times. In a larger cluster it is earlier than Kafka: see docs/differences.md.
+// Kafka 4.2's times. In a larger cluster it is earlier than Kafka: see
+// docs/reference/differences.md.
 func TestRebootstrapWithJitterStaysInKafkasRange(t *testing.T) {
 	const smallCluster = 3
 	for o, kafka := range readOutages(t) {

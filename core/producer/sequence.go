@@ -133,7 +133,7 @@ func (c *Client) wantBump(tp api.TP, b *Batch, reason why.Why, e *Effects) {
 //
 // At epoch 32767 the producer id is given up. The Java client renumbers at once, under no producer
 // id; here the renumbering waits for the new one, so that nothing is ever sent without identity.
-// docs/differences.md lists this.
+// docs/reference/differences.md lists this.
 func (c *Client) bumpIfNeeded(e *Effects) {
 	if !c.BumpEpoch {
 		return

@@ -235,7 +235,7 @@ func (c *Client) coordinatorIsLost() bool {
 
 // coordinatorLost remembers that a connection is gone. The Java client asks for the coordinator
 // again and again while the reconnect back-off holds; here it asks once for each loss, as
-// docs/differences.md says.
+// docs/reference/differences.md says.
 func (c *Client) coordinatorLost(node int32) {
 	c.Txn.Lost = c.Txn.Lost || node == c.Txn.Coordinator
 	c.Txn.GroupLost = c.Txn.GroupLost || node == c.Txn.GroupCoordinator

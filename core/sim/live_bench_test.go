@@ -8,6 +8,7 @@ import (
 	"time"
 )
 
+// BenchmarkJumpDay is the CPU time of "jump 1d" on a running cluster, after each of some faults.
 func BenchmarkJumpDay(b *testing.B) {
 	for _, fault := range jumpFaults {
 		b.Run(fault.name, func(b *testing.B) {

@@ -51,5 +51,5 @@ func TestAHistoryEndsBeforeItsMetadataFillsTheMemory(t *testing.T) {
 	}
 	require.Equal(t, &line.Error{Key: line.ErrManyChanges}, err)
 	require.InDelta(t, 15_000, p.World().Clusters[0].Image().Offset, 2000,
-		"docs/commands.md gives this number")
+		"docs/reference/commands.md gives this number")
 }

@@ -2,6 +2,9 @@
  * may arrive in any order: the model that BenchmarkOrders of core/search plays with real brokers.
  *
  *	spin -a -o1 -o2 -o3 -DN=8 orders.pml && gcc -O2 -DSAFETY -DNOREDUCE -o pan pan.c && ./pan -m1000000
+ *
+ * Both find 20,091 states for six batches each. A transition of SPIN changes 28 bytes, while one of
+ * Highwater runs a producer and appends to a log.
  */
 #ifndef N
 #define N 6

@@ -36,7 +36,7 @@ const timeScrolling = `{
 }`
 
 // BenchmarkScrolling reports the length that 19 of 20 frames keep to, while the page scrolls and a
-// figure moves.
+// figure moves. It goes through the first sections of chapter 5 at 120 pixels a second.
 func BenchmarkScrolling(b *testing.B) {
 	eachSite(b, func(b *testing.B, site string) {
 		for _, s := range []setup{laptop(), {w: 1440, h: 850}} {

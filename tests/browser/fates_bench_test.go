@@ -53,7 +53,10 @@ func BenchmarkHistoryExamples(b *testing.B) {
 	}
 }
 
-// BenchmarkLongHistory compares 10,000 records with 1,000, once the compiler is warm.
+// BenchmarkLongHistory compares 10,000 records with 1,000, once the compiler is warm. A history
+// sends one record a second to three replicas. The time is the CPU time of the page's thread, from
+// "Run" until the page has the table. The benchmark of that name in viz/app profiles the same
+// natively.
 func BenchmarkLongHistory(b *testing.B) {
 	const watchTasks = `window.longest = 0; new PerformanceObserver((list) => {
 		longest = Math.max(longest, ...list.getEntries().map((task) => task.duration));

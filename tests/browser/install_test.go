@@ -127,7 +127,8 @@ func TestArchiveAndCloneInstallTheSamePrograms(t *testing.T) {
 	for _, name := range []string{"highwater", "highwater-desktop"} {
 		assert.True(t, bytes.Equal(read(archiveName, name), read("bin", name)), name)
 	}
-	for _, name := range []string{"README.md", "LESSONS.md", "highwater.1", "docs/cli.md"} {
+	for _, name := range []string{"README.md", "docs/reference/lesson-reference.md", "highwater.1",
+		"docs/reference/cli.md"} {
 		assert.NotEmpty(t, read(archiveName, name))
 	}
 	w.programs = filepath.Join(releaseDir, "bin")

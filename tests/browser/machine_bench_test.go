@@ -99,7 +99,8 @@ func (p *tab) timeAnswers(action string) float64 {
 	return times[len(times)-2]
 }
 
-// BenchmarkMachineAnswers times what a reader can do after two minutes of play.
+// BenchmarkMachineAnswers times what a reader can do after two minutes of play: the second slowest
+// of 20 of each action. HIGHWATER_SITE must name a built site.
 func BenchmarkMachineAnswers(b *testing.B) {
 	eachMachine(b, siteURL, laptopTab, func(b *testing.B, p *tab) {
 		p.playFor(2 * time.Minute)

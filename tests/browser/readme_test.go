@@ -14,7 +14,7 @@ import (
 
 // TestEmbeddingGuideIframe: the iframe in the embedding guide opens the stop that it names.
 func TestEmbeddingGuideIframe(t *testing.T) {
-	text, err := os.ReadFile("../../docs/figures.md")
+	text, err := os.ReadFile("../../docs/reference/figures.md")
 	require.NoError(t, err)
 	m := regexp.MustCompile(`<iframe src="https://your\.host/([^"]+)"`).FindSubmatch(text)
 	require.NotNil(t, m, "the guide has no iframe")

@@ -94,7 +94,8 @@ const slowReader = `
 	};`
 
 // BenchmarkSlowReading reads each chapter on a phone for a minute. After ten seconds it goes to a
-// scene that has not loaded, and at the end it presses the machine.
+// scene that has not loaded, and at the end it presses the machine. The server applies the limits
+// of Slow 4G, because the browser's throttle misses the simulator.
 func BenchmarkSlowReading(b *testing.B) {
 	eachSite(b, func(b *testing.B, site string) {
 		for _, chapter := range course.Builtin().Chapters() {

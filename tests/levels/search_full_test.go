@@ -49,6 +49,8 @@ func TestTheSearchFindsTheStoredVerdicts(t *testing.T) {
 	}
 }
 
+// BenchmarkSearchOfAllLevels times the search for accidents in every design of each level. Run it
+// with -benchtime 1x.
 func BenchmarkSearchOfAllLevels(b *testing.B) {
 	trials := allTrials(b)
 	for b.Loop() {

@@ -75,7 +75,7 @@ var smallParts = map[string][]selection{
 	"manual": {
 		{dir: "cmd/highwater", files: "reference|manual|oncall"},
 		{dir: "internal/publish/site", files: "manual"},
-		{dir: "tests", files: "docs"},
+		{dir: "tests", files: "docs|manual"},
 	},
 	"tutorial": {{dir: browserTests, files: "tutorial|readme|film|markdown"}},
 	"player": {

@@ -67,7 +67,7 @@ func TestStandardRemediesAreThoseOfTheSandbox(t *testing.T) {
 }
 
 func TestChallengeFromTheManual(t *testing.T) {
-	manual, err := os.ReadFile("../../docs/machines.md")
+	manual, err := os.ReadFile("../../docs/reference/machines.md")
 	require.NoError(t, err)
 	example := regexp.MustCompile("(?s)```\n(lesson id=outage .*?)```").FindSubmatch(manual)
 	require.NotNil(t, example)

@@ -1,5 +1,5 @@
-// <highwater-figure> shows a lesson in an article; see docs/figures.md. The site builder joins
-// the modules of this directory into embed.js.
+// <highwater-figure> shows a lesson in an article; see docs/reference/figures.md. The site builder
+// joins the modules of this directory into embed.js.
 import { focusOnPress } from "../js/press-focus.js";
 import { listenToAsides } from "./aside.js";
 import { Bare } from "./bare.js";
@@ -49,7 +49,7 @@ export class Figure extends HTMLElement {
 
   get frame() { return this.view instanceof Player ? this.view.frame : null; }
 
-  /** @param {import("./view.js").Message} message a command; see docs/figures.md */
+  /** @param {import("./view.js").Message} message a command; see docs/reference/figures.md */
   say(message) { this.view?.say(message); }
 
   /**

@@ -1,4 +1,4 @@
-// Turns a figure's attributes into the keys of a link; see docs/figures.md.
+// Turns a figure's attributes into the keys of a link; see docs/reference/figures.md.
 
 /** The attributes that are link keys too. The first three can also come from a link's path. */
 export const keyAttributes = ["lang", "lesson", "at", "variant", "theme", "ui", "from", "to", "show",

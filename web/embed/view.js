@@ -5,7 +5,7 @@ import { refresh } from "./schedule.js";
 import { Still } from "./stills.js";
 import { backdrop } from "./theme.js";
 
-/** @typedef {Record<string, any>} Message to or from a frame; see docs/figures.md */
+/** @typedef {Record<string, any>} Message to or from a frame; see docs/reference/figures.md */
 
 export class View {
   running = false;

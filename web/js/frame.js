@@ -1,6 +1,6 @@
-// What a figure and the page around it say to each other; docs/figures.md lists the messages.
-// Commands act on the figure's own simulation and on nothing else, so whoever shows the figure may
-// send them; only the page that holds the frame is listened to.
+// What a figure and the page around it say to each other; docs/reference/figures.md lists the
+// messages. Commands act on the figure's own simulation and on nothing else, so whoever shows the
+// figure may send them; only the page that holds the frame is listened to.
 import { say } from "./program.js";
 
 const version = 1;

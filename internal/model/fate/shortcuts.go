@@ -13,7 +13,8 @@ import (
 	"highwater/internal/eventview"
 )
 
-// Shortcut is a simplification that docs/differences.md lists, and that a history has run into.
+// Shortcut is a simplification that docs/reference/differences.md lists, and that a history has run
+// into.
 type Shortcut string
 
 // The shortcuts that can decide a record's fate.

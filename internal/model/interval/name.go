@@ -12,7 +12,7 @@ import (
 // Kind is a kind of interval, as time= spells it.
 type Kind string
 
-// The kinds. docs/scenes.md describes them.
+// The kinds. docs/reference/scenes.md describes them.
 const (
 	Offline        Kind = "offline"
 	Fencing        Kind = "fencing"

@@ -37,7 +37,7 @@ func namedCluster(address string) int {
 	return -1
 }
 
-// addressedCluster applies the rule of docs/sandbox-reference.md to --bootstrap-server.
+// addressedCluster applies the rule of docs/reference/sandbox-reference.md to --bootstrap-server.
 func (r *request) addressedCluster() (int, error) {
 	address, clusters := r.value("--bootstrap-server"), len(r.w.Clusters)
 	named, mirrors := namedCluster(address), r.tool.name == "kafka-cluster-mirrors"

@@ -31,12 +31,12 @@ var mentions = map[string]string{
 	"cmd/highwater/audit_repair.go":     "--execute|--election-type",
 
 	// The simulator's console takes Kafka's commands, and its help compares its own with them.
-	"internal/model/kafkacli/":  ".",
-	"docs/sandbox-reference.md": "--create|--alter|--delete",
-	"docs/differences.md":       "--execute",
-	"core/line/":                "--alter|--delete|leader-election|abort",
-	"docs/commands.md":          "--alter|--delete|leader-election|abort",
-	"assets/texts/console.txt":  "--alter|--delete|abort",
+	"internal/model/kafkacli/":            ".",
+	"docs/reference/sandbox-reference.md": "--create|--alter|--delete",
+	"docs/reference/differences.md":       "--execute",
+	"core/line/":                          "--alter|--delete|leader-election|abort",
+	"docs/reference/commands.md":          "--alter|--delete|leader-election|abort",
+	"assets/texts/console.txt":            "--alter|--delete|abort",
 
 	// What an operator has done in a simulation.
 	"assets/lessons/":           "cluster-mirrors|transactions.sh abort|--delete",
@@ -45,11 +45,11 @@ var mentions = map[string]string{
 	"docs/on-call/":             "rm (kafka|scratch)/",
 
 	// What a reader may paste.
-	"core/pasted/catalog/":         "--execute",
-	"internal/ops/kafkaconfig/":    "--",
-	"internal/ops/box/classify.go": "--delete",
-	"docs/files.md":                "--create|--alter|--delete|--add-config",
-	"docs/upgrading/earlier.md":    "--alter",
+	"core/pasted/catalog/":                "--execute",
+	"internal/ops/kafkaconfig/":           "--",
+	"internal/ops/box/classify.go":        "--delete",
+	"docs/reference/files.md":             "--create|--alter|--delete|--add-config",
+	"docs/reference/upgrading-earlier.md": "--alter",
 }
 
 var (

@@ -144,6 +144,8 @@ func TestSandboxsOwnCluster(t *testing.T) {
 		"failing already: the controllers lose their quorum")
 }
 
+// BenchmarkCheck reads, checks and tabulates 30 brokers in 3 racks, with 10 partitions to a topic.
+// About 60 distinct cases are simulated whatever the size, and the rest is linear.
 func BenchmarkCheck(b *testing.B) {
 	for _, partitions := range []int{5000, 50_000, partitionsMax} {
 		b.Run(fmt.Sprint(partitions), func(b *testing.B) {

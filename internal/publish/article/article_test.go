@@ -289,7 +289,7 @@ func TestHeadingIDsKeepTheirWords(t *testing.T) {
 }
 
 func TestTheDocumentedBlocksPlay(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/figures.md")
+	manual, err := os.ReadFile("../../../docs/reference/figures.md")
 	require.NoError(t, err)
 	guide, err := os.ReadFile("../../../docs/publishing.md")
 	require.NoError(t, err)

@@ -11,7 +11,7 @@ func (f *Figure) checkClaims() {
 		for _, name := range listItems(f.value(key)) {
 			if _, found := claims.Named(name); !found {
 				f.problems.add(f.options[key].line, "%s: there is no claim %.40q; expected a "+
-					"name from docs/differences.md#articles", key, name)
+					"name from docs/reference/differences.md#articles", key, name)
 			}
 		}
 	}

@@ -59,7 +59,7 @@ func (d *Document) Differences() (list []string) {
 		list = append(list, d.notesOnLesson(f, told)...)
 	}
 	for _, section := range slices.Sorted(maps.Keys(bySection)) {
-		list = append(list, d.say("author.limits", "page", "docs/differences.md#"+section,
+		list = append(list, d.say("author.limits", "page", "docs/reference/differences.md#"+section,
 			"lessons", strings.Join(bySection[section], ", ")))
 	}
 	list = append(list, d.notesOnOwnLessons()...)

@@ -36,7 +36,7 @@ func (c Claim) In(lang string) Claim {
 var claimRow = regexp.MustCompile(
 	"(?m)^\\| `([^|]+)` \\|([^|]+)\\| ([^|]+) \\| ([^|]+) \\| ([^|]+) \\|")
 
-// all reads the table under "Articles" in docs/differences.md.
+// all reads the table under "Articles" in docs/reference/differences.md.
 var all = sync.OnceValue(func() (list []Claim) {
 	_, section, _ := strings.Cut(string(docs.Differences), "\n## Articles")
 	section, _, _ = strings.Cut(section, "\n## ")

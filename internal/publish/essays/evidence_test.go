@@ -121,7 +121,7 @@ func isEvidence(id string) bool { return strings.HasPrefix(id, "is-it-real") }
 
 func TestTheEvidenceIsWhatRealBrokersReturned(t *testing.T) {
 	all := readRecordings(t)
-	golden.Section(t, "../../../docs/reproduce.md", "runs", wordRuns(t, all))
+	golden.Section(t, "../../../docs/reference/reproduce.md", "runs", wordRuns(t, all))
 	for i, f := range all[0].Failures {
 		for _, lang := range languages {
 			golden.Section(t, "../../../web/articles/compaction-bug."+lang+".md",

@@ -10,28 +10,29 @@ import (
 	"highwater/internal/publish/article"
 )
 
-// documents are Markdown sources, by their path in the checkout.
+// documents are Markdown sources, by their path in the checkout, or by docs/NAME.md for a page of
+// the manual, wherever that lies.
 type documents map[string]string
 
 func articleSource(name, lang string) string { return "web/articles/" + name + "." + lang + ".md" }
 
 func readDocuments(files fs.FS) (documents, error) {
-	var names []string
-	for _, name := range (Content{}).manualPages() {
-		names = append(names, "docs/"+name+".md")
-	}
-	for _, name := range (Content{}).articles() {
-		for _, lang := range languages {
-			names = append(names, articleSource(name, lang))
-		}
-	}
 	docs := documents{}
-	for _, name := range names {
-		text, err := readDocument(files, name)
+	for _, name := range (Content{}).manualPages() {
+		text, err := readManualPage(files, name)
 		if err != nil {
 			return nil, err
 		}
-		docs[name] = text
+		docs["docs/"+name+".md"] = text
+	}
+	for _, name := range (Content{}).articles() {
+		for _, lang := range languages {
+			text, err := readDocument(files, articleSource(name, lang))
+			if err != nil {
+				return nil, err
+			}
+			docs[articleSource(name, lang)] = text
+		}
 	}
 	return docs, nil
 }

@@ -4,16 +4,18 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
 )
 
-// The sources of the pages that are not docs/NAME.md.
+// The sources of the manual. The site has all its pages in one directory, as docs/NAME.html.
 const (
+	guidesDir       = "docs"
+	referenceDir    = "docs/reference"
 	searchSource    = "docs/search/README.md"
 	mirroringSource = "core/mirror/README.md" // follows the section of the known differences
-	lessonsSource   = "LESSONS.md"
 )
 
 // movedPages has the former pages of the manual, and where their text is now.
@@ -84,20 +86,30 @@ func (s site) addManual(t *template.Template, base sheet) error {
 	return nil
 }
 
-// readDocument returns the Markdown of a page, with Unix line endings and no byte order mark. Three
-// pages have no file of their own name. The search page and the lesson reference come from other
-// folders, so their links are made relative to docs. readMirroring assembles the third page.
-func readDocument(files fs.FS, name string) (string, error) {
-	switch name {
-	case "docs/search.md":
-		text, err := readDocument(files, searchSource)
-		return strings.ReplaceAll(text, "](../", "]("), err
-	case "docs/lesson-reference.md":
-		text, err := readDocument(files, lessonsSource)
-		return strings.ReplaceAll(text, "](docs/", "]("), err
-	case "docs/mirroring.md":
+// readManualPage returns the Markdown of a page, with its links relative to guidesDir.
+func readManualPage(files fs.FS, name string) (string, error) {
+	source := path.Join(referenceDir, name+".md")
+	_, err := fs.Stat(files, source)
+	switch {
+	case name == "mirroring":
 		return readMirroring(files)
+	case name == "search":
+		source = searchSource
+	case err != nil:
+		source = path.Join(guidesDir, name+".md")
 	}
+	text, err := readDocument(files, source)
+	dir, _ := strings.CutPrefix(path.Dir(source)+"/", guidesDir+"/")
+	return linkTarget.ReplaceAllStringFunc(text, func(link string) string {
+		return "](" + path.Join(dir, strings.TrimPrefix(link, "]("))
+	}), err
+}
+
+// linkTarget matches the path of a relative link to a file, up to its extension.
+var linkTarget = regexp.MustCompile(`\]\([\w./-]*[/.][\w-]+`)
+
+// readDocument returns a file's Markdown, with Unix line endings and no byte order mark.
+func readDocument(files fs.FS, name string) (string, error) {
 	text, err := fs.ReadFile(files, name)
 	return strings.NewReplacer("\r\n", "\n", "\ufeff", "").Replace(string(text)), err
 }
@@ -106,14 +118,14 @@ func readDocument(files fs.FS, name string) (string, error) {
 // differences comes first, with every heading raised by one level. The sections of mirroringSource
 // follow, without the title and the introduction of that file.
 func readMirroring(files fs.FS) (string, error) {
-	const source, heading = "docs/differences.md", "KIP-1279"
-	page, err := readDocument(files, source)
+	const source, heading = "differences", "KIP-1279"
+	page, err := readManualPage(files, source)
 	if err != nil {
 		return "", err
 	}
 	_, section, found := strings.Cut(page, "\n## "+heading+"\n")
 	if !found {
-		return "", fmt.Errorf("%s has no section %q", source, heading)
+		return "", fmt.Errorf("%s.md has no section %q", source, heading)
 	}
 	section, _, _ = strings.Cut(section, "\n## ")
 	notes, err := readDocument(files, mirroringSource)
@@ -147,10 +159,7 @@ func siteLinks(html string, published []string, source repository) string {
 	return relativeLink.ReplaceAllStringFunc(html, func(a string) string {
 		match := relativeLink.FindStringSubmatch(a)
 		target, fragment, text := match[1], match[2], match[3]
-		name := strings.TrimSuffix(target, ".md")
-		if name+".md" == "../"+lessonsSource {
-			name = "lesson-reference"
-		}
+		name := strings.TrimPrefix(strings.TrimSuffix(target, ".md"), "reference/")
 		switch {
 		case slices.Contains(published, name):
 			return `<a href="` + name + ".html" + fragment + `">` + text + "</a>"

@@ -53,7 +53,8 @@ func TestReleasedAnchorsOfTheLessonReferenceLeadToTheirSections(t *testing.T) {
 }
 
 func TestOnlyLinksToPublishedPagesStay(t *testing.T) {
-	const links = `<a href="cli.md#run">a</a> <a href="../LESSONS.md">b</a> <a href="x.md">c</a>`
-	assert.Equal(t, `<a href="cli.html#run">a</a> <a href="lesson-reference.html">b</a> c`,
-		siteLinks(links, []string{"cli", "lesson-reference"}, ""))
+	const links = `<a href="reference/cli.md#run">a</a> <a href="sandbox.md">b</a> ` +
+		`<a href="x.md">c</a>`
+	assert.Equal(t, `<a href="cli.html#run">a</a> <a href="sandbox.html">b</a> c`,
+		siteLinks(links, []string{"cli", "sandbox"}, ""))
 }
