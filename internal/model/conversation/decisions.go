@@ -148,6 +148,7 @@ func (r *reader) ofEvent(h *trace.Happening, index int, name Name, w *world.Worl
 		r.take(t, &t.reports[0])
 	}
 	r.qualify(t, h, w)
+	t.Case, t.Test = caseOfEvent(t, h.Events, w)
 	t.joinCopyReader(w)
 	return t
 }
@@ -187,7 +188,7 @@ func (r *reader) locate(t *Turn, after *world.World) {
 	case event.SendDone:
 		id := r.Walker.InProducer(after, node, eventview.SendDone(e).Send)
 		if row := r.ledger.Row(id); row != nil {
-			t.Records, t.Case = only(row.Record), decision.Sends
+			t.Records = only(row.Record)
 		}
 		return
 	case event.TaskFailed:
@@ -224,9 +225,6 @@ func (t *Turn) nameAppend() {
 	switch record := t.Records.Named[0]; {
 	case record.Marker != "":
 		t.call(AppendMarker)
-		if record.ProducerID < 0 {
-			t.Case = StopRecord
-		}
 	case record.ProducerID >= 0:
 		t.call(AppendTxn)
 	case record.Tombstone && t.Records.Count == 1:
@@ -244,18 +242,7 @@ func (r *reader) qualify(t *Turn, h *trace.Happening, w *world.World) {
 	e := &t.Event
 	switch t.Name {
 	case Retry, Fail, Renumber, BumpWanted, Timeout:
-		r.noteAttempt(t, h.Events, w)
-	case SendBlocks:
-		p := w.Producer(w.Name(e.Node))
-		awaitsMetadata := e.Why == why.WaitMetadata && p != nil && len(p.Client.Calls) > 0
-		if awaitsMetadata && p.HasDroppedMetadata(p.Client.Calls[0].TP.Topic) {
-			t.Case = droppedMetadata
-		}
-	case Refuse:
-		p := w.Producer(w.Name(e.Peer))
-		if e.Why == why.TxnNotVerified && p != nil && w.AwaitsMarkers(p) {
-			t.Case = awaitsMarkers
-		}
+		r.noteAttempt(t)
 	case Up, Down:
 		t.partOf = r.command // one of many that a command starts or stops
 	case Clean, Map:
@@ -266,39 +253,15 @@ func (r *reader) qualify(t *Turn, h *trace.Happening, w *world.World) {
 		if r.hasAskedToStop(e.Node, h) {
 			t.Event.Why = why.BrokerStopped
 		}
-	case Drop:
-		if t.Test.Rule == decision.BelowMTRO {
-			t.Case = decision.BelowLimit
-		}
-	case Roll:
-		if e.Why == why.RolledByRetention {
-			t.Case = ForRetention
-		}
-	case Leader:
-		if e.To > 0 && !w.Broker(e.Node).Up {
-			t.Case = LeaderIsDown
-		}
-	case SyncedSetting:
-		if e.Why == why.MirrorPicks && e.To == int64(mirror.Started) {
-			t.Case = Picked
-		}
-	case MirrorState:
-		if e.From == int64(mirror.Failed) && e.To == int64(mirror.Mirroring) {
-			t.Case = Retries
-		}
 	case Truncate:
 		r.linkTruncation(t, w)
 	case Watermark:
 		r.endWait(t, h.At)
-	case GroupOffset:
-		if t.From.IsMaker() && t.Case == "" {
-			t.Case = ByMaker
-		}
 	case Translated:
 		r.mergeTranslation(t, h.At)
 	case Consume, Poll:
 		r.addToReads(t)
-		t.qualifyRead(w)
+		t.qualifyRead()
 	case Commit:
 		r.noteCommit(t)
 	case PositionReset:
@@ -385,7 +348,7 @@ func (t *Turn) qualifyReset(w *world.World) {
 	case e.Why == why.ApplicationSeeked: // the turn of the command says so already
 		t.role = housekeeping
 	case resetsToOpenTransaction(e, w):
-		t.role, t.Case = mishap, BehindOpen
+		t.role = mishap
 	case e.From < 0 && e.To == 0: // a consumer without a position starts at offset 0
 		t.role = mechanics
 	default:
@@ -393,8 +356,8 @@ func (t *Turn) qualifyReset(w *world.World) {
 	}
 }
 
-// qualifyRead gives a poll or a consume its role and its case, by what it has returned.
-func (t *Turn) qualifyRead(w *world.World) {
+// qualifyRead gives a poll or a consume its role, by what it has returned.
+func (t *Turn) qualifyRead() {
 	e := &t.Event
 	if t.Name == Poll && eventview.Read(e).Records == 0 {
 		t.traits |= extra
@@ -406,17 +369,6 @@ func (t *Turn) qualifyRead(w *world.World) {
 	if t.Name == Poll && (t.Case == decision.Blocked || e.Why == why.RecordsReread) {
 		t.role = mishap
 	}
-	if e.Why == why.RecordsReread {
-		t.Case = ""
-	} else if t.Case == "" && slices.ContainsFunc(w.DamagedRuns(t.Partition()), t.readsDuplicate) {
-		t.Case = OfDuplicate
-	}
-}
-
-func (t *Turn) readsDuplicate(d world.DamagedRun) bool {
-	e := &t.Event
-	return d.Kind == duplicated && d.Cluster == e.Peer.Cluster() && e.From <= d.From &&
-		d.From < e.To
 }
 
 // mergeTranslation explains a group's new offset by its translation. MirrorMaker 2 sets the offset

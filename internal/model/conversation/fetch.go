@@ -73,7 +73,7 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart, decisions []*Turn) {
 		r.findGap(t, p.Batches, copied)
 		r.findLateMarker(copied)
 		if t.Name == FetchedBehind && copied.Name == Copy {
-			copied.Case = CatchesUp
+			copied.retell(CatchesUp, copied.Test)
 		}
 	}
 }
@@ -133,7 +133,7 @@ func (r *reader) findGap(t *Turn, batches []record.Batch, copied *Turn) {
 	t.light(LogEnd, t.To, asked)
 	had := replicaOf(r.kept, t.To, t.Partition())
 	if had == nil || had.Log.SizeInBytes() == 0 {
-		copied.Case = Fresh
+		copied.retell(Fresh, copied.Test)
 	}
 	for _, removal := range r.removedEvidence(t) {
 		isOpen := had != nil && had.Log.Producers.Open() != nil
@@ -144,7 +144,7 @@ func (r *reader) findGap(t *Turn, batches []record.Batch, copied *Turn) {
 		if isLeftOut && isMissed && copied.Case == "" {
 			missing, e.Why = removal.From, removal.Why
 			if isMarker {
-				copied.Case = StaysOpen
+				copied.retell(StaysOpen, copied.Test)
 			}
 		}
 	}
@@ -204,11 +204,16 @@ func (r *reader) findLateMarker(t *Turn) {
 		}
 	})
 	t.call(CopyMarker)
-	t.Case, t.Lit = Commits, nil
-	if t.Records.Named[i].Marker == record.ControlAbort.String() {
-		t.Case = Aborts
-	}
+	t.retell(caseOfMarker(t.Records.Named[i]), t.Test)
+	t.Lit = nil
 	t.lightRecords(t.From, t.Others.with(only(t.Records.Named[i])))
+}
+
+func caseOfMarker(marker Record) Case {
+	if marker.Marker == record.ControlAbort.String() {
+		return Aborts
+	}
+	return Commits
 }
 
 // Batches are those that a message carries for its partition, unless that is one of Kafka's own.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"highwater/core/world"
-	"highwater/internal/base/decision"
 	"highwater/internal/model/fate"
 )
 
@@ -67,7 +66,7 @@ func (ch *chooser) noteOpenTransaction() *Record {
 	if open == nil {
 		return nil
 	}
-	write.Case, write.Test = BehindOpen, decision.Test{}
+	write.retell(BehindOpen, untested)
 	write.note("open", open.TxnFirstOffset)
 	at := open.TxnFirstOffset
 	if list := ch.inLog(write.World, write.From, write.Partition(), at, at).Named; len(list) > 0 {

@@ -32,7 +32,8 @@ func (r *reader) delivery(h *trace.Happening, decisions []*Turn) *Turn {
 		r.produceResponse(t, &left)
 		if has(h.Events, event.ClientLate) {
 			t.call(OK)
-			t.Case, t.role = Late, mishap
+			t.retell(Late, t.Test)
+			t.role = mishap
 		}
 	case m.Request.Kind == api.Produce && part >= 0:
 		r.produce(t, &left)
@@ -76,7 +77,8 @@ func (t *Turn) noteFate(left *flight, now api.Time) {
 		if amongBrokers || t.Event.Topic < 0 {
 			t.call(Declined)
 		}
-		t.Case, matters = "", matters || m.Request.Kind == api.Fetch
+		t.retell("", t.Test)
+		matters = matters || m.Request.Kind == api.Fetch
 	}
 	if left.world != nil {
 		t.departure = t.asItLeft(left)
@@ -101,7 +103,7 @@ func (t *Turn) asItLeft(left *flight) *Turn {
 	if t.Name == FetchedMirror {
 		r := replicaOf(left.world, t.Wire.To, t.Partition())
 		if r != nil && r.Mirror != nil && r.Mirror.State == mirror.Paused {
-			d.Case = Late
+			d.retell(Late, d.Test)
 		}
 	}
 	return &d
@@ -111,20 +113,38 @@ func (t *Turn) asItLeft(left *flight) *Turn {
 func (t *Turn) noteLoss() {
 	m := t.Wire
 	t.call(Lost)
-	t.Event.Why, t.Lit, t.Test = m.Lost, nil, decision.Test{}
-	t.Case = ""
+	t.Event.Why, t.Lit = m.Lost, nil
+	t.retell(caseOfLoss(m), untested)
+	if m.Lost == why.BehindLost && m.Answer {
+		t.after = nil // the earlier loss, which this response was behind, tells the story
+	}
+}
+
+func caseOfLoss(m *network.Message) Case {
 	switch {
 	case m.Lost == why.BrokerIsDown, m.Lost == why.ConnClosed, m.Lost == why.ConnReset,
 		m.Lost == why.ClientIsGone:
-		t.Case = Closed
+		return Closed
 	case m.Lost == why.BehindLost:
-		t.Case = BehindLost
-		if m.Answer {
-			t.after = nil // the earlier loss, which this response was behind, tells the story
-		}
+		return BehindLost
 	case m.Answer:
-		t.Case = Unanswered
+		return Unanswered
 	}
+	return ""
+}
+
+// caseOfMessage is that of one which is neither a Produce nor a Fetch, by its fields.
+func caseOfMessage(t *Turn) Case {
+	switch {
+	case t.Name == EndTxn && t.Field("committed") == "false":
+		return Aborts
+	case t.Name == EndTxn:
+		return Commits
+	case t.Name == Collected && t.Field("MCCO") == "",
+		t.Name == MirrorsAnswer && t.Field("lastMirrorEpoch") == "-1":
+		return Never
+	}
+	return ""
 }
 
 // otherMessage completes the turn of a message that is neither a Produce nor a Fetch.
@@ -139,6 +159,7 @@ func (r *reader) otherMessage(t *Turn, left *flight, h *trace.Happening, decisio
 			t.call(SourceAnswers)
 		}
 	}
+	t.Case = caseOfMessage(t)
 	switch t.Name {
 	case WriteTxnMarkers:
 		t.follow(latest(left.turns, called(TxnDecided)))
@@ -160,25 +181,12 @@ func (r *reader) otherMessage(t *Turn, left *flight, h *trace.Happening, decisio
 			return d.Name == Limits && d.From == t.From && d.Partition() == t.Partition() &&
 				d.At <= t.Wire.Sent
 		}))
-	case EndTxn:
-		t.Case = Commits
-		if t.Field("committed") == "false" {
-			t.Case = Aborts
-		}
-	case Collected:
-		if t.Field("MCCO") == "" {
-			t.Case = Never
-		}
-	case MirrorsAnswer:
-		if t.Field("lastMirrorEpoch") == "-1" {
-			t.Case = Never
-		}
 	case BumpEpoch:
 		if d := left.verdict(t, decision.EpochNear, decision.Stopping); d != nil {
 			r.take(t, d)
 		}
 		if raised := first(decisions, called(EpochRaised)); raised != nil {
-			raised.Case, raised.Test = t.Case, t.Test
+			raised.retell(t.Case, t.Test)
 		}
 	}
 }

@@ -100,9 +100,6 @@ func (r *reader) locateRefused(t *Turn, w *world.World) {
 		return
 	}
 	t.Records = r.inLog(w, leader, source, e.From, e.From)
-	if t.Records.Named != nil {
-		t.Case = decision.Sends
-	}
 }
 
 func (t *Turn) lightSet(part Part) {
@@ -115,7 +112,19 @@ func (r *reader) ofReport(d *trace.Decision, name Name) *Turn {
 	t := &Turn{Kind: Decision, From: d.Event.Node, Event: d.Event}
 	t.call(name)
 	r.take(t, d)
+	t.Case, t.Test = caseOfReport(d, name)
 	return t
+}
+
+// caseOfReport is a report's verdict, unless the name of its turn says all of that.
+func caseOfReport(d *trace.Decision, name Name) (Case, decision.Test) {
+	switch {
+	case name == Resume:
+		return "", untested
+	case name == KeepSegment, name == Drop, name == TakesOver && d.Test.Rule == "":
+		return "", d.Test
+	}
+	return d.Verdict, d.Test
 }
 
 // resumptions are the turns of the members that take their group's offset, before they read.
@@ -123,7 +132,7 @@ func (r *reader) resumptions(h *trace.Happening, w *world.World) (turns []*Turn)
 	for i := range h.Decisions {
 		if d := &h.Decisions[i]; d.Verdict == decision.Resumes {
 			t := r.ofReport(d, Resume)
-			t.Kind, t.Case, t.Test, t.reports = Action, "", decision.Test{}, h.Decisions[i:i+1]
+			t.Kind, t.reports = Action, h.Decisions[i:i+1]
 			t.Event.Why = why.RecordsReread // it has the same causes as a reread
 			if m := w.MemberByID(t.From); m != nil {
 				leader, _ := w.ActiveLeader(m.Cluster, t.Partition())
@@ -157,14 +166,13 @@ func (r *reader) silent(h *trace.Happening, w *world.World) (turns []*Turn) {
 				e.Why == why.LocalTooYoung {
 				continue // that is true of most logs at most times
 			}
-			t.Case = ""
 		case TakesOver:
 			t.Records = r.written(t.Partition(), e.Node, e.Peer, e.From, e.To)
 			if t.Records.Named == nil && e.Peer != 0 { // they are older than the conversation
 				t.Records.Named = r.inLog(r.start, e.Peer, t.Partition(), e.From, e.To).Named
 			}
 			if t.Test.Rule == "" {
-				t.Case, t.traits = "", t.traits|extra
+				t.traits |= extra
 			}
 		}
 		turns = append(turns, t)
@@ -274,7 +282,6 @@ func (r *reader) leadingTo(t *Turn, h *trace.Happening) (turns []*Turn) {
 		case d.Event.Node != e.Node || partitionOf(d) != t.Partition():
 		case d.Verdict == decision.DropsHeader && t.Name == Cleaned && len(turns) < alikeMax:
 			drop := r.ofReport(d, Drop)
-			drop.Case = ""
 			drop.light(RecordAt, e.Node, d.Event.From)
 			turns = append(turns, drop)
 		case d.Verdict == decision.RecallsReport && (t.Name == Clean || t.Name == CleanSkipped):
@@ -287,7 +294,7 @@ func (r *reader) leadingTo(t *Turn, h *trace.Happening) (turns []*Turn) {
 	case t.Name == Roll && t.Test.Rule != "":
 		due := *t
 		due.call(RollDue)
-		due.Lit, t.Test = nil, decision.Test{}
+		due.Lit, t.Test = nil, untested
 		due.light(Segment, e.Node, e.To)
 		t.follow(&due)
 		return []*Turn{&due}
@@ -319,15 +326,15 @@ func (t *Turn) beforeScan() []*Turn {
 	segment, start := *t, t.reports[len(t.reports)-1].Test
 	segment.call(LookupSegment)
 	segment.light(Segment, t.From, t.Test.Value)
-	t.Test = decision.Test{}
+	t.Test = untested
 	t.note("start", start.Value)
 	index := *t
 	index.call(LookupIndex)
 	if start.Rule == decision.IndexEntry {
-		index.Case, index.Test = Entry, start
+		index.retell(Entry, start)
 	}
 	index.light(RecordAt, t.From, start.Value)
-	t.Case = Scan
+	t.retell(Scan, untested)
 	t.follow(&index)
 	return []*Turn{&segment, &index}
 }

@@ -283,7 +283,7 @@ func (ch *chooser) findSkip(result *Turn, d *world.Damage, until api.Time) {
 	}
 	result.follow(moved)
 	if moved != nil && moved.Name == Commit {
-		moved.Case = Unprocessed
+		moved.retell(Unprocessed, moved.Test)
 		moved.note("skipped", d.From)
 		result.follow(first(ch.commands[search(ch.commands, moved.Address):], isOwn))
 		result.follow(first(ch.turns[search(ch.turns, moved.Address):], func(t *Turn) bool {

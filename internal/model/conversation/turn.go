@@ -84,7 +84,8 @@ type Turn struct {
 	Address Address
 	Kind    Kind
 	Name    Name
-	Case    Case
+	// Case comes from the caseOf function of its kind. Only retell changes it afterwards.
+	Case Case
 	// Verb is that of a command, and empty for any other turn.
 	Verb string
 	// Repeats counts the earlier presses of the same name, case and reason.

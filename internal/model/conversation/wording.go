@@ -16,6 +16,14 @@ import (
 var sequenceReasons = []why.Why{why.SequenceNext, why.SequenceFirst, why.SequenceDuplicate,
 	why.SequenceGap, why.SequenceBehind}
 
+// untested is the Test of a turn that shows no comparison.
+var untested decision.Test
+
+// retell replaces the case that a turn got when it was made, once another turn or the question
+// shows more. Its callers must not run later than they do: keep limits repeats by their cases, and
+// a scene's edits match them.
+func (t *Turn) retell(c Case, test decision.Test) { t.Case, t.Test = c, test }
+
 // chooseWords gives the turns that can be told in several ways their cases.
 func (ch *chooser) chooseWords() {
 	if ch.Scene != nil && ch.Branch == nil && !ch.Scene.playsRetries() {
@@ -33,10 +41,10 @@ func (ch *chooser) chooseWords() {
 		if !bySequence {
 			t.dropSequence()
 		} else if t.Name == ProduceNumbered && t.Case == "" && ch.repeatsContent(t) {
-			t.Case = SameContent
+			t.retell(SameContent, t.Test)
 		}
 		if d := t.report(decision.EnoughISR); d != nil && t.Case == Plain && byISR {
-			t.Case, t.Test = d.Verdict, d.Test
+			t.retell(d.Verdict, d.Test)
 		}
 		if byEpoch {
 			t.nameEpoch()
@@ -72,9 +80,9 @@ func (ch *chooser) mergeVerdicts() {
 		if earlier != nil && earlier.Address.SharesHappening(t.Address) &&
 			earlier.Event.Why == t.Event.Why && earlier.Partition() == t.Partition() {
 			t.absorb(earlier)
-			t.Test = (decision.Test{})
+			t.Test = untested
 			if t.Event.Why == why.RecordAborted {
-				t.Case = ""
+				t.retell("", untested)
 			}
 		}
 		earlier = t
@@ -83,18 +91,19 @@ func (ch *chooser) mergeVerdicts() {
 
 // showTest tells a turn by another of the comparisons that the core has reported for it.
 func (t *Turn) showTest(rule decision.Rule) {
-	t.Test = (decision.Test{})
+	t.Test = untested
 	if rule != NoTest {
 		t.Test = t.report(rule).Test
 	}
 	switch rule {
 	case decision.MXRO:
-		t.Case, t.Lit = OfMarkers, nil
+		t.retell(OfMarkers, t.Test)
+		t.Lit = nil
 		if t.Name == LimitHeld {
 			t.Event.Why = why.MarkersHeld
 		}
 	case decision.FreshEpoch:
-		t.Case = WithEpoch
+		t.retell(WithEpoch, t.Test)
 	}
 }
 
@@ -135,15 +144,18 @@ func (t *Turn) dropSequence() {
 		t.stressFields(false, "producerId", "baseSequence")
 	case t.Event.Kind != event.Appended || t.Name == AppendAgain || t.Name == AppendMarker:
 	case t.Case == "" || t.Case == decision.Evicts:
-		t.Case, t.Test = "", (decision.Test{})
-		if t.Name != Append {
-			break
-		}
-		t.Case = Plain
-		if t.World.Of(t.From).Partition(t.Event.Topic, 1) != nil {
-			t.Case = Partitioned
-		}
+		t.retell(caseWithoutSequence(t), untested)
 	}
+}
+
+func caseWithoutSequence(write *Turn) Case {
+	switch {
+	case write.Name != Append:
+		return ""
+	case write.World.Of(write.From).Partition(write.Event.Topic, 1) != nil:
+		return Partitioned
+	}
+	return Plain
 }
 
 // nameEpoch tells a turn by the leader epoch that it passes on.
@@ -152,10 +164,10 @@ func (t *Turn) nameEpoch() {
 	switch {
 	case t.Name == Leader && t.Event.Why == why.ElectedOnward,
 		t.Name == GroupOffset && t.Case == "" && t.reports != nil:
-		t.Case = WithEpoch
+		t.retell(WithEpoch, t.Test)
 		return
 	case t.Name == Resume && t.report(decision.FreshEpoch) != nil:
-		t.Case, t.Test = WithEpoch, t.report(decision.FreshEpoch).Test
+		t.retell(WithEpoch, t.report(decision.FreshEpoch).Test)
 		return
 	case t.Name == Poll && t.Case == "" && t.Event.Why == why.None:
 		node, offset = t.Event.Peer, offset-1
@@ -164,7 +176,7 @@ func (t *Turn) nameEpoch() {
 	}
 	if r := replicaOf(t.World, node, t.Partition()); r != nil {
 		epoch, _ := r.Log.Epochs.EpochAt(offset)
-		t.Case, t.Test = WithEpoch, decision.Test{}
+		t.retell(WithEpoch, untested)
 		t.note("epoch", int64(epoch))
 		t.note("own", int64(r.LeaderEpoch))
 	}
@@ -180,7 +192,7 @@ func (ch *chooser) mentionFolded() {
 			if ch.told[before] {
 				ch.told[t] = !t.isFoldedByAuthor()
 			} else if t.Case == Plain {
-				t.Case = ClosesSegment
+				t.retell(ClosesSegment, t.Test)
 			}
 		}
 		if !ch.told[t] || t.Name != Drop {

@@ -107,7 +107,8 @@ func mergeSimultaneous(turns []*Turn) {
 				t.Event.From = earlier.Event.From
 				t.absorb(earlier)
 			case t.Name == StableOffset && earlier.isPlainMarker() && inOneLog:
-				earlier.Case, t.partOf = MovesStable, earlier
+				earlier.retell(MovesStable, earlier.Test)
+				t.partOf = earlier
 				earlier.note("stable", t.Event.To)
 			}
 		}
@@ -132,7 +133,8 @@ func (t *Turn) isPlainMarker() bool {
 func (t *Turn) absorb(earlier *Turn) {
 	t.note("count", max(earlier.Number("count"), 1)+t.Omitted.Turns+1)
 	t.Records.Count += t.Omitted.Records
-	t.Case, t.Lit, t.Omitted = Several, slices.Concat(earlier.Lit, t.Lit), Omitted{}
+	t.retell(Several, t.Test)
+	t.Lit, t.Omitted = slices.Concat(earlier.Lit, t.Lit), Omitted{}
 	t.Records = earlier.Records.with(t.Records)
 	earlier.partOf, earlier.traits = t, earlier.traits|early
 }
