@@ -15,7 +15,10 @@ import (
 const movesMax = 6
 
 // Move is something that a learner may think of doing, rightly or not: a button of a task, a press
-// at which a scene waits, or an action of a machine.
+// at which a scene waits, or an action of a machine. For example, "move off on=b1 do=(kill b1)"
+// puts a button on broker 1.
+//
+// It has no effect but its Commands, which play as if the learner had typed them.
 type Move struct {
 	ID    string
 	Title Say

@@ -8,7 +8,12 @@ import (
 	"highwater/core/log"
 )
 
-// Mirroring is the account of the two clusters that a mirror (KIP-1279) or MirrorMaker 2 joins.
+// Mirroring compares the logs of two clusters that a mirror (KIP-1279) or MirrorMaker 2 joins. For
+// example, if the mirror is stopped while B lacks three acknowledged records that A still serves,
+// those three are stranded.
+//
+// The picture, the verdict and the advice all read this one comparison. It sees the disks of a
+// cluster that is down, which no real tool can.
 type Mirroring struct {
 	Name        string
 	MirrorMaker bool

@@ -30,7 +30,12 @@ type Backlog struct {
 	Obstacle   Obstacle
 }
 
-// Outcome is what a history has cost the applications so far. Numbers are in records.
+// Outcome is what a history has cost the applications so far. Numbers are in records. For example,
+// if a leader acknowledges three records with acks=1 and crashes before a follower has the last,
+// the election makes Lost 1, and Writes has the wait for that election.
+//
+// It is derived from the world alone, so every verdict and report of one moment agrees. It
+// describes this history, and is no guarantee for another.
 type Outcome struct {
 	Acknowledged, Lost, Duplicated, Reordered, Reread, Skipped, Resurrected int64
 	// Deleted records were reported as written, and went with their topic.

@@ -20,7 +20,11 @@ const (
 	RoleNote // any other words
 )
 
-// Group is one thing in a picture. Groups nest, as a broker holds a log and a log its records.
+// Group is one thing in a picture, with the shapes that draw it. Groups nest: the group "b1" holds
+// that of its log, which holds one for each record.
+//
+// A thing has the same ID in every frame, which is how a transition moves it and a test finds it. A
+// group draws nothing itself.
 type Group struct {
 	// ID is the same in every frame that shows the thing. It need only differ from its siblings'.
 	ID   string

@@ -104,8 +104,12 @@ type Subject struct {
 	Name string
 }
 
-// Cue describes a stop and the transition that leads to it. The zero Cue is a moment outside any
-// lesson. Its bit sets repeat Parts, which is what the screens read.
+// Cue tells a screen what the lesson wants drawn at one stop, and which steps lead to it. For
+// example, at the stop where the leader has crashed, it names the followers' logs as parts and
+// Bob's record as the subject. It is not the cue of a paragraph, which only names a stop.
+//
+// It decides what is shown, and never a fact of Kafka. The zero Cue is a moment outside any lesson.
+// Its bit sets repeat Parts, which is what the screens read.
 type Cue struct {
 	// The transition plays the steps in (From, To], from the world Start to the world End.
 	From, To   int

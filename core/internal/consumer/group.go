@@ -7,7 +7,12 @@ import (
 	"highwater/core/log"
 )
 
-// Group is the coordinator's state of a consumer group.
+// Group is what a group coordinator knows of one consumer group: its members' sessions, its epoch
+// and its committed offsets. For example, a crashed member of "billing" keeps its Session, and so
+// its partitions, until its session times out.
+//
+// The members' own state is elsewhere, and may disagree with this, as in Kafka. The committed
+// offsets are only a cache of __consumer_offsets.
 type Group struct {
 	Name    string
 	Cluster int

@@ -8,7 +8,11 @@ import (
 )
 
 // Decision is what an event cannot say: the operands of its rule, a finer verdict, or that a node
-// has decided to wait or to keep. Whoever tells it need not know the rule.
+// has decided to wait or to keep. For example, the event says that the high watermark has moved to
+// 1, and the Decision adds the log ends of the ISR of which 1 is the lowest.
+//
+// The code that decides makes it, and only while a replay is observed. So whoever tells it need not
+// know the rule, and it never changes the world.
 type Decision struct {
 	// Event equals the one that was emitted. Without such an event its Kind is None, and it names
 	// the nodes, the partition, the offsets From to To, and any reason with its numbers.

@@ -1,6 +1,10 @@
 package decision
 
-// Test is a comparison that has held. The zero Test is none.
+// Test is the comparison on which a node has acted, with its numbers. For example, when a segment
+// rolls by size, Value is its size, Added that of the next batch, and Limit is segment.bytes.
+//
+// It has always held in the simulation, so words may show it without checking it. The zero Test is
+// none.
 type Test struct {
 	Rule Rule
 	// Value is what was measured, and Limit what it was compared with. Of a minimum or a search,

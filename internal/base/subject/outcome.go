@@ -11,7 +11,11 @@ const (
 	Bad   Tone = "bad"
 )
 
-// Outcome is what has come of a stop's subject, in one language. The zero Outcome is none.
+// Outcome is the large text in a picture that says how its story has ended, in one language. For
+// example, it is "Order lost", in red, inside broker 2.
+//
+// The lesson declares the possible ones, and the simulated facts choose among them. The zero
+// Outcome is none.
 type Outcome struct {
 	// Text is the large line. Note is the small one above it, and may be empty.
 	Text, Note string

@@ -2,8 +2,11 @@ package subject
 
 import "slices"
 
-// Parts is what a run's stops have declared with show= and hide=, up to one of them. The zero value
-// is a full picture.
+// Parts says which optional parts of a picture are drawn at one stop, as the stops so far have
+// declared with show= and hide=. For example, after show=(watermarks), the high watermark is drawn
+// at that stop and the later ones, until one hides it.
+//
+// A part that is shown stays in Shown until it is hidden. The zero value is a full picture.
 type Parts struct {
 	// Wanted is what that stop shows. Shown also has the earlier stops' parts, unless hidden since.
 	Wanted, Shown, Hidden []string

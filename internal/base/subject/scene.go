@@ -2,7 +2,11 @@ package subject
 
 import "slices"
 
-// Scene is what a lesson's scene mark declares. The zero Scene is that of a file without marks.
+// Scene is what a lesson declares for a few stops that tell one story. For example, "scene race
+// control=uptime" gives the Name "race", and a slider for the parameter uptime.
+//
+// It holds for all those stops, which is why nothing jumps between them. The zero Scene is that of
+// a file without such a line.
 type Scene struct {
 	Name string
 	// From is the step after which it begins.

@@ -10,7 +10,11 @@ import (
 // itemsMax is how many items subject= may list.
 const itemsMax = 16
 
-// Subject is what subject= declares. A nil Subject has every record, like all.
+// Subject is the records and clients that a stop is about. For example, with subject=(key:bob),
+// Bob's records keep their colour and labels, and the others fade.
+//
+// It changes only the emphasis of a picture, and never what the cluster does. A nil Subject has
+// every record, like all.
 type Subject struct {
 	// All is set if every record belongs to the subject.
 	All     bool

@@ -78,7 +78,12 @@ const (
 	Arrival // or its loss
 )
 
-// Turn is what one press shows.
+// Turn is one thing that "Step by step" can tell: a message, a decision, a command or a pause. For
+// example, a follower's Fetch is one turn, and the leader's moving of the high watermark that it
+// causes is the next.
+//
+// It repeats what the core has reported, and decides no fact of Kafka. Its Address depends only on
+// the trace, so a link to it holds in either language and for any question.
 type Turn struct {
 	// Address of a Fold is that of its last turn.
 	Address Address

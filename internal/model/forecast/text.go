@@ -9,7 +9,8 @@ import (
 	"highwater/viz/i18n"
 )
 
-// Text is a phrase in both languages.
+// Text is a phrase of a forecast, such as the name of a field, in English and in Russian. Both say
+// the same, so a forecast is computed once for either language.
 type Text struct{ EN, RU string }
 
 // In returns the phrase in a language.

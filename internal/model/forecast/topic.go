@@ -121,7 +121,8 @@ func Parse(text string) (Topic, error) {
 	return t, nil
 }
 
-// Entry is a field's value as somebody typed it.
+// Entry is a field of a forecast with its value as somebody typed it, such as the Name
+// "retention.ms" and the Text "7d". It has not been checked, and may be no number at all.
 type Entry struct{ Name, Text string }
 
 // Entries splits what String writes. A rate without a unit is in bytes there, and gets that unit.

@@ -24,7 +24,11 @@ type Moment struct {
 // Known reports whether the moment is known once a step is complete.
 func (m Moment) Known(step int) bool { return m.Step > 0 && m.Step <= step }
 
-// Interval is something that lasts.
+// Interval is a stretch of the cluster's time that the strip under a picture draws. For example, a
+// broker's outage is one and a tombstone's delete.retention.ms another, and the reader sees which
+// ends first.
+//
+// Its moments come from the trace's events and the world's timers, and are never estimated.
 type Interval struct {
 	Kind Kind
 	Node api.NodeID

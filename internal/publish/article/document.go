@@ -31,7 +31,11 @@ const (
 
 const byteOrderMark = "\ufeff"
 
-// Document is a Markdown file with its figures.
+// Document is a Markdown file with its figures, such as a chapter or an author's post. Parse reads
+// it, Play runs its lessons, and Markdown or HTML then writes it.
+//
+// Its source never changes: a plan or a correction gives a new Document, whose messages still name
+// the lines of the author's file.
 type Document struct {
 	Name    string // the path of the file; lesson files are relative to it
 	Figures []*Figure

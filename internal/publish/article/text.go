@@ -33,7 +33,11 @@ const (
 	Ending                         // ID: the place of the reader's designs
 )
 
-// Block is a part of a document, for a reader that draws the text itself.
+// Block is a paragraph, a heading, a list or another such part of a document, for the window, which
+// sets the text itself. For example, a quote is a Block whose Blocks are its paragraphs.
+//
+// Its Kind says which of the other fields are set. It is not the fenced block that declares a
+// figure, which is a Figure.
 type Block struct {
 	Kind   BlockKind
 	Spans  []Span

@@ -1,6 +1,11 @@
 package bare
 
-// Report is a figure's state at one moment. Its texts are plain, except Caption and those of Goal.
+// Report is all that a figure's player needs to know at one moment, besides the picture: its stops,
+// its caption and what can be pressed. For example, it says that the figure rests at the stop
+// "lost", and that its slider has five values.
+//
+// The page and the window both play from it, so they offer the same presses. Its texts are plain,
+// except Caption and those of Goal.
 type Report struct {
 	Lesson string `json:"lesson"`
 	Title  string `json:"title"`

@@ -45,7 +45,11 @@ const (
 	absent = Removed | Missed | Lost
 )
 
-// Cell is one record. A removed record whose key is unknown is Cell{Marks: Removed}.
+// Cell is how one record is drawn in a log. For example, a tombstone for alice that a follower has
+// missed has her key, her colour, and the note "missed".
+//
+// It has no place and no offset; its row gives it those. A removed record whose key is unknown is
+// Cell{Marks: Removed}.
 type Cell struct {
 	Key, Value string
 	Kind       Kind

@@ -17,7 +17,10 @@ const FlagName = subject.PartPrefix + "flag"
 
 const markerPadding, poleWidth = 7, 3
 
-// Marker is a number or a limit that Kafka keeps, such as a sequence number or the LSO.
+// Marker is a small label for a number or a limit that Kafka keeps, such as a producer's last
+// sequence number or the LSO. It is not a transaction marker, which is a record, and so a Cell.
+//
+// It only shows the text that it is given, and has no place of its own.
 type Marker struct {
 	// ID and Say are those of its group. Without Say, the label stands in.
 	ID, Say string

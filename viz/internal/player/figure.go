@@ -12,7 +12,11 @@ import (
 // Bare is the layout that draws only the picture, over a range of stops.
 const Bare = "bare"
 
-// Figure is what an author or a page has asked of the picture.
+// Figure is what an author or a page has asked of the picture. For example, a block with "to: lost"
+// and "hide: followers" ends playback at that stop, and leaves the followers out.
+//
+// It changes what is shown of a run, and never what the cluster does. Reset clears the fields that
+// belong to the open lesson.
 type Figure struct {
 	Layout  string     // "", "figure", "player", "lab" or Bare
 	Page    theme.Page // the colours of the page around a bare figure

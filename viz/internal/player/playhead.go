@@ -13,7 +13,11 @@ const (
 	backRate    = 2.0 // in beats a second, at least
 )
 
-// Playhead is the run on screen, the moment in it, and how that moment moves.
+// Playhead is the run on screen, the moment in it, and how that moment moves, like the position of
+// a video player. For example, "next" sets it moving, and it comes to rest at the following stop.
+//
+// Its moment is a Beat, which is playback time and not the cluster's: a week of waiting may take as
+// long as one Fetch. It is a value, so a copy can stand at another moment of the same run.
 type Playhead struct {
 	Run     *Run
 	Beat    float32

@@ -11,8 +11,11 @@ import (
 	"highwater/viz/internal/words/turns"
 )
 
-// Stepper goes through the conversation around one moment of a run. The playhead stays at that
-// moment, so its link and Place together name a turn. Press 0 is the world before the first turn.
+// Stepper is the reader's place in "Step by step". For example, after three presses of "Next step"
+// in a write with acks=all, it may stand at the follower's Fetch, and know the way back.
+//
+// The playhead stays at the moment at which the steps were opened, so its link and Place together
+// name a turn. Press 0 is the world before the first turn.
 type Stepper struct {
 	// FromText says that a link in the text opened the steps, so leaving them leads back to the
 	// text.

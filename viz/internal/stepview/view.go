@@ -117,7 +117,12 @@ const (
 // Line opens or closes the sheet.
 func (s Sheet) Line() string { return "steps " + string(s) }
 
-// View is all that is drawn around the picture of one turn.
+// View is all that "Step by step" draws around the cluster's picture for one turn. For example,
+// when the high watermark moves, it has the sentence, the log ends that were compared, the marks on
+// them, and "3 of 5".
+//
+// Its words are finished, and it changes no world. The screen draws the cluster, and only declares
+// where its nodes are.
 type View struct {
 	// Rows are all the turns. Only the sheet List draws those after At.
 	Rows []Row

@@ -12,7 +12,10 @@ import (
 	"highwater/viz/ui"
 )
 
-// Actor is the box of a client or a server, which contains its name and all that it holds.
+// Actor is the box of a broker, a site or a client, with its name and all that it holds. For
+// example, broker 1's has a stronger edge while it leads, and turns dark when it is killed.
+//
+// Every screen builds its boxes from this, so a state looks the same on all of them.
 type Actor struct {
 	// ID and Say are those of its group. The ID is its name in commands, such as b1 or shop.
 	ID, Say string

@@ -21,7 +21,10 @@ const (
 	settingRadius = 8
 )
 
-// Move is one that the reader can make now.
+// Move is a button that the picture offers now, such as "Switch off" on broker 1, whose Line is
+// "kill b1" or the lesson's own command for that.
+//
+// A press does nothing but send Line, so whatever can be pressed can also be typed and tested.
 type Move struct {
 	// Line is its command, Label its verb, and Name what it is called without the picture.
 	Line, Label, Name string

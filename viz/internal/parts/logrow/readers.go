@@ -16,8 +16,12 @@ import (
 	"highwater/viz/view"
 )
 
-// Reader is a pointer under a log: a consumer's position, a group's committed offset, or the
-// offset at which any consumer has to wait.
+// Reader is a pointer under a log: a consumer's position, a group's committed offset, or the offset
+// at which any consumer has to wait. For example, after billing has polled offsets 0 to 2, its
+// pointer stands at 3.
+//
+// Its offset is the core's, from World.Pointers. It adds only what is needed to draw and to move
+// it.
 type Reader struct {
 	world.Pointer
 	// From is its offset before the step that plays.

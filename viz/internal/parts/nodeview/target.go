@@ -45,7 +45,10 @@ func Ring(k ui.Kit, b draw.Box, selected bool) {
 	}
 }
 
-// Text is a line of an actor.
+// Text is one line in the box of a broker or a client, in several lengths. For example, a
+// follower's state may have a whole phrase for a laptop, and one word for a phone.
+//
+// Its Forms all say the same thing, and the longest that fits is drawn.
 type Text struct {
 	Forms []string // longest first
 	Words draw.Words
