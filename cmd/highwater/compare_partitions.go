@@ -16,23 +16,25 @@ import (
 	"highwater/internal/ops/logdir"
 )
 
-// The results for a partition.
+// partitionStatus is how the replicas of one partition compare. Scripts read its text.
+type partitionStatus string
+
 const (
-	partitionDiverged    = "diverged"
-	partitionIncomplete  = "incomplete"
-	partitionAgrees      = "agree"
-	partitionNotCompared = "not-compared"
+	partitionDiverged    partitionStatus = "diverged"
+	partitionIncomplete  partitionStatus = "incomplete"
+	partitionAgrees      partitionStatus = "agree"
+	partitionNotCompared partitionStatus = "not-compared"
 )
 
-var worstPartitionsFirst = []string{partitionDiverged, partitionIncomplete, partitionAgrees,
-	partitionNotCompared}
+var worstPartitionsFirst = []partitionStatus{partitionDiverged, partitionIncomplete,
+	partitionAgrees, partitionNotCompared}
 
 // partitionVerdict is all that is kept of one partition's comparison.
 type partitionVerdict struct {
-	Name   string   `json:"name"`
-	Paths  []string `json:"paths"`
-	Status string   `json:"status"`
-	Text   string   `json:"text"`
+	Name   string          `json:"name"`
+	Paths  []string        `json:"paths"`
+	Status partitionStatus `json:"status"`
+	Text   string          `json:"text"`
 	// Differences is the largest number between two replicas.
 	Differences   int64    `json:"differences"`
 	Kinds         []string `json:"kinds"`
@@ -205,7 +207,7 @@ func (v *partitionVerdict) summarize(g *compare.Group) {
 func (r *partitionsReport) print(out io.Writer) error {
 	w := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	fmt.Fprintln(w, "status\tpartition\treplicas\tresult")
-	counts := map[string]int{}
+	counts := map[partitionStatus]int{}
 	for _, p := range r.Partitions {
 		counts[p.Status]++
 		fmt.Fprintf(w, "%s\t%s\t%d\t%s\n", p.Status, inspect.Visible(p.Name), len(p.Paths),
@@ -214,7 +216,7 @@ func (r *partitionsReport) print(out io.Writer) error {
 	var totals []string
 	for _, status := range worstPartitionsFirst {
 		if counts[status] > 0 {
-			words := strings.ReplaceAll(status, "-", " ")
+			words := strings.ReplaceAll(string(status), "-", " ")
 			totals = append(totals, fmt.Sprint(counts[status], " ", words))
 		}
 	}

@@ -52,9 +52,9 @@ func (r *reader) lateRecord(c *Conversation) *fate.Row {
 // noteLimits gives a result the times between which the steps are told, if the budget has set them.
 func (b *budget) noteLimits(result *Turn) {
 	if b.toldFrom != 0 {
-		result.note("told-from", int64(b.toldFrom))
+		result.note(ToldFrom, int64(b.toldFrom))
 	}
 	if b.isSpent() {
-		result.note("told-until", int64(b.toldUntil))
+		result.note(ToldUntil, int64(b.toldUntil))
 	}
 }

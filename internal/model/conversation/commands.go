@@ -150,7 +150,7 @@ func (r *reader) noteRestart(t *Turn, events []event.Event) {
 		if e.Kind != event.ClientGone || r.kept.Producer(r.kept.Name(e.Node)) == nil {
 			continue
 		}
-		t.note("pending", eventview.ClientGone(&e).PendingSends)
+		t.note(PendingSends, eventview.ClientGone(&e).PendingSends)
 		r.Walker.Pending(r.kept, e.Node, r.collect(&t.Records))
 	}
 }

@@ -196,7 +196,7 @@ func TestARequestLeavesBeforeItsSenderCrashes(t *testing.T) {
 	assert.Contains(t, c.Turns[2].Folded, arrival, "the arrival is the first part of that press")
 	assert.Equal(t, []Leg{Departure, Arrival}, []Leg{departure.Leg, arrival.Leg})
 	assert.Equal(t, departure.Address, arrival.Left)
-	assert.EqualValues(t, 1, crash.Number("pending"))
+	assert.EqualValues(t, 1, crash.Number(PendingSends))
 }
 
 func TestAnOKForASingleCopyIsNeverFolded(t *testing.T) {

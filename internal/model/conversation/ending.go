@@ -120,7 +120,7 @@ func (r *reader) stay(w *world.World, d *trace.Decision, offset int64) *Turn {
 	for _, successor := range d.Others {
 		t.Others = r.inLog(w, node, tp, successor, successor)
 	}
-	t.note("left", api.Span(d.Event.Time-w.Now).MS())
+	t.note(timeLeft, api.Span(d.Event.Time-w.Now).MS())
 	t.lightRecords(node, t.Records.with(t.Others))
 	return t
 }

@@ -33,7 +33,7 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart, decisions []*Turn) {
 		t.From.Cluster() != t.To.Cluster()
 	for _, asked := range t.Wire.Request.Body.(*api.FetchRequest).Parts {
 		if asked.TP == p.TP {
-			t.note("asked", asked.Offset)
+			t.note(fetchOffset, asked.Offset)
 		}
 	}
 	if request != nil && request.Partition() != p.TP {
@@ -84,10 +84,10 @@ func (r *reader) fetchResponse(t *Turn, p *api.FetchedPart, decisions []*Turn) {
 func (t *Turn) diverge(p *api.FetchedPart, request *Turn) {
 	t.call(FetchedDiverging)
 	t.Event.Why = why.AboveLeaderEnd
-	t.note("end", p.EndOffset)
-	t.note("epoch", int64(p.Epoch))
-	t.light(LogEnd, t.To, t.Number("asked"))
-	if request == nil || p.EndOffset >= t.Number("asked") {
+	t.note(epochEnd, p.EndOffset)
+	t.note(recordEpoch, int64(p.Epoch))
+	t.light(LogEnd, t.To, t.Number(fetchOffset))
+	if request == nil || p.EndOffset >= t.Number(fetchOffset) {
 		return
 	}
 	t.follow(request)
@@ -118,7 +118,7 @@ func (t *Turn) stressFields(decide bool, names ...string) {
 // findGap looks for an offset that a response leaves out. It names the first one, unless the leader
 // has removed a tombstone or a marker at another, which matters more than a missing value.
 func (r *reader) findGap(t *Turn, batches []record.Batch, copied *Turn) {
-	e, asked := &t.Event, t.Number("asked")
+	e, asked := &t.Event, t.Number(fetchOffset)
 	if t.Records.Count > e.To-asked || fate.IsInternal(r.kept, e.Topic) {
 		return
 	}

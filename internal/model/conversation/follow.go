@@ -67,7 +67,7 @@ func (ch *chooser) noteOpenTransaction() *Record {
 		return nil
 	}
 	write.retell(BehindOpen, untested)
-	write.note("open", open.TxnFirstOffset)
+	write.note(openTxnStart, open.TxnFirstOffset)
 	at := open.TxnFirstOffset
 	if list := ch.inLog(write.World, write.From, write.Partition(), at, at).Named; len(list) > 0 {
 		return &list[0]

@@ -32,8 +32,8 @@ func (r *reader) carried(tp api.TP, m *network.Message) (s Records) {
 func (r *reader) produce(t *Turn, left *flight) {
 	sent := partOf(t.Wire.Request, t.Partition())
 	t.Records = r.carried(t.Partition(), t.Wire)
-	t.note("sequence", int64(sent.Data.BaseSequence))
-	t.note("size", int64(sent.Data.Size()))
+	t.note(baseSequence, int64(sent.Data.BaseSequence))
+	t.note(batchSize, int64(sent.Data.Size()))
 	id := batchID{client: t.From, batch: int64(sent.Batch)}
 	b := r.batches.find(id)
 	if b == nil {
@@ -93,8 +93,8 @@ func (r *reader) caseOfAttempt(t *Turn, batch *record.Batch, left *flight) Case 
 			}
 		}
 	}
-	t.note("flying", together)
-	t.note("count", int64(batch.Count))
+	t.note(requestsInFlight, together)
+	t.note(itemCount, int64(batch.Count))
 	for _, p := range t.Wire.Request.Parts {
 		if p.TP != t.Partition() {
 			t.Others = t.Others.with(r.carried(p.TP, t.Wire))
@@ -157,7 +157,7 @@ func (t *Turn) notePlainSize(batch *record.Batch) bool {
 	for i := range records {
 		plain += len(records[i].Key) + len(records[i].Value)
 	}
-	t.note("plain", int64(plain/max(len(records), 1)))
-	t.note("each", int64(batch.Size()/max(len(records), 1)))
+	t.note(plainSize, int64(plain/max(len(records), 1)))
+	t.note(compressedSize, int64(batch.Size()/max(len(records), 1)))
 	return err == nil
 }

@@ -66,7 +66,7 @@ func (r *reader) caseOfWrite(t, request *Turn) (Case, decision.Test) {
 	case request.Name == ProduceAgain:
 	case t.Records.any(func(sent Record) bool { return r.dated[sent.ID] }):
 		age := t.At.MS() - t.Records.Named[0].Timestamp
-		t.note("age", max(age, -age))
+		t.note(timestampAge, max(age, -age))
 		if age >= api.Minute.MS() {
 			return Backdated, untested
 		} else if -age >= api.Minute.MS() {
@@ -79,7 +79,7 @@ func (r *reader) caseOfWrite(t, request *Turn) (Case, decision.Test) {
 		return Overtakes, t.Test
 	case isUnnumbered && (request.Case == Serial || request.Case == Pipelined):
 		if previous := r.previousWrite(t); previous != nil {
-			t.note("gap", api.Span(t.At-previous.At).MS())
+			t.note(writeGap, api.Span(t.At-previous.At).MS())
 			return request.Case, t.Test
 		}
 	}
@@ -120,7 +120,7 @@ func (r *reader) eviction(refusal, request *Turn) *Turn {
 	}
 	sent := partOf(request.Wire.Request, refusal.Partition())
 	return latest(r.turns, func(t *Turn) bool {
-		return t.Case == decision.Evicts && t.Number("pid") == sent.Data.ProducerID &&
-			t.Partition() == refusal.Partition() && t.Number("evicted") == refusal.Test.Value
+		return t.Case == decision.Evicts && t.Number(producerID) == sent.Data.ProducerID &&
+			t.Partition() == refusal.Partition() && t.Number(evictedSequence) == refusal.Test.Value
 	})
 }

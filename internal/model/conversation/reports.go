@@ -327,7 +327,7 @@ func (t *Turn) beforeScan() []*Turn {
 	segment.call(LookupSegment)
 	segment.light(Segment, t.From, t.Test.Value)
 	t.Test = untested
-	t.note("start", start.Value)
+	t.note(scanStart, start.Value)
 	index := *t
 	index.call(LookupIndex)
 	if start.Rule == decision.IndexEntry {

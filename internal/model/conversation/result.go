@@ -284,7 +284,7 @@ func (ch *chooser) findSkip(result *Turn, d *world.Damage, until api.Time) {
 	result.follow(moved)
 	if moved != nil && moved.Name == Commit {
 		moved.retell(Unprocessed, moved.Test)
-		moved.note("skipped", d.From)
+		moved.note(firstSkipped, d.From)
 		result.follow(first(ch.commands[search(ch.commands, moved.Address):], isOwn))
 		result.follow(first(ch.turns[search(ch.turns, moved.Address):], func(t *Turn) bool {
 			return t.Name == Resume && t.Partition() == d.TP && t.Event.Group == d.Cause.Group

@@ -202,16 +202,6 @@ func (t *Turn) sharesLog(other *Turn) bool {
 // IsInternal reports whether a turn is about one of Kafka's own topics.
 func (t *Turn) IsInternal() bool { return fate.IsInternal(t.World, t.Event.Topic) }
 
-// Number is one of the Numbers, or 0.
-func (t *Turn) Number(name string) int64 {
-	for _, n := range t.Numbers {
-		if n.Name == name {
-			return n.Value
-		}
-	}
-	return 0
-}
-
 func (t *Turn) light(part Part, node api.NodeID, offset int64) {
 	t.Lit = append(t.Lit, Object{Part: part, Node: node, TP: t.Partition(), Offset: offset})
 }
@@ -220,10 +210,6 @@ func (t *Turn) lightRecords(node api.NodeID, records Records) {
 	for _, r := range records.Named {
 		t.light(RecordAt, node, r.Offset)
 	}
-}
-
-func (t *Turn) note(name string, value int64) {
-	t.Numbers = append(t.Numbers, decision.Number{Name: name, Value: value})
 }
 
 // call gives the turn a name, with its role and traits.

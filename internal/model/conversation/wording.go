@@ -177,8 +177,8 @@ func (t *Turn) nameEpoch() {
 	if r := replicaOf(t.World, node, t.Partition()); r != nil {
 		epoch, _ := r.Log.Epochs.EpochAt(offset)
 		t.retell(WithEpoch, untested)
-		t.note("epoch", int64(epoch))
-		t.note("own", int64(r.LeaderEpoch))
+		t.note(recordEpoch, int64(epoch))
+		t.note(ownEpoch, int64(r.LeaderEpoch))
 	}
 }
 

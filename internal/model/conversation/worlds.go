@@ -109,7 +109,7 @@ func mergeSimultaneous(turns []*Turn) {
 			case t.Name == StableOffset && earlier.isPlainMarker() && inOneLog:
 				earlier.retell(MovesStable, earlier.Test)
 				t.partOf = earlier
-				earlier.note("stable", t.Event.To)
+				earlier.note(stableOffset, t.Event.To)
 			}
 		}
 	}
@@ -131,7 +131,7 @@ func (t *Turn) isPlainMarker() bool {
 
 // absorb makes a turn stand for an earlier one of its kind too, and for those omitted between.
 func (t *Turn) absorb(earlier *Turn) {
-	t.note("count", max(earlier.Number("count"), 1)+t.Omitted.Turns+1)
+	t.note(itemCount, max(earlier.Number(itemCount), 1)+t.Omitted.Turns+1)
 	t.Records.Count += t.Omitted.Records
 	t.retell(Several, t.Test)
 	t.Lit, t.Omitted = slices.Concat(earlier.Lit, t.Lit), Omitted{}

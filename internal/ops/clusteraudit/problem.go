@@ -13,30 +13,33 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 )
 
-// Reasons why a replica or a partition was not checked. docs/audit.md lists them.
+// Reason is why a replica or a partition was not checked. Scripts read its text, and docs/audit.md
+// lists them all.
+type Reason string
+
 const (
-	offline        = "offline"
-	outOfSync      = "out-of-sync"
-	lagging        = "lagging"
-	unreachable    = "unreachable"
-	authentication = "authentication"
-	unauthorized   = "unauthorized"
-	brokerTooOld   = "broker-too-old"
-	brokerError    = "broker-error"
-	unreadable     = "unreadable"
-	singleReplica  = "single-replica"
-	logStart       = "log-start"
-	changing       = "changing"
-	localError     = "local-error"
-	interrupted    = "interrupted"
-	metadataOnly   = "metadata-only"
+	offline        Reason = "offline"
+	outOfSync      Reason = "out-of-sync"
+	lagging        Reason = "lagging"
+	unreachable    Reason = "unreachable"
+	authentication Reason = "authentication"
+	unauthorized   Reason = "unauthorized"
+	brokerTooOld   Reason = "broker-too-old"
+	brokerError    Reason = "broker-error"
+	unreadable     Reason = "unreadable"
+	singleReplica  Reason = "single-replica"
+	logStart       Reason = "log-start"
+	changing       Reason = "changing"
+	localError     Reason = "local-error"
+	interrupted    Reason = "interrupted"
+	metadataOnly   Reason = "metadata-only"
 )
 
 const noBroker = -1
 
 // Problem says why a replica was not checked. Broker is -1 if it concerns the whole partition.
 type Problem struct {
-	Reason string `json:"reason"`
+	Reason Reason `json:"reason"`
 	Broker int32  `json:"broker"`
 	Text   string `json:"text"`
 }
@@ -55,7 +58,7 @@ func (p *Problem) Error() string {
 	return fmt.Sprintf("broker %d: %s", p.Broker, p.Text)
 }
 
-func problem(reason string, broker int32, format string, args ...any) *Problem {
+func problem(reason Reason, broker int32, format string, args ...any) *Problem {
 	return &Problem{reason, broker, fmt.Sprintf(format, args...)}
 }
 

@@ -75,7 +75,7 @@ func (s *scan) report(p *Problem) {
 	}
 }
 
-func (s *scan) has(reason string) bool {
+func (s *scan) has(reason Reason) bool {
 	return slices.ContainsFunc(s.problems, func(p *Problem) bool { return p.Reason == reason })
 }
 

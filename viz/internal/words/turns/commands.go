@@ -30,10 +30,11 @@ func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
 		if linger := sender.Client.Config.LingerMS; linger > producer.DefaultConfig().LingerMS {
 			return headline, c.say("turn.verb-send-lingers", "n", linger)
 		}
-	case verb == "crash" && sender != nil && t.Number("pending") == 0:
+	case verb == "crash" && sender != nil && t.Number(conversation.PendingSends) == 0:
 		return c.say("turn.ends", "name", name), c.say("turn.verb-crash-settled")
 	case verb == "crash" && sender != nil:
-		return headline, c.say("turn.verb-crash-pending", "n", t.Number("pending"))
+		return headline, c.say("turn.verb-crash-pending",
+			"n", t.Number(conversation.PendingSends))
 	case t.World.MemberByID(t.From) != nil && c.texts.Has("turn.verb-"+verb+"-member"):
 		return headline, c.say("turn.verb-" + verb + "-member")
 	case verb == "slow" && t.From.IsBroker() && t.World.Broker(t.From).FetchDelay > 0:

@@ -62,9 +62,9 @@ func (c *Told) result(t *conversation.Turn) (headline, explanation string) {
 
 // untold says which steps a history that is too long has left out.
 func (c *Told) untold(t *conversation.Turn) (said []string) {
-	for _, limit := range []string{"told-from", "told-until"} {
+	for _, limit := range []conversation.Quantity{conversation.ToldFrom, conversation.ToldUntil} {
 		if at := api.Time(t.Number(limit)); at != 0 {
-			said = append(said, c.say("turn.result-"+limit, "time", at.Since().MS()))
+			said = append(said, c.say("turn.result-"+string(limit), "time", at.Since().MS()))
 		}
 	}
 	return said
