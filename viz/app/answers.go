@@ -9,6 +9,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/reasons"
 	"highwater/viz/view"
 )
 
@@ -118,14 +119,15 @@ func (s *snapshot) judge(q *lesson.Question, choice int) string {
 }
 
 // answerWhy offers the explanation of the question whose result this stop shows.
-func (s *snapshot) answerWhy() []WhyItem {
+func (s *snapshot) answerWhy() []reasons.Answer {
 	const key = "answer"
 	q, _, shown := s.prediction()
 	if !shown || q.Because == (lesson.Say{}) || !s.idle() {
 		return nil
 	}
-	return []WhyItem{{Key: key, Title: s.say("answer.why"), Text: q.Because.In(string(s.lang)),
-		Line: "why " + key, Open: s.reader.opened[key], Chain: []Because{}}}
+	return []reasons.Answer{{Key: key, Title: s.say("answer.why"),
+		Text: q.Because.In(string(s.lang)), Line: "why " + key, Open: s.reader.opened[key],
+		Chain: []reasons.Link{}}}
 }
 
 // replyTo quotes a wrong answer, counted from 1, with the question's reply to it.

@@ -7,7 +7,6 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/viz/internal/actions"
-	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 
@@ -29,33 +28,6 @@ type Goal struct {
 	UndoLine string `json:"undoLine"`
 }
 
-// taskProgress caches the progress of the run that was examined last.
-type taskProgress struct {
-	lesson.Progress
-	first *lesson.Task // identifies the stop and the parameter values
-	steps int
-	run   *player.Run
-
-	feedback taskFeedback
-	results  map[int]taskResult // by task
-	journals map[int]string     // for links, by the step that completed a task
-}
-
-// taskResult is a task's result, with the hash of the step that completed the task.
-type taskResult struct {
-	hash uint64
-	text lesson.Say
-}
-
-// result returns the result of task i, which is done. Filling in its facts replays the history.
-func (p *taskProgress) result(task *lesson.Task, i int) lesson.Say {
-	step, _ := p.StepOf(i)
-	if hash := p.run.Timeline.Step(step).Hash; p.results[i].hash != hash {
-		p.results[i] = taskResult{hash, task.Result(p.run.Timeline, step)}
-	}
-	return p.results[i].text
-}
-
 // taskStop returns the stop whose tasks the learner is working on, or nil.
 func (s *snapshot) taskStop() *lesson.Stop {
 	r, beat := s.comparison.Own(&s.playhead)
@@ -63,24 +35,6 @@ func (s *snapshot) taskStop() *lesson.Stop {
 		return &r.Stops[i]
 	}
 	return nil
-}
-
-// update examines the new steps of a run. A task's condition may hold only for a moment, so the
-// step that completed it is kept from being folded into later ones.
-func (p *taskProgress) update(stop *lesson.Stop, r *player.Run) {
-	if p.first != &stop.Tasks[0] {
-		*p = taskProgress{first: &stop.Tasks[0], results: map[int]taskResult{}}
-	}
-	if p.run == r && p.steps == r.Timeline.Len() {
-		return
-	}
-	if p.run != r {
-		p.journals = nil
-	}
-	p.Progress, p.run, p.steps = p.Advance(stop, r.Timeline), r, r.Timeline.Len()
-	for _, step := range p.DoneAt {
-		r.KeepBoundary(step)
-	}
 }
 
 // goals lists the current tasks. A task is ticked once playback reaches the step that completed it.
@@ -94,17 +48,16 @@ func (s *snapshot) goals() []Goal {
 	}
 	r, beat := s.comparison.Own(&s.playhead) // a replay leaves the learner's progress as it is
 	step := r.Complete(beat)
-	p.update(stop, r)
+	p.Update(stop, r)
 	var out []Goal
 	for i, task := range stop.Tasks {
 		doneAt, done := p.StepOf(i)
 		isFirstOpen := !slices.ContainsFunc(out, func(g Goal) bool { return !g.Done })
 		goal := Goal{ID: task.ID, Text: task.Text.In(string(s.lang)), Done: done && doneAt <= step}
 		if !goal.Done && isFirstOpen && !s.replaying() {
-			f := &p.feedback
-			f.update(r.State(step), stop, &stop.Tasks[i])
-			goal.Feedback = f.text.In(string(s.lang))
-			if f.fatal {
+			feedback, isFatal := p.Feedback(r.State(step), stop, &stop.Tasks[i])
+			goal.Feedback = feedback.In(string(s.lang))
+			if isFatal {
 				verdict := "task.impossible"
 				if r.Move != "" {
 					verdict = "task.failed"
@@ -117,7 +70,7 @@ func (s *snapshot) goals() []Goal {
 			goal.Text = strings.TrimPrefix(goal.Text, s.say("task.opening")+" ")
 		}
 		if goal.Done {
-			goal.Result = p.result(&task, i).In(string(s.lang))
+			goal.Result = p.Result(&task, i).In(string(s.lang))
 		} else {
 			s.addHints(&goal, task.Hints)
 		}

@@ -3,6 +3,8 @@ package app
 import (
 	"testing"
 
+	"highwater/viz/internal/tasks"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -10,7 +12,7 @@ import (
 // reopenLink opens the session's link in a copy of it, which reuses the lessons already played.
 func reopenLink(t require.TestingT, s *Session) *Session {
 	other := *s
-	other.progress = taskProgress{}
+	other.progress = tasks.Progress{}
 	require.Empty(t, other.OpenLink(s.Link()))
 	return &other
 }

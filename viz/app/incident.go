@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/chain"
 	"highwater/core/line"
 	"highwater/core/world"
 	"highwater/viz/i18n"
@@ -177,27 +176,12 @@ func (s *snapshot) incidentAt(told int, w *world.World) *incident.Panel {
 }
 
 // reasonsOf follows an event back to the configs and the command that caused it.
-func (s *snapshot) reasonsOf(item *incident.Item) (reasons []string) {
+func (s *snapshot) reasonsOf(item *incident.Item) []string {
 	if item.Notable == nil {
 		return item.Reasons
 	}
 	own, _ := s.comparison.Own(&s.playhead)
-	links := incident.Causes(own.Timeline, item.Notable)
-	for i, link := range links {
-		if i > 0 || s.texts.Has("why."+link.Event.Why.Key()) {
-			reasons = append(reasons, s.linkText(link))
-		}
-		if set := link.Setting; set.Line != "" {
-			reasons = append(reasons, s.say("chain.given", "setting", set.Key, "line", set.Line))
-		}
-		if link.Line != "" && !incident.PassesTime(link.Line) {
-			reasons = append(reasons, s.say("chain.command", "line", link.Line))
-		}
-	}
-	if len(reasons) == 0 {
-		reasons = []string{s.linkText(chain.Link{Ref: links[0].Ref, Event: item.Notable.Event})}
-	}
-	return slices.Compact(reasons[:min(len(reasons), linksMax)])
+	return s.reasons().OfNotable(own.Timeline, item.Notable)
 }
 
 // runningCaption is the caption while the clock runs; it is empty at any other moment.

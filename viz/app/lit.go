@@ -2,12 +2,10 @@ package app
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
-	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/actions"
 	"highwater/viz/view"
@@ -33,34 +31,7 @@ func (s *snapshot) lit() []string {
 	if !ok || sel.Kind == view.SelectBroker || sel.Kind == view.SelectClient {
 		return nil // a node is a large part of the picture: a ring around it shows nothing
 	}
-	return s.callings(&sel)
-}
-
-// callings are the names that the picture may give a thing.
-func (s *snapshot) callings(sel *view.Selection) []string {
-	w, node, id := s.playhead.World(), sel.Node.String(), strconv.FormatInt(sel.ID, 10)
-	switch sel.Kind {
-	case view.SelectMessage:
-		return []string{"m" + id}
-	case view.SelectClient:
-		return []string{w.Name(sel.Node)}
-	case view.SelectLink:
-		return []string{w.Name(sel.Node) + "/b" + id}
-	case view.SelectMirror:
-		return []string{cluster.MirrorIn(w, sel.Node.Cluster(), sel.Topic, sel.Part).Name}
-	case view.SelectBatch:
-		return []string{w.Name(sel.Node) + "/B" + id}
-	}
-	if sel.Topic >= 0 {
-		node = w.PartName(sel.Topic, sel.Part) + "/" + node
-	}
-	switch sel.Kind {
-	case view.SelectRecord:
-		return []string{node + "/" + id}
-	case view.SelectSegment:
-		return []string{node + "/" + id + ".log"}
-	}
-	return []string{node}
+	return actions.TargetNames(s.playhead.World(), &sel)
 }
 
 // called are the things of the last picture that a word names: by their name in lines, or as part

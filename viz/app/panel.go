@@ -26,7 +26,7 @@ func (s *snapshot) panelOf() *view.Panel {
 	if s.chrome == Canvas { // the page shows the rest
 		return p
 	}
-	p.Column, p.Heading, p.Why = s.column, s.heading(), s.whyCards()
+	p.Column, p.Heading, p.Why = s.column, s.heading(), s.reasons().Cards(s.whyAnswers())
 	p.LongestCaption = *cmp.Or(s.figure.Caption, new(s.run().LongestCaption(s.lang)))
 	s.addIncident(p)
 	if s.chrome == Full {

@@ -132,7 +132,7 @@ func (s *snapshot) stopInput(r *player.Run, beat float32) *view.Input {
 	in := stop.input(r, beat, shot{})
 	in.Cue.Question, in.View, in.Select = false, view.View{Zoom: 1}, s.selection()
 	in.Strip = stop.strip(in)
-	in.Callouts, in.Moves = stop.note(r.StopAt(beat)), stop.sceneMoves(in)
+	in.Callouts, in.Moves = stop.notes().Note(r.StopAt(beat)), stop.sceneMoves(in)
 	in.Panel = new(view.Panel)
 	if stop.inTask() && s.chrome != Plate {
 		in.Panel.InTask, in.Panel.TaskActions = true, stop.taskActions()

@@ -162,7 +162,7 @@ func (s *snapshot) objectIn(w *world.World, name string) string {
 		return network.MessageName(cluster.OldestProduce(w, name == subject.AnyResponse))
 	}
 	if sel, ok := actions.ParseObject(name, w); ok && sel.Kind == view.SelectRecord {
-		return s.callings(&sel)[0]
+		return actions.TargetNames(s.playhead.World(), &sel)[0]
 	}
 	return name
 }

@@ -6,6 +6,7 @@ import (
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/actions"
 	"highwater/viz/internal/machine"
 	"highwater/viz/view"
 )
@@ -33,7 +34,8 @@ func checkNamed(t *testing.T, s *Session, where string) {
 				q.Node = cmp.Or(p.Leader, p.Replicas[0]) // this screen draws one log per cluster
 			}
 		}
-		if focusHasCell(s, &cue) && len(s.called(s.callings(&cue.Focus)[0])) == 0 {
+		if focusHasCell(s, &cue) &&
+			len(s.called(actions.TargetNames(s.playhead.World(), &cue.Focus)[0])) == 0 {
 			t.Errorf("%s %v: the record in focus is not shown", where, size)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"highwater/viz/internal/glossary"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/stepper"
+	"highwater/viz/internal/tasks"
 	"highwater/viz/view"
 )
 
@@ -39,7 +40,7 @@ type snapshot struct {
 
 	reader   reader
 	journey  journey
-	progress taskProgress
+	progress tasks.Progress
 	quests   quests
 
 	// All copies share the rest.

@@ -150,16 +150,6 @@ func giveAll(p *trace.Player, commands []string) error {
 	return nil
 }
 
-// moveFailure says why the move that has made a run has ended the attempt at a task, if it has.
-func moveFailure(r *player.Run, task *lesson.Task) lesson.Say {
-	for _, move := range task.Moves {
-		if r.Task == task.ID && r.Move == move.ID {
-			return move.Failure(r.Timeline)
-		}
-	}
-	return lesson.Say{}
-}
-
 // moveCaption names the move that plays, or has just played.
 func (s *snapshot) moveCaption() string {
 	for _, c := range s.taskControls() {

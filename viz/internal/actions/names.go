@@ -12,6 +12,33 @@ import (
 	"highwater/viz/view"
 )
 
+// TargetNames are the names that the picture may give a thing.
+func TargetNames(w *world.World, sel *view.Selection) []string {
+	node, id := sel.Node.String(), strconv.FormatInt(sel.ID, 10)
+	switch sel.Kind {
+	case view.SelectMessage:
+		return []string{"m" + id}
+	case view.SelectClient:
+		return []string{w.Name(sel.Node)}
+	case view.SelectLink:
+		return []string{w.Name(sel.Node) + "/b" + id}
+	case view.SelectMirror:
+		return []string{cluster.MirrorIn(w, sel.Node.Cluster(), sel.Topic, sel.Part).Name}
+	case view.SelectBatch:
+		return []string{w.Name(sel.Node) + "/B" + id}
+	}
+	if sel.Topic >= 0 {
+		node = w.PartName(sel.Topic, sel.Part) + "/" + node
+	}
+	switch sel.Kind {
+	case view.SelectRecord:
+		return []string{node + "/" + id}
+	case view.SelectSegment:
+		return []string{node + "/" + id + ".log"}
+	}
+	return []string{node}
+}
+
 // ParseObject reads the name of a thing.
 func ParseObject(thing string, w *world.World) (view.Selection, bool) {
 	if sel, ok := netThing(thing, w); ok {

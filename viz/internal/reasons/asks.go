@@ -1,12 +1,14 @@
-package app
+package reasons
 
 import (
 	"slices"
+	"strconv"
 
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/lesson"
 	"highwater/core/why"
+	"highwater/internal/base/markup"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/events"
 	"highwater/viz/view"
@@ -17,28 +19,27 @@ const asksMax = 3
 
 // asks collects the questions "why?" of a moment, each reason and each question once.
 type asks struct {
-	*snapshot
+	*Moment
 	seen map[why.Why]bool
-	out  []WhyItem
+	out  []Answer
 }
 
-// whys answers "why?" for what is selected, else for what the sentence of the stop makes one ask,
-// and else for what happens at this moment.
-func (s *snapshot) whys() []WhyItem { return append(s.answerWhy(), s.momentWhys()...) }
+// OfSelection asks about the latest that has happened to a record, a segment, a message or a
+// mirror, up to the step on display.
+func (m *Moment) OfSelection(sel view.Selection, shown int) []Answer {
+	a := asks{Moment: m, seen: map[why.Why]bool{}}
+	a.ofSelection(sel, shown)
+	return a.out
+}
 
-func (s *snapshot) momentWhys() []WhyItem {
-	a := asks{snapshot: s, seen: map[why.Why]bool{}}
-	if a.ofSelection(); len(a.out) > 0 {
-		return a.out
-	}
-	if !s.idle() || s.run().Live() {
-		return nil // questions that change with every step cannot be read, and the event list asks
-	}
-	i, n := s.playhead.StopNow(), s.run().LatestEventful(s.playhead.Told())
-	if i >= 0 {
-		st := &s.run().Stops[i]
+// AtRest asks what the sentence of a stop makes one ask, or else about what has just happened. The
+// stop is -1 between two, and told is the last step that is complete.
+func (m *Moment) AtRest(stop, told int) []Answer {
+	a, n := asks{Moment: m, seen: map[why.Why]bool{}}, m.Run.LatestEventful(told)
+	if stop >= 0 {
+		st := &m.Run.Stops[stop]
 		if st.WhyQuestion != (lesson.Say{}) {
-			return []WhyItem{a.authored(st, n)}
+			return []Answer{a.authored(st, n)}
 		}
 		for _, w := range st.Why {
 			if step, i := a.lastEvent(w, n); i >= 0 {
@@ -50,38 +51,37 @@ func (s *snapshot) momentWhys() []WhyItem {
 		}
 	}
 	a.telling(max(n-1, 0), n)
-	if len(a.out) == 0 && i > 0 {
-		a.telling(s.run().Steps[i-1], n) // what the sentence of the stop sums up
+	if len(a.out) == 0 && stop > 0 {
+		a.telling(m.Run.Steps[stop-1], n) // what the sentence of the stop sums up
 	}
 	return a.out
 }
 
 // add puts the question to event i of step n.
 func (a *asks) add(n, i int) {
-	w := a.run().Timeline.Step(n).Events[i].Why
-	if w == why.None || a.seen[w] || len(a.out) == asksMax || !a.texts.Has("why."+w.Key()) {
+	w := a.Run.Timeline.Step(n).Events[i].Why
+	if w == why.None || a.seen[w] || len(a.out) == asksMax || !a.Texts.Has("why."+w.Key()) {
 		return
 	}
 	a.seen[w] = true
 	item := a.whyOf(n, i)
-	if !slices.ContainsFunc(a.out, func(o WhyItem) bool { return o.Title == item.Title }) {
+	if !slices.ContainsFunc(a.out, func(o Answer) bool { return o.Title == item.Title }) {
 		a.out = append(a.out, item) // one question has one answer
 	}
 }
 
 // ofSelection asks about the latest that happened to a thing.
-func (a *asks) ofSelection() {
-	sel := a.selection()
+func (a *asks) ofSelection(sel view.Selection, shown int) {
 	switch sel.Kind {
 	case view.SelectRecord, view.SelectSegment, view.SelectMessage, view.SelectMirror:
 	default:
 		return
 	}
-	for n := a.playhead.Shown(); n > 0 && len(a.out) < asksMax; n-- {
-		for i, e := range a.run().Timeline.Step(n).Events {
+	for n := shown; n > 0 && len(a.out) < asksMax; n-- {
+		for i, e := range a.Run.Timeline.Step(n).Events {
 			// Why a batch was taken matters only to who asks nothing else of it.
 			if player.Concerns(&sel, &e) &&
-				(e.Kind != event.Appended || len(a.out) == 0 && n == a.playhead.Shown()) {
+				(e.Kind != event.Appended || len(a.out) == 0 && n == shown) {
 				a.add(n, i)
 			}
 		}
@@ -89,10 +89,10 @@ func (a *asks) ofSelection() {
 }
 
 // authored is the lesson's own question and answer. Its chain links to the events named in why=.
-func (a *asks) authored(st *lesson.Stop, n int) WhyItem {
-	lang, key := string(a.lang), "stop-"+st.ID
-	item := WhyItem{Key: key, Title: plain(st.WhyQuestion.In(lang)), Text: st.WhyAnswer.In(lang),
-		Line: "why " + key, Open: a.reader.opened[key]}
+func (a *asks) authored(st *lesson.Stop, n int) Answer {
+	lang, key := string(a.Lang), "stop-"+st.ID
+	item := Answer{Key: key, Title: markup.Plain(st.WhyQuestion.In(lang)),
+		Text: st.WhyAnswer.In(lang), Line: "why " + key, Open: a.Opened[key]}
 	for _, w := range st.Why {
 		if step, i := a.lastEvent(w, n); i >= 0 {
 			item.Chain = append(item.Chain, a.cause(step, i))
@@ -104,14 +104,15 @@ func (a *asks) authored(st *lesson.Stop, n int) WhyItem {
 
 // cause describes event i of a step as one link of a chain, with the setting behind it or, failing
 // that, the command during which it happened.
-func (a *asks) cause(step, i int) Because {
+func (a *asks) cause(step, i int) Link {
 	reason := a.whyOf(step, i)
-	link := Because{Step: step, Reason: reason.Key, Text: reason.Text, Line: "seek " + itoa(step)}
+	link := Link{Step: step, Reason: reason.Key, Text: reason.Text,
+		Line: "seek " + strconv.Itoa(step)}
 	if len(reason.Chain) > 0 && reason.Chain[0].Text == "" && reason.Chain[0].Given != "" {
 		link.Given, link.GivenLine = reason.Chain[0].Given, reason.Chain[0].GivenLine
 		return link
 	}
-	for _, entry := range a.run().Timeline.Journal().Lines {
+	for _, entry := range a.Run.Timeline.Journal().Lines {
 		if entry.At < step && !entry.RunOn {
 			link.Command = entry.Text
 		}
@@ -124,7 +125,7 @@ func (a *asks) cause(step, i int) Because {
 func (a *asks) lastEvent(w why.Why, n int) (step, index int) {
 	best, rank := -1, len(events.Asked)+1
 	for ; n > 0 && best < 0; n-- {
-		for i, e := range a.run().Timeline.Step(n).Events {
+		for i, e := range a.Run.Timeline.Step(n).Events {
 			r := slices.Index(events.Asked, e.Kind)
 			if r < 0 {
 				r = len(events.Asked)
@@ -141,7 +142,7 @@ func (a *asks) lastEvent(w why.Why, n int) (step, index int) {
 func (a *asks) telling(from, to int) {
 	for _, k := range events.Asked {
 		for n := to; n > from; n-- {
-			list := a.run().Timeline.Step(n).Events
+			list := a.Run.Timeline.Step(n).Events
 			for i, e := range list {
 				if e.Kind == k && !redirected(list[i:]) {
 					a.add(n, i)

@@ -1,4 +1,4 @@
-package app
+package tasks
 
 import (
 	"slices"
@@ -13,27 +13,28 @@ import (
 // Tasks are checked at the end of each journal entry, and a link folds the clock's ticks into one.
 // So that a solved link opens solved, its journal has an entry end wherever a task was completed.
 
-// journalUpTo returns the journal for a link to a place of a forked run, and the place in it.
-func (s *snapshot) journalUpTo(place string) (journal, at string) {
-	r, stop := s.run(), s.taskStop()
+// JournalUpTo returns the journal for a link to a place of a forked run, and the place in it. The
+// stop is that of the tasks, or nil.
+func (p *Progress) JournalUpTo(stop *lesson.Stop, r *player.Run,
+	place string) (journal, at string) {
 	text, relative := strings.CutPrefix(place, "~")
 	span, err := api.ParseSpan(text)
 	if !relative || err != nil || stop == nil {
 		return r.JournalLink(), place
 	}
-	s.progress.update(stop, r)
+	p.Update(stop, r)
 	clockStart := r.Timeline.ClockStart(r.Timeline.Len())
 	moment := r.TimeAfter(clockStart).Add(span)
-	for _, step := range slices.Backward(s.progress.DoneAt) {
+	for _, step := range slices.Backward(p.DoneAt) {
 		if since := api.Span(moment - r.TimeAfter(step)); step > clockStart && since > 0 {
-			return s.progress.journalEndingAt(step), "~" + since.String()
+			return p.journalEndingAt(step), "~" + since.String()
 		}
 	}
 	return r.JournalLink(), place
 }
 
 // journalEndingAt returns a link's journal up to a clock step that completed a task.
-func (p *taskProgress) journalEndingAt(step int) string {
+func (p *Progress) journalEndingAt(step int) string {
 	if p.journals == nil {
 		p.journals = map[int]string{}
 	}
@@ -43,26 +44,22 @@ func (p *taskProgress) journalEndingAt(step int) string {
 	return p.journals[step]
 }
 
-// restoreCompletions is for links of versions 3 to 5, which folded the ticks after the last command
-// across a completed task. It splits that step where doing so completes more tasks.
-func (s *Session) restoreCompletions() {
-	r, stop := s.run(), s.taskStop()
-	last := r.Timeline.Len()
-	if !r.Forked || stop == nil || s.playhead.Told() < last || r.Timeline.ClockSpan(last) == 0 {
-		return
+// FoldedCompletions is for links of versions 3 to 5, which folded the ticks after the last command
+// across a completed task. It returns the times at which to split that step, if doing so completes
+// more tasks.
+func FoldedCompletions(stop *lesson.Stop, r *player.Run) []api.Time {
+	if !r.Forked || r.Timeline.ClockSpan(r.Timeline.Len()) == 0 {
+		return nil
 	}
 	done := len(lesson.Progress{}.Advance(stop, r.Timeline).DoneAt)
 	if done == len(stop.Tasks) {
-		return
+		return nil
 	}
 	times, doneByTicks := completionsInLastStep(stop, r)
 	if doneByTicks <= done {
-		return
+		return nil
 	}
-	for _, at := range times {
-		s.playhead.Rewind(at)
-	}
-	s.rest(s.run().Plan.Total)
+	return times
 }
 
 // completionsInLastStep runs a clock step again, tick by tick. It returns the times at which that

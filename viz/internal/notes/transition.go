@@ -1,4 +1,4 @@
-package app
+package notes
 
 import (
 	"slices"
@@ -12,8 +12,8 @@ import (
 )
 
 // transitionCallouts show where a state changes, which screens do not animate.
-func (s *snapshot) transitionCallouts(in *view.Input) (list []view.Callout) {
-	if in.Phase >= 1 || in.Reduced || s.run().Live() {
+func (m *Moment) transitionCallouts(in *view.Input) (list []view.Callout) {
+	if in.Phase >= 1 || in.Reduced || m.Run.Live() {
 		return nil
 	}
 	for i, window := range story.Windows(in.Step, in.Beat, nil) {
@@ -22,7 +22,7 @@ func (s *snapshot) transitionCallouts(in *view.Input) (list []view.Callout) {
 			if e.Kind == event.CleanSkipped && in.Cue.Parts.Names("mtro") {
 				continue // the cleaner itself is drawn
 			}
-			names := s.changedBy(e, in.After)
+			names := m.changedBy(e, in.After)
 			if names != nil && len(list) < countdownsMax && !slices.ContainsFunc(list,
 				func(c view.Callout) bool { return c.Objects[0] == names[0] }) {
 				list = append(list, view.Callout{Objects: names, Highlight: window.Ease(in.Phase)})
@@ -33,7 +33,7 @@ func (s *snapshot) transitionCallouts(in *view.Input) (list []view.Callout) {
 }
 
 // changedBy names the object whose label or colour an event changes, or returns nil.
-func (s *snapshot) changedBy(e *event.Event, w *world.World) []string {
+func (m *Moment) changedBy(e *event.Event, w *world.World) []string {
 	node := e.Node
 	switch e.Kind {
 	case event.LeaderChanged:
@@ -55,6 +55,6 @@ func (s *snapshot) changedBy(e *event.Event, w *world.World) []string {
 	if !node.IsBroker() && !node.IsClient() {
 		return nil
 	}
-	return s.waitingObjects(world.Deadline{Node: node,
+	return m.waitingObjects(world.Deadline{Node: node,
 		TP: api.TP{Topic: e.Topic, Partition: e.Part}})
 }
