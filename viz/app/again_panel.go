@@ -21,7 +21,7 @@ func (s *snapshot) againList(p *incident.Panel) *incident.Again {
 	button := func(key, line string) {
 		list.Buttons = append(list.Buttons, incident.Choice{Label: s.say(key), Line: line})
 	}
-	if study.guessing { // the choice of settings would be a hint
+	if s.guessing { // the choice of settings would be a hint
 		list.Choices = s.settingsMenu(nil)
 		button("again.show-results", "guess off")
 		return list

@@ -20,6 +20,8 @@ type command struct {
 	keepsSteps bool
 	// errorInCaption marks a verb of the sandbox's toolbar, beside which no console may be open.
 	errorInCaption bool
+	// needsClock marks a verb that is refused unless the run's clock can go on.
+	needsClock bool
 }
 
 // commands has a row for each verb of line.OnSession, and for the verbs of a lesson file that
@@ -41,8 +43,8 @@ func init() { // the rows refer back to the table
 		"seek":   {do: (*Session).seek, closesForm: true},
 		"speed":  {do: withValue("factor", (*Session).setSpeed), showsControls: true},
 		"steps":  {do: (*Session).stepThrough, keepsSteps: true},
-		"rewind": {do: (*Session).rewind},
-		"skip":   {do: withValue("wait", (*Session).skipWait)},
+		"rewind": {do: (*Session).rewind, needsClock: true},
+		"skip":   {do: withValue("wait", (*Session).skipWait), needsClock: true},
 		"follow": {do: withDirection((*Session).event)},
 
 		"undo":   {do: withoutArguments((*Session).undo), closesReplay: true},
@@ -61,16 +63,16 @@ func init() { // the rows refer back to the table
 		"slide":    {do: (*Session).slide},
 		"cure":     {do: withoutArguments((*Session).toggleCure)},
 		"fix":      {do: (*Session).fix, errorInCaption: true},
-		"again":    {do: (*Session).again, errorInCaption: true},
-		"guess":    {do: withValue("state", (*Session).guess)},
+		"again":    {do: (*Session).again, errorInCaption: true, needsClock: true},
+		"guess":    {do: withValue("state", (*Session).guess), needsClock: true},
 		"incident": {do: withValue("name", (*Session).startIncident), closesReplay: true,
 			errorInCaption: true},
 		"repair": {do: withValue("name", (*Session).repair), closesReplay: true,
-			errorInCaption: true},
+			errorInCaption: true, needsClock: true},
 		"move":    {do: (*Session).move, errorInCaption: true},
 		"machine": {do: (*Session).operateMachine, closesReplay: true, errorInCaption: true},
 		"add": {do: withValue("what", (*Session).addToSandbox), closesReplay: true,
-			errorInCaption: true},
+			errorInCaption: true, needsClock: true},
 
 		"answer":     {do: (*Session).answer},
 		"why":        {do: sets("key", (*Session).toggleOpened)},

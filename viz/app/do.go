@@ -79,7 +79,11 @@ func (s *Session) perform(text, whole string) error {
 	if c.showsControls {
 		s.keepControls()
 	}
-	err = c.do(s, l)
+	if c.needsClock && !s.run().Live() {
+		err = s.refuse("error.sandbox-only")
+	} else {
+		err = c.do(s, l)
+	}
 	if err != nil && c.errorInCaption {
 		s.menu.problem = s.words(err)
 	}

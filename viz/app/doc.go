@@ -1,5 +1,5 @@
-// Package app is the session of one learner: it takes lines of text, keeps the playhead and
-// answers with frames and a status record.
+// Package app is the session of one reader: it takes lines of text, keeps the playhead and answers
+// with frames and a status record.
 //
 //	keyboard, mouse, page, link, console, test
 //	            │ a line of text
@@ -9,11 +9,43 @@
 //	                  Session.Frame      Session.Status
 //	                  (draw.Frame)       (plain record)
 //
-// Invariants: Do is the only way to change a session, besides Tick, which moves the playhead by
-// the time that the caller measured. Frame returns the same pointer until something that it shows
-// has changed. What a click or a key does is a line that is found in the frame or in the table of
-// keys, so it can be typed, sent or tested as well.
+// What a click or a key does is a line that is found in the frame or in the table of keys, so it
+// can be typed, sent or tested as well. Frame returns the same pointer until something that it
+// shows has changed.
 //
-// It does not know a window, a browser, a clock or a file, and it does not contain any rule of
-// Kafka: what happens in the log is decided by core, how it looks by the screens and viz/scene.
+// # Who owns which state
+//
+// Put new state with the owner whose lifetime it shares.
+//
+//	Owner        Example                        Lasts until               Changed by
+//	player.Run   the commands, the typed lines  Undo, or the next command only its running clock
+//	playhead     the run on screen, the moment  (its speed stays)         commands and Tick
+//	opened       selection, menu, replay, steps a lesson is opened        commands and Tick
+//	figure       an author's range and parts    a lesson is opened        links and commands
+//	preferences  language, theme, stops visited the session ends          commands, the front end
+//	library      lessons, and their played runs the session ends          OpenLesson and links
+//	bench        the sandbox behind its steps   those steps are closed    workbench.go
+//	notices      the console's last answer      the next replaces it      commands and links
+//
+// Everything else is a cache, under a key that names all that it depends on: layouts, terms,
+// output, prepared, ahead, and the lines and stages of bench.
+//
+// A command is a method of Session, with a row in commands.go. A method of snapshot draws or
+// describes, and writes only to caches. There is one exception: listing the goals keeps the step
+// that has completed a task from being folded, because links depend on that step.
+//
+// # What is elsewhere
+//
+// These packages under viz/internal cannot see a session. Each reads a value that one small method
+// here makes for it.
+//
+//	links    reads the links of every release
+//	screens  draws and describes a moment
+//	tasks    judges a run by its tasks
+//	notes    chooses a picture's notes and countdowns
+//	reasons  answers "Why?"
+//
+// The steps, the menus, the workbench and the incident stay, since each needs most of the session.
+// The package knows no window, browser, clock or file, and no rule of Kafka: core decides what
+// happens in the log, and the screens and viz/scene how it looks.
 package app

@@ -13,9 +13,9 @@ import (
 // onPaper is a history's last moment on a workbench of its own, on which nothing can be pressed.
 func (s *snapshot) onPaper() *snapshot {
 	running := s.run().Running()
-	still := &snapshot{chrome: Plate, texts: s.texts, lang: s.lang, display: s.display,
-		view: view.View{Zoom: 1}, library: s.library, figure: new(player.Figure),
-		terms: s.terms, incident: new(incidentState), layouts: new(layouts), bench: new(bench)}
+	still := &snapshot{opened: newOpened(running.Lesson, 0), library: s.library,
+		preferences: preferences{chrome: Plate, texts: s.texts, lang: s.lang, display: s.display},
+		figure:      new(player.Figure), terms: s.terms, layouts: new(layouts), bench: new(bench)}
 	still.playhead = player.NewPlayhead(still.figure)
 	still.playhead.Run = running
 	still.playhead.Rest(running.Plan.Total)

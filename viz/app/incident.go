@@ -210,9 +210,6 @@ func (s *snapshot) runningCaption() string {
 
 // skipWait runs the sandbox's clock to the next deadline of a kind.
 func (s *Session) skipWait(kind string) error {
-	if !s.run().Live() {
-		return s.refuse("error.sandbox-only")
-	}
 	s.playhead.Settle()
 	s.comparison.Close(&s.playhead, player.Replayed)
 	if reason := s.presentWords().SkipRefusal(world.DeadlineKind(kind)); reason != "" {
@@ -240,9 +237,6 @@ func (s *snapshot) quietCaption() string {
 
 // rewind goes to a time since the sandbox's start, or to a share of its time bar.
 func (s *Session) rewind(l line.Line) error {
-	if !s.run().Live() {
-		return s.refuse("error.sandbox-only")
-	}
 	if text := l.Value("share"); text != "" {
 		share, err := strconv.ParseFloat(text, 64)
 		if err != nil || !(share >= 0 && share <= 1) {

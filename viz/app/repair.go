@@ -22,9 +22,6 @@ func repairLine(id string) string { return "do repair " + id }
 
 // repair gives the commands of a repair, if that applies at the moment on display.
 func (s *Session) repair(id string) error {
-	if !s.run().Live() {
-		return s.refuse("error.sandbox-only")
-	}
 	s.playhead.Settle()
 	w := s.playhead.World()
 	for _, r := range repair.Offered(w, new(w.Outcome())) {

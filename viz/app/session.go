@@ -102,9 +102,9 @@ func newLibrary(o Options) (player.Library, error) {
 func newSession(o Options, library player.Library) (*Session, error) {
 	s := &Session{}
 	s.snapshot = snapshot{terms: map[i18n.Lang]glossary.Glossary{},
-		chrome: o.Chrome, display: newDisplay(o), library: &library,
+		preferences: preferences{chrome: o.Chrome, display: newDisplay(o)}, library: &library,
 		figure: &player.Figure{Layout: o.UI}, column: &column.Column{},
-		incident: &incidentState{}, layouts: &layouts{}, bench: &bench{runsHistories: o.Workbench}}
+		layouts: &layouts{}, bench: &bench{runsHistories: o.Workbench}}
 	if o.SharesWith != nil {
 		s.layouts = o.SharesWith.layouts
 	}

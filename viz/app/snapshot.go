@@ -1,6 +1,7 @@
 package app
 
 import (
+	"highwater/core/lesson"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/column"
 	"highwater/viz/internal/game"
@@ -20,39 +21,62 @@ import (
 // Its methods draw, measure and describe, and write only to caches. Commands are methods of
 // Session, which a snapshot cannot reach.
 type snapshot struct {
-	chrome Chrome
-	texts  *i18n.Texts
-	lang   i18n.Lang
+	preferences
+	opened
 	// version grows whenever the session's status changes.
 	version int
+	// playhead has the run and the moment, which opening a lesson replaces, and the reader's speed.
+	playhead player.Playhead
 
-	playhead   player.Playhead
-	comparison player.Comparison
+	// All copies share the rest, and it outlives a lesson.
+	library *player.Library
+	figure  *player.Figure // Reset clears the part that belongs to a lesson
+	column  *column.Column
+	terms   map[i18n.Lang]glossary.Glossary
+	layouts *layouts
+	bench   *bench
+}
 
-	display        display
-	view           view.View
-	closeUp        closeUp
-	selectedName   string // as commands write it
-	pointer        pointer
-	menu           menuState
+// preferences is what belongs to the reader or to the front end, such as the language and the
+// theme. Opening a lesson changes none of it.
+type preferences struct {
+	chrome  Chrome
+	texts   *i18n.Texts
+	lang    i18n.Lang
+	display display
+	pointer pointer
+	journey journey
+	// guessing hides what other settings would do. It outlasts a lesson, or else an edit of the
+	// sandbox's lines would give the answer away.
+	guessing       bool
 	sliderDeferred bool
-	stepping       figureSteps
+}
 
-	reader   reader
-	journey  journey
-	progress tasks.Progress
-	quests   quests
+// opened is all that belongs to the open lesson, such as the selected broker or a replay with
+// another setting. openVersion replaces it whole, so none of it can reach the next lesson. What
+// Undo must restore belongs on player.Run instead.
+type opened struct {
+	comparison   player.Comparison
+	view         view.View
+	closeUp      closeUp
+	selectedName string // as commands write it
+	menu         menuState
+	stepping     figureSteps
+	reader       reader
+	progress     tasks.Progress
+	quests       quests
 
-	// All copies share the rest.
-	library  *player.Library
-	figure   *player.Figure
+	// All copies of a snapshot share these.
 	machine  game.Machine     // nil unless the run is one
 	steps    *stepper.Stepper // nil outside "Step by step"
-	column   *column.Column
-	terms    map[i18n.Lang]glossary.Glossary
 	incident *incidentState
-	layouts  *layouts
-	bench    *bench
+}
+
+// newOpened is the state of a lesson that nobody has touched. Its searches are numbered after an
+// earlier one, whose result may still arrive.
+func newOpened(l *lesson.Lesson, lastSearch int) opened {
+	return opened{view: view.View{Zoom: 1}, reader: newReader(l), incident: &incidentState{},
+		quests: quests{trail: Trail{ID: lastSearch}}}
 }
 
 // layouts keeps what many frames share. Each entry is under a key that names what it depends on.

@@ -163,7 +163,7 @@ func (s *snapshot) verdictOffers(w *world.World) []Control {
 	ranked := study.Ranked(study.advice)
 	cures := func(a replay.Advice) bool { return replay.CuresGravest(&a, w) }
 	best := slices.IndexFunc(ranked, cures)
-	if best < 0 || study.guessing {
+	if best < 0 || s.guessing {
 		return offers
 	}
 	words := s.incidentWords()
