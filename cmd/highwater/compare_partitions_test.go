@@ -56,7 +56,7 @@ func TestCompareManyPartitionsWorstFirstWithTheirOwnSettings(t *testing.T) {
 		out := expectRun(t, status, ``, append([]string{"compare", root, "-json"}, flags...)...)
 		require.NoError(t, json.Unmarshal([]byte(out), &report))
 		for _, p := range report.Partitions {
-			list = append(list, p.Name+" "+p.Status)
+			list = append(list, p.Name+" "+string(p.Status))
 		}
 		return list
 	}
