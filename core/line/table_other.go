@@ -54,7 +54,7 @@ func storyVerbs() []Verb {
 				Spec{Name: "if", Kind: IsList}, number("back", 0, 20_000),
 				Spec{Name: "advice", Kind: IsFlag}, Spec{Name: "cure", Kind: IsList},
 				Spec{Name: "slider", Kind: IsName})},
-		outcomeVerb(), whatIfVerb(),
+		outcomeVerb(), whatIfVerb(), goalVerb(),
 		editVerb("tell", "Gives turns a step each.", Spec{Name: "test", Kind: IsName}),
 		editVerb("fold", "Folds turns, or with a text makes one step of them."),
 		{Name: "clock", Group: OnStory,
@@ -63,11 +63,6 @@ func storyVerbs() []Verb {
 		{Name: "interrupt", Group: OnStory,
 			Help: "Plays only the first steps of the next command, one by default.",
 			Args: []Spec{number("steps", 1, 20_000)}},
-		{Name: "goal", Group: OnStory,
-			Help: "Gives a history the tasks of a challenge, or the answer of an example. The " +
-				"lines above it set the scene. lesson= names a live scenario of your own.",
-			Args: []Spec{optional(place("name", IsName)), {Name: "lesson", Kind: IsName}},
-			Free: true},
 		{Name: "ask", Group: OnStory,
 			Help: "Adds a question; the answers follow, with * marking the correct one. was= " +
 				"lists former stop names; outcome= names the stop at which holds: is checked.",
@@ -280,4 +275,12 @@ func sessionVerbs() []Verb {
 func must2(s Spec) Spec {
 	s.Must, s.Place = true, true
 	return s
+}
+
+func goalVerb() Verb {
+	return Verb{Name: "goal", Group: OnStory,
+		Help: "Gives a history the tasks of a challenge, or the answer of an example. The " +
+			"lines above it set the scene. lesson= names a live scenario of your own.",
+		Args: []Spec{optional(place("name", IsName)), {Name: "lesson", Kind: IsName}},
+		Free: true}
 }
