@@ -172,6 +172,9 @@ func (f *flow) consumerStatus(p *panel, name string, held []heldRecord, shares b
 		return say(f.in.Pair(tone).Edge, f.stillAssigned(m, f.in.Say(state))...)
 	case tone != view.ToneLive:
 		return say(f.in.Pair(tone).Edge, f.in.Say(state))
+	case f.skippedBy(m) > 0:
+		word := f.in.Say("damage.mark.skipped")
+		return say(f.T.Gone.Edge, word+": "+number(f.skippedBy(m)), word)
 	case slices.ContainsFunc(held,
 		func(h heldRecord) bool { return h.undecided && h.progress == 1 }):
 		return say(f.T.Wait.Edge, f.in.Say("flow.does-not-wait"))
@@ -185,6 +188,22 @@ func (f *flow) consumerStatus(p *panel, name string, held []heldRecord, shares b
 		numbers = append(numbers, f.partNumber(m.TP(owned.Partition)))
 	}
 	return say(f.groupInk(f.T, p), f.partitionForms(numbers)...)
+}
+
+// skippedBy counts, in the sandbox, the records that a member's group has passed over in the
+// partitions that it owns. No log may have them any more, so its card is their only place.
+func (f *flow) skippedBy(m *world.Member) (count int64) {
+	if f.live == nil || !f.live.KeepsHarm {
+		return 0
+	}
+	for _, d := range f.Damage {
+		for _, owned := range m.Owned {
+			if d.Kind == "skipped" && d.Cause.Group == m.Group && d.TP == m.TP(owned.Partition) {
+				count += d.Count
+			}
+		}
+	}
+	return count
 }
 
 // partitionForms name some partitions by their numbers, the fullest form first.
