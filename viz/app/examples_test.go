@@ -139,7 +139,8 @@ func TestAnEditedDrillKeepsItsWorkloadAndItsForm(t *testing.T) {
 func TestAGoalThatNamesNothingGetsANoteAndASecondOneIsRefused(t *testing.T) {
 	s := atWorkbench(t)
 	for line, want := range map[string]string{"goal challenge-los": "challenge-loss",
-		"goal lesson=segments": "segments", "goal drill pace=5": "pace"} {
+		"goal lesson=segments": "segments", "goal drill pace=5": "pace",
+		"goal retry pace=5": "pace"} {
 		edit(t, s, "cluster\n"+line)
 		notes := s.Status().History.Notes
 		require.Len(t, notes, 1, line)

@@ -41,10 +41,14 @@ func (lib *Library) playGoal(text string) (*Run, error) {
 		return nil, err
 	}
 	name, id := ln.Value("name"), cmp.Or(ln.Value("lesson"), course.Sandbox)
+	var own []lesson.Setting
+	for _, a := range ln.Extra() {
+		own = WithSetting(own, a.Key, a.Typed())
+	}
 	var known []string
 	for _, example := range lessonfile.ExampleLessons()[1:] { // the first has no goal
 		if example.ID == name && id == course.Sandbox {
-			return lib.Play(example, "", nil)
+			return lib.Play(example, "", own)
 		}
 		known = append(known, example.ID)
 	}
@@ -58,10 +62,6 @@ func (lib *Library) playGoal(text string) (*Run, error) {
 			known = append(known, v.ID)
 		}
 		return nil, NotAmong(cmp.Or(name, id), known)
-	}
-	var own []lesson.Setting
-	for _, a := range ln.Extra() {
-		own = WithSetting(own, a.Key, a.Typed())
 	}
 	return lib.Play(l, name, own)
 }
