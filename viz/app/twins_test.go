@@ -83,7 +83,8 @@ clock 2s400ms
 send bank orders key=dave value=new
 clock 12s
 `},
-	"skipped": {harmed: "skipped: 17", lines: `cluster brokers=3 log.retention.check.interval.ms=1000
+	"skipped": {harmed: "skipped: 17",
+		lines: `cluster brokers=3 log.retention.check.interval.ms=1000
 topic orders replicas=3 retention.ms=10000 segment.ms=4000
 producer shop
 consumer billing-1 orders group=billing auto.offset.reset=earliest
