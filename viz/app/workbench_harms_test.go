@@ -108,6 +108,10 @@ clock 20s`)
 	steps := spaced(s.HistoryMarkdown(""))
 	assert.Contains(t, steps, "Consumer `billing` waits at offset 2, and gets nothing.")
 	assert.NotContains(t, steps, "`audit` waits")
+	for range 20 {
+		do(t, s, "steps next")
+	}
+	assert.Contains(t, s.Link()+"&", "steps=24.2.1&", "the result's address in released links")
 }
 
 func TestAfterAFailoverTheCardOffersNoneAndTheTableHasThePicturesDowntime(t *testing.T) {

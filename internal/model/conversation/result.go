@@ -44,7 +44,6 @@ func (ch *chooser) conclude(c *Conversation) (last []*Turn, main *Turn) {
 	if n := len(ch.turns); n > 0 {
 		at = ch.turns[n-1].Address
 	}
-	at.Extra = 0
 	if at.Step < c.Last || at.Happening < ch.at.Happening {
 		at = Address{Step: c.Last, Happening: ch.at.Happening}
 	}
@@ -53,7 +52,10 @@ func (ch *chooser) conclude(c *Conversation) (last []*Turn, main *Turn) {
 		Event: event.Event{Topic: -1}}
 	last = append(ch.blockedConsumers(harm), main)
 	for _, t := range last {
-		at.Cut++
+		at.Extra++
+		if t == main { // its cut is in published links
+			at.Cut, at.Extra = at.Cut+1, 0
+		}
 		t.Address, t.At, t.role = at, ch.end.Now, mishap
 		t.Before, t.After, t.World = ch.end, ch.end, ch.end
 	}
