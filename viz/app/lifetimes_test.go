@@ -2,6 +2,7 @@ package app
 
 import (
 	"encoding/json"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -76,4 +77,15 @@ func TestAStudyOfSettingsEndsWithItsRunAndGuessingDoesNot(t *testing.T) {
 	do(t, s, "guess on", "lesson retention")
 	do(t, s, harm...)
 	assert.Equal(t, "guess off", s.Status().Incident.Again.Buttons[0].Line)
+}
+
+func TestAHistoryOffersTheVariantsOfItsChallengeAndNotOfItsExample(t *testing.T) {
+	s := open(t, Options{Motion: "none", Workbench: true})
+	require.NoError(t, s.OpenLesson(Source{Name: "h.txt", Text: "cluster\ngoal retry\n"}))
+	do(t, s, "variant")
+	assert.Equal(t, "lines", s.Status().Lesson)
+
+	require.NoError(t, s.OpenLesson(Source{Name: "h.txt", Text: "cluster\ngoal challenge-loss\n"}))
+	isDuplicate := func(c Control) bool { return c.Line == "variant challenge-duplicate" }
+	assert.True(t, slices.ContainsFunc(s.scenarioControls(), isDuplicate))
 }
