@@ -79,7 +79,7 @@ func TestPressesAndEditsShareTheLines(t *testing.T) {
 	u.press("Escape", "Backquote")
 	u.enter("kafka-topics.sh --describe")
 	assert.Contains(t, u.text(), "Topic: orders")
-	assert.Contains(t, u.text(), "7 kill b2", "the lines stay in view")
+	assert.Contains(t, u.text(), "8 kill b2", "the lines stay in view")
 }
 
 func TestWhatPressesHaveWrittenIsKeptAsADraft(t *testing.T) {

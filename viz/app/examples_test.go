@@ -33,8 +33,9 @@ func verdictWithText(s *Session) string {
 func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 	for _, row := range []struct{ goal, drawn, answer string }{
 		{"compacted", "came back", "came back on broker 3"},
-		{"roll", "rolled segment", "as here, finds it older than `segment.ms`"},
+		{"roll", "2.h old", "as here, finds it older than `segment.ms`"},
 		{"tombstone", "compacted", "It took two passes"},
+		{"retention", "deleted", "A record goes with its whole segment"},
 		{"retry", "seq 1", "sent `paid` again under its old number"},
 		{"replica", "await broker 3", "The tombstone waits for broker 3"},
 		{"mirror", "leader epoch 18", "B keeps its epoch above A's: 18 and 8"},
@@ -57,12 +58,27 @@ func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 	}
 }
 
+func TestTheFirstExampleSaysWhatToTryAndWhyNothingWasLost(t *testing.T) {
+	s := atWorkbench(t)
+	letRun(s, 20)
+	assert.Contains(t, verdictWithText(s), "slow both followers down")
+	pressOn(t, s, "Broker 2: Slow down")
+	assert.Contains(t, verdictWithText(s), "Slow it down too")
+	pressOn(t, s, "Broker 3: Slow down")
+	assert.Contains(t, verdictWithText(s), "switch broker 1 off")
+
+	s = atWorkbench(t)
+	pressOn(t, s, "Broker 1: Switch off")
+	letRun(s, 20)
+	assert.Contains(t, verdictWithText(s), "broker 2 had every acknowledged record")
+}
+
 func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
 	for _, row := range []struct{ goal, old, new, answer string }{
 		{"compacted", "start b3 async\n", "", "The tombstone is gone"},
 		{"compacted", "jump 1m thin=6s\nclock 3s\nstart b3 async\n", "", "has missed the delete"},
-		{"roll", "segment.ms=6000", "segment.ms=60000", "One segment so far"},
-		{"roll", "segment.ms=6000", "internal.segment.bytes=100", "as here, does not fit"},
+		{"roll", "jump 2h", "jump 30m", "One segment so far"},
+		{"roll", "segment.ms=3600000", "internal.segment.bytes=100", "as here, does not fit"},
 		{"tombstone", "retention.ms=4000", "retention.ms=60000", "The first pass keeps"},
 		{"tombstone", "segment.ms=3000", "segment.ms=60000", "waits for a first pass"},
 		{"retry", "idempotence=true", "idempotence=false", "has 1 duplicate"},
@@ -161,12 +177,19 @@ func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 	link := regexp.MustCompile(course.Sandbox + `/#\S*variant=([a-z-]+)`)
 	chapters, err := fs.Glob(web.Chapters, "articles/*.md")
 	require.NoError(t, err)
+	history := regexp.MustCompile(course.Sandbox + `/(#\S*history=[^)]+)`)
 	var linked []string
 	for _, name := range chapters {
 		text, err := web.Chapters.ReadFile(name)
 		require.NoError(t, err)
 		for _, match := range link.FindAllSubmatch(text, -1) {
 			linked = append(linked, string(match[1]))
+		}
+		for _, match := range history.FindAllSubmatch(text, -1) {
+			s := atWorkbench(t)
+			require.NoError(t, s.OpenLink(string(match[1])))
+			assert.True(t, isExample(linesOf(s)), name)
+			assert.NotEmpty(t, s.Status().Workbench.Verdict, name)
 		}
 	}
 	require.NotEmpty(t, linked)

@@ -35,7 +35,8 @@ func withHistory(t *testing.T, text string) *Session {
 func TestEachExampleShowsItsMechanism(t *testing.T) {
 	want := []struct{ screen, says string }{{"cluster", "acks=1"},
 		{"replicas", "carol"}, {"stage", "opens a new segment"},
-		{"stage", "drops the tombstone"}, {"producer", "has seen sequence 1"},
+		{"stage", "drops the tombstone"}, {"stage", "retention.ms"},
+		{"producer", "has seen sequence 1"},
 		{"replicas", "wait for broker 3"}, {"mirror", "bumps the leader epoch"},
 		{"cluster", "ABORT"}, {"producer", "reverses their order"}}
 	for i, example := range lessonfile.Examples("en") {

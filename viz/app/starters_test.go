@@ -106,8 +106,8 @@ func TestScenariosAreOneListByTheme(t *testing.T) {
 			missing = append(missing, v.ID)
 		}
 	}
-	assert.Equal(t, []string{"defaults", "producer", "compaction-bug", "mirroring", "zones",
-		"restart-eager", "restart-cooperative", "restart-consumer", "offset-expiry",
+	assert.Equal(t, []string{"defaults", "storage", "producer", "compaction-bug", "mirroring",
+		"zones", "restart-eager", "restart-cooperative", "restart-consumer", "offset-expiry",
 		"challenge-reorder", "challenge-quorum", "challenge-lag", "challenge-hot-key"}, missing)
 	assert.Equal(t, MenuItem{ID: "0", Label: "Prepared clusters"}, menu.Items[1])
 	for _, former := range []string{"presets", "challenges"} {
@@ -118,7 +118,7 @@ func TestScenariosAreOneListByTheme(t *testing.T) {
 	for _, key := range []string{"ArrowDown", "ArrowUp", "ArrowDown", "ArrowDown", "Enter"} {
 		s.Key(key)
 	}
-	assert.Equal(t, "drill", s.run().Variant, "the arrows pass over the heading")
+	assert.Equal(t, "challenge-loss", s.run().Variant, "the arrows pass over the heading")
 }
 
 func TestTimeMenuStaysOpenForSteps(t *testing.T) {

@@ -85,10 +85,10 @@ func TestTheWorkbenchStartsRunningAndIdleTimeIsOneLine(t *testing.T) {
 	s := atWorkbench(t)
 	require.True(t, s.Status().Playing)
 	first := linesOf(s)
-	require.True(t, strings.HasSuffix(first, "\nclock 8s"), first)
+	require.True(t, strings.HasSuffix(first, "\nclock 8s\ngoal start"), first)
 	letRun(s, 60)
-	assert.Regexp(t, `\nclock 1m[78]s$`, linesOf(s))
-	assert.Equal(t, strings.Count(first, "\n"), strings.Count(linesOf(s), "\n"))
+	assert.Regexp(t, `\ngoal start\nclock (59s|1m)$`, linesOf(s))
+	assert.Equal(t, strings.Count(first, "\n")+1, strings.Count(linesOf(s), "\n"))
 }
 
 func TestAPressAppendsALineAndUndoRemovesIt(t *testing.T) {
@@ -96,7 +96,7 @@ func TestAPressAppendsALineAndUndoRemovesIt(t *testing.T) {
 	before := linesOf(s)
 	pressOn(t, s, "Broker 3: Switch off")
 	letRun(s, 3)
-	assert.Regexp(t, `\nclock 8s\nkill b3\nclock [23]s$`, linesOf(s))
+	assert.Regexp(t, `\ngoal start\nkill b3\nclock [23]s$`, linesOf(s))
 	assert.Equal(t, strings.Count(before, "\n")+2, s.Status().History.Line, "the press is marked")
 	do(t, s, "undo")
 	assert.Equal(t, before, linesOf(s))

@@ -22,8 +22,8 @@ var exampleFiles embed.FS
 
 // ExampleLessons are in the order of the list. The caller must not change them.
 var ExampleLessons = sync.OnceValue(func() (list []*lesson.Lesson) {
-	for _, name := range []string{"start", "compacted", "roll", "tombstone", "retry", "replica",
-		"mirror", "transaction", "order"} {
+	for _, name := range []string{"start", "compacted", "roll", "tombstone", "retention", "retry",
+		"replica", "mirror", "transaction", "order"} {
 		src, err := exampleFiles.ReadFile("examples/" + name + ".lesson")
 		if err != nil {
 			panic(err) // the files are embedded

@@ -46,7 +46,7 @@ func (lib *Library) playGoal(text string) (*Run, error) {
 		own = WithSetting(own, a.Key, a.Typed())
 	}
 	var known []string
-	for _, example := range lessonfile.ExampleLessons()[1:] { // the first has no goal
+	for _, example := range lessonfile.ExampleLessons() {
 		if example.ID == name && id == course.Sandbox {
 			return lib.Play(example, "", own)
 		}
