@@ -88,11 +88,19 @@ func (s *snapshot) account() *incidentState {
 	if s.run().Live() && !s.run().Lesson.IsMachine() {
 		words := incident.Words{Texts: s.texts, Lang: s.lang, World: w}
 		a.rolled, a.kept = words.LogNews(r.Timeline, at.told)
+		if a.kept == "" && isReaders(r) {
+			a.kept = cmp.Or(words.Keeping()...)
+		}
 		a.jumpHint = a.JumpHint(h, at.told)
 		hint := s.say("incident.catch-up-steps")
 		a.headline, a.news = a.WithCatchUpHint(a.headline, hint), a.WithCatchUpHint(a.news, hint)
 	}
 	return a
+}
+
+// isReaders reports whether the reader has acted in a run, or typed its history.
+func isReaders(r *player.Run) bool {
+	return r.Before != nil || r.Lesson.History != nil && !isExample(r.Lesson.History.Text)
 }
 
 // newsBeside returns what replaces a caption that repeats the outcome's card, or else "".

@@ -22,7 +22,7 @@ import (
 // Workbench is what stands around the picture in free play, so that the site and the window show
 // the same. Its texts may have `code` spans.
 type Workbench struct {
-	// Verdict names the gravest harm at the moment on display. It is empty while there is none.
+	// Verdict names the harm at the moment on display. It is empty while there is none.
 	Verdict string `json:"verdict"`
 	// Text is its cause, or else what has happened last.
 	Text string `json:"text"`
@@ -127,8 +127,11 @@ func (s *snapshot) addVerdict(bench *Workbench) {
 	switch {
 	case len(a.damage) > 0 && (card.AboveDamage == 0 || card.IsOver()):
 		bench.Verdict, bench.Text = damage.Worst(s.texts, s.lang, w, a.damage)
+		if tally := card.Tally(); tally != "" { // a new harm must not hide an earlier one
+			bench.Verdict, bench.Text = tally, bench.Verdict+" "+bench.Text
+		}
 	case !card.IsOver() && len(card.Causes) > 0:
-		bench.Verdict, bench.Text = card.Headline, card.Causes[0]
+		bench.Verdict, bench.Text = cmp.Or(card.Tally(), card.Headline), card.Causes[0]
 	}
 	if bench.Verdict == "" && bench.News == "" && !card.Harmless() {
 		bench.News = card.Headline

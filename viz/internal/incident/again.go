@@ -8,6 +8,7 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/replay"
+	"highwater/viz/internal/words/events"
 )
 
 // Again is the list of settings with which the history can run again.
@@ -189,7 +190,7 @@ func (w Words) skipped(commands []string) string {
 	return w.say("again.skipped", "list", strings.Join(names, ", "))
 }
 
-// Result is how a replay ends: its effect, and the rows of its table that are not zero. e is the
+// Result is how a replay ends: its effect, and the scores that differ between the runs. e is the
 // effect over all start times, or that of the replay until those are measured.
 func (w Words) Result(r *replay.Replay, e *replay.Effect) string {
 	sentences := []string{w.say("again.result", "effect", w.Effect(e))}
@@ -205,18 +206,17 @@ func (w Words) Result(r *replay.Replay, e *replay.Effect) string {
 	return strings.Join(sentences, " ")
 }
 
-// scores are the rows of a table in one sentence, without those that are nothing in both runs.
+// scores are the measures in which two runs end differently, in one sentence.
 func (w Words) scores(e *replay.Effect) string {
-	var scores []string
-	for _, row := range w.Table(e, false).Rows {
-		isNothing := row.Own == "0" || row.Own == w.say("again.cell-none")
-		if !isNothing || row.Own != row.Other {
-			scores = append(scores, w.say("again.score", "label", row.Label,
-				"own", row.Own, "other", row.Other))
+	var own, other []string
+	for i := range replay.Measures {
+		if m := &replay.Measures[i]; w.cell(m, &e.Own) != w.cell(m, &e.Other) {
+			own, other = append(own, w.Measure(m, &e.Own)), append(other, w.Measure(m, &e.Other))
 		}
 	}
-	if len(scores) == 0 {
+	if len(own) == 0 {
 		return ""
 	}
-	return w.say("again.scores", "list", strings.Join(scores, ". "))
+	return w.say("again.scores", "own", events.List(w.Texts, w.Lang, own),
+		"other", events.List(w.Texts, w.Lang, other))
 }

@@ -17,7 +17,7 @@ const headlineTime = 4 * api.Second
 // done, else the worst damage, else the latest news. It may be empty.
 func (a *Account) Headline(n int, w *world.World, damage string) string {
 	past := a.Items
-	for len(past) > 0 && past[len(past)-1].After(n, w) {
+	for len(past) > 0 && (past[len(past)-1].After(n, w) || past[len(past)-1].isUnheard(w)) {
 		past = past[:len(past)-1]
 	}
 	news := latestNews(past)
@@ -32,6 +32,11 @@ func (a *Account) Headline(n int, w *world.World, damage string) string {
 		text = cmp.Or(failureAfterAction(past), text)
 	}
 	return cmp.Or(damage, text)
+}
+
+// isUnheard reports whether the picture of a world does not show an item's event yet.
+func (item *Item) isUnheard(w *world.World) bool {
+	return item.Notable != nil && events.IsUnheardStop(w, &item.Notable.Event)
 }
 
 // News is the headline without any damage, for a reader who sees that in the outcome.

@@ -137,18 +137,18 @@ func (w Words) keeping(deadlines []world.Deadline, leader api.NodeID, r *broker.
 }
 
 // LogNews is for a run without harm, after step n. rolled is the latest roll since the last action.
-// kept is what retention has deleted since then, or else what keeps the first topic's records.
-func (w Words) LogNews(tl *trace.Timeline, n int) (rolled, kept string) {
+// removed is what retention has deleted since then.
+func (w Words) LogNews(tl *trace.Timeline, n int) (rolled, removed string) {
 	for step, first := n, max(LastAction(tl, n), 1); step >= first; step-- {
 		for _, e := range slices.Backward(tl.Step(step).Events) {
 			if e.Kind == event.Rolled && rolled == "" {
 				rolled = w.ofLeader("keeping.rolled", &e, e.From)
-			} else if e.Kind == event.LogStartMoved && kept == "" {
-				kept = w.ofLeader("keeping.deleted-"+e.Why.Key(), &e, e.To)
+			} else if e.Kind == event.LogStartMoved && removed == "" {
+				removed = w.ofLeader("keeping.deleted-"+e.Why.Key(), &e, e.To)
 			}
 		}
 	}
-	return rolled, cmp.Or(append([]string{kept}, w.Keeping()...)...)
+	return rolled, removed
 }
 
 // ofLeader words an event in the leader's log of a user's partition, if there is such a text.

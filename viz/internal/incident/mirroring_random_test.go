@@ -128,9 +128,9 @@ func (r *recount) check(texts *i18n.Texts, copyName string, seen map[string]bool
 	card := incident.Words{Texts: texts, Lang: i18n.EN, World: r.w}.Card(&o, nil)
 	for pattern, n := range map[string]int64{
 		`\b%d duplicate`: o.Duplicated, `\b%d records? skipped`: want.Skipped,
-		`\b%d acknowledged \w+ \w+ stranded`: want.StrandedInSource + want.StrandedInTarget,
-		`\b%d records? (re-?)?read`:          want.Reread,
-		`\b%d (records? (is|are) )?only in`:  want.OnlyInTarget,
+		`\b%d acknowledged \w+ \w+ (stranded|only)`: want.StrandedInSource + want.StrandedInTarget,
+		`\b%d records? (re-?)?read`:                 want.Reread,
+		`\b%d (records? (is|are) )?only in`:         want.OnlyInTarget,
 	} {
 		if n > 0 {
 			require.Regexp(r.t, fmt.Sprintf(pattern, n), textOf(card))

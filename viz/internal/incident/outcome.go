@@ -8,6 +8,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/internal/base/subject"
+	"highwater/viz/cluster"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/replay"
 	"highwater/viz/internal/words/events"
@@ -27,6 +28,8 @@ type Card struct {
 	harmless bool
 	goesOn   bool   // something still waits
 	leading  string // the ID of the first measure in the headline
+	// harmed has a phrase for each kind of harm to records, the gravest first.
+	harmed []string
 }
 
 // headlineMost is how many phrases a headline has.
@@ -55,6 +58,9 @@ func (w Words) Card(o *world.Outcome, actions []Action) *Card {
 			phrases = append(phrases, w.say("outcome.twice", "n", w.real(twice)))
 		}
 		phrases = append(phrases, w.Measure(m, o))
+		if slices.Contains(recordHarms(o), m.ID) {
+			card.harmed = append(card.harmed, w.Measure(m, o))
+		}
 	}
 	if card.harmless {
 		phrases = []string{w.say("outcome.no-stall")}
@@ -178,6 +184,14 @@ func (w Words) risks(o *world.Outcome) (sentences []string) {
 // LeadsWith reports whether a kind of damage is the first harm that the headline names.
 func (c *Card) LeadsWith(kind string) bool { return c.leading == kind }
 
+// Tally counts every kind of harm to records. It is empty unless there are several kinds.
+func (c *Card) Tally() string {
+	if len(c.harmed) < 2 {
+		return ""
+	}
+	return events.Capital(strings.Join(c.harmed, "; "))
+}
+
 // Harmless reports whether nothing at all has gone wrong.
 func (c *Card) Harmless() bool { return c.harmless }
 
@@ -192,6 +206,9 @@ func (w Words) Measure(m *replay.Measure, o *world.Outcome) string {
 		return w.say("outcome.unread", "n", w.real(n))
 	case m.ID == "duplicated" && loops(o):
 		return w.say("outcome.duplicated-loop", "n", w.real(n))
+	case m.ID == "stranded" && len(o.Mirroring) == 1 && o.Mirroring[0].StrandedInTarget == n:
+		return w.say("outcome.stranded-in-target", "n", w.real(n),
+			"cluster", cluster.Letter(o.Mirroring[0].Target))
 	case m.Stall == nil:
 		return w.say("outcome."+m.ID, "n", w.real(n))
 	case m.Stall(o).Open && w.hasSeveralClients(m.Stall(o) == &o.Reads):

@@ -77,6 +77,19 @@ func (r *Replay) Saved(original, changed *world.World) (kind, key, value string)
 	return "", "", ""
 }
 
+// isSaving reports whether the other run has yet to acknowledge a record that the first has lost.
+func (r *Replay) isSaving(original, changed *world.World) bool {
+	d := r.avoided(original, changed)
+	if d == nil || d.Kind != "lost" {
+		return false
+	}
+	runs := counterpart.Between(original, changed)
+	return slices.ContainsFunc(d.Records, func(record world.DamagedRecord) bool {
+		state := runs.FateOf(d, record).State
+		return state == counterpart.Pending || state == counterpart.Written
+	})
+}
+
 func describeDamage(w *world.World, d *world.Damage) phrase {
 	first, count := d.Records[0], int64(0)
 	for _, other := range w.Damage() { // two transactions can block the same records

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"errors"
 	"slices"
 	"sort"
 
@@ -10,8 +11,9 @@ import (
 )
 
 // A replay shows this much tick by tick, before and after the runs part. The time after it lets
-// the second run finish what the first has failed at, such as a retry.
-const leadIn, aftermath = 3 * slice, 6 * slice
+// the second run finish what the first has failed at, such as a retry. While that run is still
+// saving the lost records, the replay goes on for at most savingMax more.
+const leadIn, aftermath, savingMax = 3 * slice, 6 * slice, 15 * slice
 
 // Replay is a history played twice, up to a little after the runs part: as it was, and with a
 // change.
@@ -42,15 +44,18 @@ func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
 	if len(times) > 0 {
 		from, to = slices.Min(times).Add(-leadIn), slices.Min(times).Add(aftermath)
 	}
-	var err error
-	r.Original, err = own.timeline(h, from, to, tick)
-	if err != nil {
-		return nil, err
+	first, second := own.before(from), other.before(from)
+	for last := to.Add(savingMax); ; to = to.Add(slice) {
+		err := errors.Join(first.play(h, own.change, from, to, tick),
+			second.play(h, other.change, from, to, tick))
+		if err != nil {
+			return nil, err
+		}
+		if to >= last || !r.isSaving(first.player.World(), second.player.World()) {
+			break
+		}
 	}
-	r.Changed, err = other.timeline(h, from, to, tick)
-	if err != nil {
-		return nil, err
-	}
+	r.Original, r.Changed = first.player.Timeline(), second.player.Timeline()
 	r.Start, r.Rest = r.Original.StepAt(from), r.Original.Len()
 	original, changed := r.Original.Walk(), r.Changed.Walk()
 	differsAt := func(n int) bool {

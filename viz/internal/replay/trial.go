@@ -186,19 +186,23 @@ func (t *trial) follow(h *History) error {
 	return nil
 }
 
-// timeline plays up to a time in ticks, which begin at another.
-func (t *trial) timeline(h *History, from, to api.Time, tick api.Span) (*trace.Timeline, error) {
+// before returns a copy of the run from no later than a time.
+func (t *trial) before(at api.Time) *cursor {
 	later := sort.Search(len(t.checkpoints),
-		func(i int) bool { return t.checkpoints[i].player.World().Now > from })
-	c := t.checkpoints[max(later-1, 0)].fork()
+		func(i int) bool { return t.checkpoints[i].player.World().Now > at })
+	return t.checkpoints[max(later-1, 0)].fork()
+}
+
+// play goes on up to a time in ticks, which begin at another.
+func (c *cursor) play(h *History, change Change, from, to api.Time, tick api.Span) error {
 	for c.reached < to || c.next < len(h.actions) && h.until(c.next) <= to {
 		length := slice
 		if max(c.reached, c.player.World().Now) >= from {
 			length = tick
 		}
-		if err := c.step(h, t.change, length); err != nil {
-			return nil, err
+		if err := c.step(h, change, length); err != nil {
+			return err
 		}
 	}
-	return c.player.Timeline(), nil
+	return nil
 }

@@ -93,11 +93,16 @@ func (t TimeBar) pinOf(move trace.Entry, say Say) (pin machine.Pin) {
 	if command.Node.IsBroker() && t.Run.ShownBrokers() == "" {
 		pin.Object = cluster.Number(command.Node)
 	}
+	site := cluster.Letter(max(command.On-1, 0)) // a line counts clusters from 1
 	switch {
 	case command.Verb == world.KillBroker:
 		pin.Verb = say("workbench.off")
 	case command.Verb == world.StartBroker:
 		pin.Verb = say("workbench.on")
+	case command.Verb == world.Outage:
+		pin.Verb = say("workbench.outage-"+command.How, "cluster", site)
+	case command.Verb == world.RestartClient && command.On > 0:
+		pin.Verb = say("drill.move", "client", command.Who, "to", site)
 	case verb == "slow" && command.Span > 0:
 		pin.Verb = say("workbench.slow")
 	case verb == "slow":

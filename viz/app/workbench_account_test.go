@@ -1,0 +1,64 @@
+package app
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestANewHarmJoinsTheVerdictAndTheBarNamesTheMoves(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=drill", "do outage begin on=1", "wait 8s",
+		"do restart shop on=2", "wait 8s")
+	const dropped = "records lost in a producer’s buffer"
+	assert.Regexp(t, "records are only in cluster B; .*"+dropped, s.Status().Workbench.Verdict)
+	do(t, s, "do restart billing on=2", "wait 8s")
+	assert.Regexp(t, "records skipped; .*"+dropped, s.Status().Workbench.Verdict)
+	assert.Contains(t, s.Status().Workbench.Text, "auto.offset.reset=latest")
+	var pins []string
+	for _, pin := range s.timeBar().Bar(s.say).Moves {
+		pins = append(pins, spaced(pin.Verb))
+	}
+	assert.Subset(t, pins, []string{"Take A down", "Move shop to B", "Move billing to B"})
+}
+
+func TestAStoppedMirrorAcceptsWritesInTheWordsWhenItDoesInThePicture(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=challenge-failover", "do traffic shop orders stop",
+		"wait 3s", "do mirror a-to-b stop")
+	s.playhead.Playing = true
+	said := false
+	for range 100 {
+		s.Tick(100 * time.Millisecond)
+		if strings.Contains(s.Status().Workbench.Text, "and accepts writes") {
+			said = true
+			require.False(t, slices.Contains(drawnWords(s.Frame(1000, 560)), "read-only"))
+		}
+	}
+	assert.True(t, said)
+}
+
+func TestAReplayRestsWhereTheRecordsAreSaved(t *testing.T) {
+	s := loseARecord(t)
+	do(t, s, "again acks=all")
+	letRun(s, 60)
+	bench := s.Status().Workbench
+	assert.Contains(t, bench.Text, "the leader has `bob=#5`, `carol=#6`")
+	assert.Contains(t, spaced(bench.News), "In your run: 2 records lost and writes waited 9 s.")
+	assert.NotContains(t, bench.News, "cknowledged", "that score is the same in both runs")
+}
+
+func TestOnlyTheReadersOwnRunSaysWhatKeepsTheRecords(t *testing.T) {
+	for _, link := range []string{"#lesson=lines", challengeLink, "#lesson=sandbox&variant=drill"} {
+		s := atWorkbench(t)
+		do(t, s, "link "+link)
+		letRun(s, 2)
+		assert.NotContains(t, cardWords(s), "`retention.ms` removes", link)
+		do(t, s, "do produce shop orders count=1")
+		assert.Contains(t, cardWords(s), "`retention.ms` removes", link)
+	}
+}
