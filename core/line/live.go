@@ -32,8 +32,8 @@ func liveVerbs() []Verb {
 			"other settings, such as group.protocol.",
 			Args: []Spec{place("group", IsName), on()}, Settings: true},
 		{Name: "poll", Help: "Controls a group member: pause stops fetching the partitions " +
-			"that it has now, hang stops calling poll, and resume ends both. rewind and skip seek " +
-			"to the beginning and the end.",
+			"that it has now, hang stops calling poll, and resume ends both. rewind and skip " +
+			"seek to the beginning and the end.",
 			Args: []Spec{client, oneOf("action", "pause", "resume", "hang", "rewind", "skip")}},
 		{Name: "traffic", Help: "Starts, changes or stops a producer's background traffic: by " +
 			"default one record a second, with keys k0 to k5. keys=0 sends null keys. hot=80 " +
