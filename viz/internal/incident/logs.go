@@ -11,6 +11,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/trace"
 	"highwater/core/world"
+	"highwater/viz/cluster"
 )
 
 // segmentRoll is the wait after which a record finds the active segment, at Offset, too old.
@@ -73,7 +74,7 @@ func leaderLogs(w *world.World) iter.Seq2[api.NodeID, *broker.Replica] {
 		for b := range w.AllBrokers() {
 			for _, r := range b.Replicas {
 				leader, _ := w.ActiveLeader(b.ID.Cluster(), r.TP())
-				isUsers := !w.Topics()[r.Topic].Internal()
+				isUsers := !cluster.Topic(w, r.Topic).Internal()
 				hasRecords := r.Log.EndOffset > r.Log.LogStart
 				if leader == b.ID && b.Up && isUsers && hasRecords && !yield(b.ID, r) {
 					return
@@ -155,7 +156,7 @@ func (w Words) LogNews(tl *trace.Timeline, n int) (rolled, removed string) {
 func (w Words) ofLeader(key string, e *event.Event, offset int64) string {
 	tp := api.TP{Topic: e.Topic, Partition: e.Part}
 	leader, _ := w.World.ActiveLeader(e.Node.Cluster(), tp)
-	if leader != e.Node || w.World.Topics()[e.Topic].Internal() || !w.Texts.Has(key) {
+	if leader != e.Node || cluster.Topic(w.World, e.Topic).Internal() || !w.Texts.Has(key) {
 		return ""
 	}
 	return w.say(key, "parts", w.partitions([]api.TP{tp}), "offset", offset)
