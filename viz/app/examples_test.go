@@ -177,7 +177,7 @@ func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 	link := regexp.MustCompile(course.Sandbox + `/#\S*variant=([a-z-]+)`)
 	chapters, err := fs.Glob(web.Chapters, "articles/*.md")
 	require.NoError(t, err)
-	history := regexp.MustCompile(course.Sandbox + `/(#\S*history=[^)]+)`)
+	history := regexp.MustCompile(course.Sandbox + `/(#\S*example=[^)]+)`)
 	var linked []string
 	for _, name := range chapters {
 		text, err := web.Chapters.ReadFile(name)
@@ -189,7 +189,9 @@ func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 			s := atWorkbench(t)
 			require.NoError(t, s.OpenLink(string(match[1])))
 			assert.True(t, isExample(linesOf(s)), name)
-			assert.NotEmpty(t, s.Status().Workbench.Verdict, name)
+			assert.NotContains(t, linesOf(s), "goal start", name)
+			assert.True(t, s.Status().Playing, name)
+			assert.ErrorContains(t, s.OpenLink("#lesson=lines&example=nosuch"), "nosuch")
 		}
 	}
 	require.NotEmpty(t, linked)
