@@ -27,17 +27,22 @@ func (s *Session) playExample() error {
 	return nil
 }
 
-// addAnswer says what the goal of an example makes of the moment, unless a harm is the verdict.
+// addAnswer says what the goal of an example makes of the moment, unless a record is damaged. Under
+// a verdict that only tells of a wait, it is the news.
 func (s *snapshot) addAnswer(bench *Workbench) {
 	r, step := s.run(), s.playhead.Told()
-	if r.GoalRun().Live() || bench.Verdict != "" || s.closeControl() != nil ||
+	if r.GoalRun().Live() || len(s.account().damage) > 0 || s.closeControl() != nil ||
 		s.caption() != s.runningCaption() || s.zoomLevel() != levelCluster {
 		return
 	}
 	stop := &r.GoalRun().Stops[0]
 	answer, because := stop.AnswerAt(s.playhead.World(), r.Timeline, step, string(s.lang))
-	if answer != "" {
+	switch {
+	case answer == "":
+	case bench.Verdict == "":
 		bench.Verdict, bench.Text = answer, because
+	default:
+		bench.News = because
 	}
 }
 

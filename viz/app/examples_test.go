@@ -66,6 +66,9 @@ func TestTheFirstExampleSaysWhatToTryAndWhyNothingWasLost(t *testing.T) {
 	assert.Contains(t, verdictWithText(s), "Slow it down too")
 	pressOn(t, s, "Broker 3: Slow down")
 	assert.Contains(t, verdictWithText(s), "switch broker 1 off")
+	letRun(s, 5)
+	assert.Contains(t, s.Status().Workbench.Verdict, "cannot be read")
+	assert.Contains(t, s.Status().Workbench.News, "switch broker 1 off")
 
 	s = atWorkbench(t)
 	pressOn(t, s, "Broker 1: Switch off")
@@ -196,4 +199,11 @@ func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 	}
 	require.NotEmpty(t, linked)
 	assert.Subset(t, listed, linked)
+}
+
+func TestAHistorysMenuHasTheListedScenarios(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "menu * scenarios")
+	isFailover := func(i MenuItem) bool { return strings.Contains(i.Line, "challenge-failover") }
+	assert.True(t, slices.ContainsFunc(s.Status().Menu.Items, isFailover))
 }

@@ -36,7 +36,7 @@ func (s *snapshot) otherViewControl() Control {
 func (s *snapshot) sitesInput(in *view.Input, r *player.Run) {
 	const recentTicks = int(api.Second / player.TickLength)
 	parts := []string{"tiles", "positions", "losses", "group-sync", "costs", "state-graph"}
-	if declared := r.AnswerParts("mirror"); declared != nil {
+	if declared := r.AnswerParts("mirror"); declared != nil && s.followsExample() {
 		parts = declared
 	}
 	in.Cue = view.Cue{Subject: &subject.Subject{All: true},

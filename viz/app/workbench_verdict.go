@@ -69,8 +69,8 @@ func (s *snapshot) workbench() *Workbench {
 	if bench.Verdict == "" {
 		s.addStaleTable(bench)
 	}
-	s.addTimeNews(bench)
 	s.addAnswer(bench)
+	s.addTimeNews(bench)
 	return bench
 }
 

@@ -278,8 +278,12 @@ func (w Words) causes(o *world.Outcome) (paragraphs []paragraph) {
 		}
 	}
 	backlog := func(id string, b *world.Backlog) {
+		key := "outcome.where-" + id
+		if id == "unreadable" && b.Obstacle.Reason == "open-transaction" {
+			key = "outcome.where-unstable"
+		}
 		if b.Records > 0 {
-			add(b.Obstacle, w.say("outcome.where-"+id, "parts", w.partitions(b.Partitions)), id)
+			add(b.Obstacle, w.say(key, "parts", w.partitions(b.Partitions)), id)
 		}
 	}
 	stalls(true)
