@@ -96,7 +96,8 @@ func TestTheFixedRunShowsTheSameRecords(t *testing.T) {
 }
 
 func TestRecordsThatWaitDoNotLookLost(t *testing.T) {
-	s := operate(t, "restart app acks=1; 14s; split brokers=(b1); 20s; pause; fix; 100ms; end")
+	s := operate(t, "restart app acks=1; 14s; split brokers=(b1); 20s; pause; fix; 100ms")
+	s.rest(s.run().Plan.Beat(s.comparison.Replay().Parting)) // by its end, they are saved
 	require.NotZero(t, s.playhead.World().Counters().Lost)
 	f := s.Frame(1040, 700)
 	assert.Contains(t, stageTexts(s, draw.P(f.W, f.H)), "awaiting OK")
