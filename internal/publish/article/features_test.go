@@ -185,7 +185,8 @@ func TestTheAuthorIsToldWhatTheLessonsContradict(t *testing.T) {
 	}
 	told := strings.Join(played(t, text, Options{Images: "png"}).Differences(), "\n")
 	for _, want := range []string{
-		"post.md:1: in case your text says so: idempotence contradicts the claim that the broker",
+		"post.md:1: in case your text says so: " +
+			"idempotence contradicts the claim that the broker buffers",
 		"a stuck partition frees itself", "new transactions keep the partition stuck",
 		"a missed COMMIT marker alone",
 		"#apache-kafka lists the limits of the model behind stuck-lso, committed-becomes-aborted",
