@@ -5,6 +5,8 @@ package site
 import (
 	"os"
 	"os/exec"
+	"path/filepath"
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -27,8 +29,27 @@ func TestModulesHaveGosOwnLibraryAndNeitherLessonsNorTheBundler(t *testing.T) {
 		packages, err := cmd.Output()
 		require.NoError(t, err, name)
 		require.Contains(t, string(packages), "highwater/core/record", name)
+		packages = sandboxExample.ReplaceAll(packages, nil)
 		for _, unwanted := range []string{"esbuild", ".lesson", ".zip"} {
 			assert.NotContains(t, string(packages), unwanted, name)
 		}
 	}
+}
+
+// sandboxExample matches the only lesson files that a module carries. No page downloads these, and
+// any history may name one in its goal line.
+var sandboxExample = regexp.MustCompile(`\bexamples/[\w-]+\.lesson`)
+
+func TestTheExamplesInTheModulesStaySmall(t *testing.T) {
+	const bytesMost = 32_000
+	names, err := filepath.Glob("../../course/lessonfile/examples/*.lesson")
+	require.NoError(t, err)
+	require.NotEmpty(t, names)
+	size := 0
+	for _, name := range names {
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		size += len(text)
+	}
+	assert.LessOrEqual(t, size, bytesMost, "beyond this, let the page download them")
 }
