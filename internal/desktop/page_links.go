@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/lesson"
 	"highwater/internal/course"
 	"highwater/internal/ending"
 	"highwater/internal/ops/advice"
@@ -59,8 +60,9 @@ func (a *App) resolve(p *page, address string) string {
 
 // canOpen reports whether an address is one of Highwater's, and not of some other site.
 func (a *App) canOpen(address string) bool {
-	_, isLesson := a.findLesson(linkedLesson(address))
-	return isLesson || isLink(address) && bookAddress.MatchString(address)
+	id := linkedLesson(address)
+	_, isLesson := a.findLesson(id)
+	return isLesson || id == lesson.LinesID || isLink(address) && bookAddress.MatchString(address)
 }
 
 // pointIntoFigure shows the figure of a term or a link, at its stop if it names one. A link that
