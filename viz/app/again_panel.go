@@ -146,8 +146,11 @@ func (s *snapshot) replayVerdict() column.Verdict {
 	if both.Parting > 0 {
 		here, there := s.replayWorlds()
 		parting := s.say("fix.part", "clock", incident.Clock(both.Original.Step(both.Parting).At))
-		verdict.Text = strings.Join(append([]string{parting},
-			both.Difference(s.texts, s.lang, here, there)...), " ")
+		sentences := []string{parting}
+		if here.Link.Real(1) == 1 { // or else the headline counts other records than these
+			sentences = append(sentences, both.Difference(s.texts, s.lang, here, there)...)
+		}
+		verdict.Text = strings.Join(sentences, " ")
 	}
 	return verdict
 }

@@ -88,7 +88,7 @@ func (s *snapshot) account() *incidentState {
 	if s.run().Live() && !s.run().Lesson.IsMachine() {
 		words := incident.Words{Texts: s.texts, Lang: s.lang, World: w}
 		a.rolled, a.kept = words.LogNews(r.Timeline, at.told)
-		if a.kept == "" && isReaders(r) {
+		if a.kept == "" && isReaders(r) && r.GoalLine() == "" { // a task is about something else
 			a.kept = cmp.Or(words.Keeping()...)
 		}
 		a.jumpHint = a.JumpHint(h, at.told)

@@ -53,12 +53,13 @@ func TestAReplayRestsWhereTheRecordsAreSaved(t *testing.T) {
 }
 
 func TestOnlyTheReadersOwnRunSaysWhatKeepsTheRecords(t *testing.T) {
-	for _, link := range []string{"#lesson=lines", challengeLink, "#lesson=sandbox&variant=drill"} {
+	for link, isFreePlay := range map[string]bool{"#lesson=lines": true, challengeLink: false,
+		"#lesson=sandbox&variant=drill": false} {
 		s := atWorkbench(t)
 		do(t, s, "link "+link)
 		letRun(s, 2)
 		assert.NotContains(t, cardWords(s), "`retention.ms` removes", link)
 		do(t, s, "do produce shop orders count=1")
-		assert.Contains(t, cardWords(s), "`retention.ms` removes", link)
+		assert.Equal(t, isFreePlay, strings.Contains(cardWords(s), "`retention.ms` removes"), link)
 	}
 }

@@ -117,7 +117,7 @@ func (s *snapshot) addVerdict(bench *Workbench) {
 			bench.Offers = append(bench.Offers,
 				Control{ID: starter.ID, Label: starter.Text, Line: starter.Line})
 		}
-		if more.On || s.timeBar().HasMoves() {
+		if more.On || s.timeBar().HasMoves() || s.workloadControl() != nil {
 			bench.Offers = append(bench.Offers, more)
 		}
 		return

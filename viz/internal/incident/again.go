@@ -195,7 +195,7 @@ func (w Words) skipped(commands []string) string {
 func (w Words) Result(r *replay.Replay, e *replay.Effect) string {
 	sentences := []string{w.say("again.result", "effect", w.Effect(e))}
 	if e.Verdict != replay.Impossible {
-		sentences = append(sentences, w.scores(&r.Effect))
+		sentences = append(sentences, w.scores(r))
 	}
 	if e.Runs == 1 && e.Verdict != replay.Impossible {
 		sentences = append(sentences, w.say("again.one-run"))
@@ -206,15 +206,18 @@ func (w Words) Result(r *replay.Replay, e *replay.Effect) string {
 	return strings.Join(sentences, " ")
 }
 
-// scores are the measures in which two runs end differently, in one sentence.
-func (w Words) scores(e *replay.Effect) string {
+// scores are the measures in which two runs end differently, in one sentence. It is empty if that
+// is only the one in which they part, since the names of the runs have it.
+func (w Words) scores(r *replay.Replay) string {
 	var own, other []string
+	e, hasNews := &r.Effect, false
 	for i := range replay.Measures {
 		if m := &replay.Measures[i]; w.cell(m, &e.Own) != w.cell(m, &e.Other) {
 			own, other = append(own, w.Measure(m, &e.Own)), append(other, w.Measure(m, &e.Other))
+			hasNews = hasNews || r.Measure == nil || m.ID != r.Measure.ID
 		}
 	}
-	if len(own) == 0 {
+	if !hasNews {
 		return ""
 	}
 	return w.say("again.scores", "own", events.List(w.Texts, w.Lang, own),
