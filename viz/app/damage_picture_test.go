@@ -154,8 +154,8 @@ func TestCountersShowOnlyWhatIsNotZero(t *testing.T) {
 			s.Pointer(at.X, at.Y, PointerUp)
 		}
 	}
-	assert.Contains(t, s.pointer.tip, "ISR lacks")
-	assert.Contains(t, s.pointer.tip, "__consumer_offsets")
+	assert.Contains(t, s.hovered.tip, "ISR lacks")
+	assert.Contains(t, s.hovered.tip, "__consumer_offsets")
 }
 
 // Random faults mix the kinds of damage in one window, and reach rare causes.

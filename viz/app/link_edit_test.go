@@ -131,7 +131,7 @@ func TestHoveringADrawnTermDefinesIt(t *testing.T) {
 			s.Pointer(op.Box().Mid().X, op.Box().Mid().Y, PointerMove)
 		}
 	}
-	assert.Contains(t, s.pointer.tip, "tombstone removal offset")
+	assert.Contains(t, s.hovered.tip, "tombstone removal offset")
 }
 
 func TestInvalidStopsAreRejected(t *testing.T) {

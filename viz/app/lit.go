@@ -17,8 +17,8 @@ import (
 
 // lit are the things that shine, by their names in lines.
 func (s *snapshot) lit() []string {
-	if len(s.pointer.named) > 0 {
-		return s.pointer.named
+	if len(s.hovered.named) > 0 {
+		return s.hovered.named
 	}
 	i := s.playhead.RestingStop(s.idle())
 	if i < 0 || s.run().Stops[i].Focus == "" {

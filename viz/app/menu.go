@@ -128,7 +128,7 @@ func (s *Session) openMenu(page menuPage) error {
 	if page.object != indexMenu {
 		s.selectedName = page.object
 	}
-	s.menu.panel, s.menu.item, s.pointer.tip = menuPanel, 0, ""
+	s.menu.panel, s.menu.item, s.hovered.tip = menuPanel, 0, ""
 	s.changed()
 	return nil
 }

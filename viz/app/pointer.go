@@ -30,9 +30,13 @@ type pointer struct {
 	held    bool     // pressed is valid
 	gripped bool     // it went down on what a move drags
 	from    draw.Pt  // where it was at the last event
-	named   []string // the objects that the word under it names
-	tip     string
-	arrow   string // the command of the state machine's arrow under it
+}
+
+// hovered is what the pointer has found in the open lesson's picture.
+type hovered struct {
+	named []string // the objects that the word under it names
+	tip   string
+	arrow string // the command of the state machine's arrow under it
 }
 
 // Pointer takes a pointer event in frame coordinates, performs the line that the hit under it
@@ -66,7 +70,7 @@ func (s *Session) Pointer(x, y float32, kind PointerKind) string {
 			tip = cmp.Or(h.Tip, tip)
 		}
 		if tip != "" && !p.in { // a tap has no hover
-			p.tip, s.output.built = tip, false
+			s.hovered.tip, s.output.built = tip, false
 		}
 		return line
 	default:
@@ -171,8 +175,8 @@ func (s *Session) hover(h *draw.Hit) {
 			tip = h.Tip
 		}
 	}
-	if tip != s.pointer.tip {
-		s.pointer.tip = tip
+	if tip != s.hovered.tip {
+		s.hovered.tip = tip
 		s.output.built = false
 	}
 }
@@ -180,7 +184,7 @@ func (s *Session) hover(h *draw.Hit) {
 // point puts the pointer on a thing of the picture by its name, so that what it says is shown; a
 // word that names several makes all of them shine. Nothing takes the pointer away.
 func (s *Session) point(thing string) error {
-	s.pointer.named = nil
+	s.hovered.named = nil
 	if thing == "" {
 		s.pointer.in = false
 		s.hover(nil)
@@ -188,13 +192,13 @@ func (s *Session) point(thing string) error {
 		return nil
 	}
 	h := s.hitOf(thing)
-	s.pointer.named = s.called(thing)
+	s.hovered.named = s.called(thing)
 	if h != nil {
 		shown := *h
 		shown.Tip = cmp.Or(h.Tip, h.Say)
 		s.pointer.at, s.pointer.in, s.pointer.down = h.Box.Mid(), true, false
 		s.hover(&shown)
-	} else if len(s.pointer.named) == 0 {
+	} else if len(s.hovered.named) == 0 {
 		return &line.Error{Key: line.ErrChoice, Got: thing, Want: "b1, t-0/b1/412, m12"}
 	}
 	s.changed()

@@ -79,7 +79,7 @@ func (s *Session) Searched(t Trail) {
 	}
 	if len(t.Found) > 0 {
 		if err := s.playFrom(t.Found); err != nil {
-			s.notices.alert = s.words(err)
+			s.alert = s.words(err)
 		}
 	}
 	s.changed()

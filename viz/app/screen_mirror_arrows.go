@@ -19,8 +19,8 @@ func isArrow(line string) bool { return strings.HasPrefix(line, "do mirror ") }
 // aimedArrow is the command whose price the picture shows, or empty.
 func (s *snapshot) aimedArrow(in *view.Input) string {
 	switch r := s.run(); {
-	case s.pointer.arrow != "":
-		return s.pointer.arrow
+	case s.hovered.arrow != "":
+		return s.hovered.arrow
 	case isArrow(s.selectedName):
 		return s.selectedName
 	case in.Cue.Parts.Wants(partNextCommand) && s.playhead.RestingStop(true) >= 0 &&
@@ -45,24 +45,24 @@ func (s *snapshot) previewStop(scene string) string {
 func (s *Session) hoverArrow(h *draw.Hit) {
 	p, arrow := &s.pointer, ""
 	isOverArrow := h != nil && p.in && isArrow(h.Line)
-	if isOverArrow && (!p.down || p.arrow == h.Line) {
+	if isOverArrow && (!p.down || s.hovered.arrow == h.Line) {
 		arrow = h.Line
 	}
-	if arrow != p.arrow {
-		p.arrow, s.output.built = arrow, false
+	if arrow != s.hovered.arrow {
+		s.hovered.arrow, s.output.built = arrow, false
 	}
 }
 
 // pressArrow gives an arrow's command. A start can delete records, so it is only selected until its
 // price has been shown.
 func (s *Session) pressArrow(line string) {
-	shown := s.pointer.arrow == line || s.selectedName == line
+	shown := s.hovered.arrow == line || s.selectedName == line
 	s.dismiss()
 	if !shown && slices.Contains(strings.Fields(line), "start") {
 		s.selectedName = line
 		s.announce("sites.press-again")
 		return
 	}
-	s.pointer.arrow = ""
+	s.hovered.arrow = ""
 	_ = s.Do(line) // Status reports any error
 }

@@ -72,7 +72,6 @@ type Session struct {
 // notices are what the session has last said to the learner.
 type notices struct {
 	console Console
-	alert   string
 	said    string // the last announcement
 	saidID  int
 }

@@ -60,11 +60,13 @@ type opened struct {
 	view         view.View
 	closeUp      closeUp
 	selectedName string // as commands write it
+	hovered      hovered
 	menu         menuState
 	stepping     figureSteps
 	reader       reader
 	progress     tasks.Progress
 	quests       quests
+	alert        string // what was wrong with a link, or with the result of a search
 
 	// All copies of a snapshot share these.
 	machine  game.Machine     // nil unless the run is one

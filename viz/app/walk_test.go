@@ -132,12 +132,12 @@ func TestHoverPointsAtAThing(t *testing.T) {
 	do(t, s, "lesson segments", "seek stop=full")
 	s.Frame(1280, 800)
 	do(t, s, "hover events-0/b1/0.log")
-	at, tip := s.pointer.at, s.pointer.tip
+	at, tip := s.pointer.at, s.hovered.tip
 	require.Contains(t, tip, "00000000000000000000.log")
 	require.Greater(t, len(s.Frame(1280, 800).Ops), 0)
 	do(t, s, "hover")
-	require.Empty(t, s.pointer.tip)
+	require.Empty(t, s.hovered.tip)
 	s.Pointer(at.X, at.Y, PointerMove)
-	require.NotEmpty(t, s.pointer.tip, "there it is")
+	require.NotEmpty(t, s.hovered.tip, "there it is")
 	require.Error(t, s.Do("hover m99"))
 }
