@@ -26,9 +26,6 @@ type offer struct {
 // choiceGroups returns the choices of the current stop, or of its scene while experimenting.
 func (s *snapshot) choiceGroups() []ChoiceGroup {
 	r := s.run()
-	if r.Live() {
-		return nil // they are in the Scenarios menu
-	}
 	var groups []ChoiceGroup
 	for _, o := range s.reader.offers {
 		offered := s.idle() && s.playhead.StopNow() >= 0 &&

@@ -92,7 +92,7 @@ func (s *snapshot) addComparison(bench *Workbench) {
 
 // besideChoice offers to see two variants at once, if there are two.
 func (s *Session) besideChoice() *Choice {
-	if len(listedVariants(s.run().Lesson)) < 2 || s.run().Live() {
+	if len(listedVariants(s.run().Lesson)) < 2 {
 		return nil
 	}
 	return &Choice{ID: "beside", Label: s.say("ui.compare"), Line: "compare",

@@ -80,9 +80,6 @@ func (s *snapshot) captionOf(r *player.Run, beat float32) string {
 
 func (s *snapshot) stopOf() string {
 	r := s.run()
-	if r.Live() {
-		return ""
-	}
 	path := s.excerptPath()
 	if path == nil {
 		path = r.Path()
@@ -109,7 +106,7 @@ func (s *snapshot) checks() []Check {
 }
 
 func (s *snapshot) forkInfo() *Fork {
-	if !s.run().Forked || s.run().Live() {
+	if !s.run().Forked {
 		return nil
 	}
 	return &Fork{Step: s.run().ForkStep, Lines: s.run().Lines, Back: "future"}

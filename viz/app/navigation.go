@@ -40,7 +40,7 @@ func (s *snapshot) nextControl() Control {
 func (s *snapshot) takeaway() string {
 	claim := s.run().Lesson.Claim.In(string(s.lang))
 	isDue := s.solved() || s.taskStop() == nil && !s.run().Forked && s.playhead.AtLastStop()
-	if claim == "" || s.run().Live() || !isDue || s.shownTopic() != nil {
+	if claim == "" || !isDue || s.shownTopic() != nil {
 		return ""
 	}
 	return s.say("ui.takeaway", "text", claim)

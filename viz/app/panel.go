@@ -33,6 +33,9 @@ func (s *snapshot) panelOf() *view.Panel {
 		s.addTools(p)
 		s.addWords(p)
 		s.addLinks(p)
+		if !s.run().Live() {
+			s.addStory(p)
+		}
 		s.addWorkbench(p)
 		p.Slide = s.slideLine(p)
 	}
@@ -73,11 +76,8 @@ func (s *snapshot) addTools(p *view.Panel) {
 
 // addWords adds what the column says besides the caption.
 func (s *snapshot) addWords(p *view.Panel) {
-	p.StopOf, p.Clock, p.Verdict = s.stopOf(), s.clock(), s.verdict()
-	p.Goals, p.Takeaway, p.Commands = s.drawnGoals(), s.takeaway(), s.commandButtons()
-	if s.taskStop() == nil {
-		p.Takeaway = cmp.Or(p.Takeaway, s.task())
-	}
+	p.Clock, p.Verdict = s.clock(), s.verdict()
+	p.Goals, p.Commands = s.drawnGoals(), s.commandButtons()
 	for _, goal := range p.Goals { // nothing is said twice
 		p.Caption = strings.TrimSpace(strings.TrimSuffix(p.Caption, goal.Text))
 	}
@@ -90,7 +90,15 @@ func (s *snapshot) addWords(p *view.Panel) {
 			p.Facts = append(p.Facts, view.Fact{Name: f[0], Value: f[1]})
 		}
 	}
-	if s.shownTopic() != nil || s.onWorkbench() { // their own buttons lead back
+}
+
+// addStory adds what only a run with a written end has, as reportStory does.
+func (s *snapshot) addStory(p *view.Panel) {
+	p.StopOf, p.Takeaway, p.Choices = s.stopOf(), s.takeaway(), s.drawnChoices()
+	if s.taskStop() == nil {
+		p.Takeaway = cmp.Or(p.Takeaway, s.task())
+	}
+	if s.shownTopic() != nil { // its own button leads back
 		return
 	}
 	if f := s.forkInfo(); f != nil {
@@ -101,9 +109,9 @@ func (s *snapshot) addWords(p *view.Panel) {
 	}
 }
 
-// addLinks adds the column's choices and its ways on.
+// addLinks adds the column's searches and its ways on.
 func (s *snapshot) addLinks(p *view.Panel) {
-	p.Choices, p.Quests, p.QuestTitle = s.drawnChoices(), buttons(s.questControls()), s.questTitle()
+	p.Quests, p.QuestTitle = buttons(s.questControls()), s.questTitle()
 	if c := s.cureControl(); c != nil {
 		p.Cure = view.Button{Label: c.Label, Line: c.Line, On: !c.On} // filled until it is pressed
 	}
