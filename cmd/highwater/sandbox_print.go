@@ -21,7 +21,7 @@ func printLayoutTable(out io.Writer, table layout.Table, say layout.Say, page st
 		}
 	}
 	for _, a := range table.Assumptions {
-		if a.Name == "min-isr" {
+		if a.Name == layout.AboutMinISR {
 			a.Text += " " + say("layout.min-isr-flag")
 		}
 		assumptions = append(assumptions, strings.TrimSpace(a.Text+"\n  "+a.Command))
@@ -160,7 +160,7 @@ func layoutObject(r *layout.Result, table layout.Table, page string) jsonLayout 
 		Assumptions: []jsonLayoutAssumption{}, Controllers: []jsonLayoutBroker{}}
 	for _, a := range table.Assumptions {
 		o.Assumptions = append(o.Assumptions,
-			jsonLayoutAssumption{Name: a.Name, Text: a.Text, Command: a.Command})
+			jsonLayoutAssumption{Name: string(a.Name), Text: a.Text, Command: a.Command})
 	}
 	for _, c := range r.Layout.Controllers {
 		o.Controllers = append(o.Controllers, jsonLayoutBroker(c))

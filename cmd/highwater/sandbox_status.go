@@ -13,7 +13,10 @@ import (
 type layoutConditions []string
 
 func (c *layoutConditions) parse(list string) error {
-	names := layout.AssumptionNames()
+	var names []string
+	for _, name := range layout.AssumptionNames() {
+		names = append(names, string(name))
+	}
 	for word := range strings.SplitSeq(list, ",") {
 		word = strings.TrimSpace(word)
 		switch {
@@ -30,7 +33,7 @@ func (c *layoutConditions) parse(list string) error {
 }
 
 func (c layoutConditions) status(table *layout.Table) int {
-	listed := func(a layout.Assumption) bool { return slices.Contains(c, a.Name) }
+	listed := func(a layout.Assumption) bool { return slices.Contains(c, string(a.Name)) }
 	switch {
 	case table.Judgement == layout.Fails:
 		return exitFailed

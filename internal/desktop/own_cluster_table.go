@@ -117,8 +117,9 @@ func (a *App) drawLayoutCells(c *column, indent float32, row string, cells []clu
 		texts = append(texts, strings.TrimSpace(strings.Join(cell.Lines, "\n")+"\n"+cell.Culprits))
 	}
 	c.cells(indent, texts, t.Words(theme.Small), func(i int, b draw.Box) {
-		colours := map[string]theme.Pair{"ok": t.Live, "partial": t.Wait, "stop": t.Gone,
-			"loss": t.Gone, "assumed": {Fill: t.Card, Edge: t.Line}}[cells[i].Level]
+		colours := map[cluster.Level]theme.Pair{cluster.LevelOK: t.Live,
+			cluster.LevelPartial: t.Wait, cluster.LevelStop: t.Gone, cluster.LevelLoss: t.Gone,
+			cluster.LevelAssumed: {Fill: t.Card, Edge: t.Line}}[cells[i].Level]
 		edge := float32(1)
 		if a.clickable(b, fmt.Sprint("cell/", row, "/", i), texts[i],
 			a.linkOpener(cells[i].Link)) {

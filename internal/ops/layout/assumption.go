@@ -8,8 +8,7 @@ import (
 // Assumption is something that the input does not show, and that could turn "survives" into
 // "fails".
 type Assumption struct {
-	// Name is one of AssumptionNames.
-	Name string
+	Name AssumptionName
 	// Text says what is unknown and why it matters. Command settles it; it may be empty.
 	Text, Command string
 
@@ -17,18 +16,21 @@ type Assumption struct {
 	condition, check string
 }
 
+// AssumptionName says what an assumption is about, as the command line spells it.
+type AssumptionName string
+
 // The names of the assumptions.
 const (
-	assumedTopics      = "topics"
-	assumedMinISR      = "min-isr"
-	assumedBrokers     = "brokers"
-	assumedRacks       = "racks"
-	assumedControllers = "controllers"
+	AboutTopics      AssumptionName = "topics"
+	AboutMinISR      AssumptionName = "min-isr"
+	AboutBrokers     AssumptionName = "brokers"
+	AboutRacks       AssumptionName = "racks"
+	AboutControllers AssumptionName = "controllers"
 )
 
 // AssumptionNames lists the names that an assumption can have.
-func AssumptionNames() []string {
-	return []string{assumedTopics, assumedMinISR, assumedBrokers, assumedRacks, assumedControllers}
+func AssumptionNames() []AssumptionName {
+	return []AssumptionName{AboutTopics, AboutMinISR, AboutBrokers, AboutRacks, AboutControllers}
 }
 
 // tool is a command of Kafka's, and the key of its short form.
@@ -47,7 +49,7 @@ var (
 		"layout.check-voter-lag"}
 )
 
-func (t tabulator) assume(name, condition, text string, with tool) Assumption {
+func (t tabulator) assume(name AssumptionName, condition, text string, with tool) Assumption {
 	a := Assumption{Name: name, Text: text, condition: condition}
 	if with.key != "" && !t.Layout.evidence.simulated {
 		a.Command, a.check = with.command, t.say(with.key)
@@ -78,7 +80,7 @@ func (t tabulator) aboutTopics() []Assumption {
 	default:
 		return nil
 	}
-	return []Assumption{t.assume(assumedTopics, condition, text, with)}
+	return []Assumption{t.assume(AboutTopics, condition, text, with)}
 }
 
 func (t tabulator) aboutMinISR() []Assumption {
@@ -99,7 +101,7 @@ func (t tabulator) aboutMinISR() []Assumption {
 	if slices.ContainsFunc(open, func(i int) bool { return l.Topics[i].MinISR != value }) {
 		condition = t.say("layout.if-min-isr-shown")
 	}
-	return []Assumption{t.assume(assumedMinISR, condition, text, with)}
+	return []Assumption{t.assume(AboutMinISR, condition, text, with)}
 }
 
 // rackless lists the running brokers without a rack, if the input has any rack.
@@ -113,7 +115,7 @@ func (l *Layout) rackless() []int {
 func (t tabulator) aboutBrokers() (list []Assumption) {
 	l := t.Layout
 	if silent := l.evidence.silent; len(silent) > 0 {
-		list = append(list, t.assume(assumedBrokers, t.sayNodes("layout.if-running", silent),
+		list = append(list, t.assume(AboutBrokers, t.sayNodes("layout.if-running", silent),
 			t.sayNodes("layout.open-running", silent), describeBrokers))
 	}
 	if rackless := l.rackless(); len(rackless) > 0 {
@@ -122,7 +124,7 @@ func (t tabulator) aboutBrokers() (list []Assumption) {
 			text += " " + t.sayNodes("layout.open-stray-racks", stray)
 		}
 		// It has no condition: the verdict claims nothing about zones instead.
-		list = append(list, t.assume(assumedRacks, "", text, describeBrokers))
+		list = append(list, t.assume(AboutRacks, "", text, describeBrokers))
 	}
 	return list
 }
@@ -130,7 +132,7 @@ func (t tabulator) aboutBrokers() (list []Assumption) {
 func (t tabulator) aboutControllers() (list []Assumption) {
 	l := t.Layout
 	add := func(condition, text string, with tool) {
-		list = append(list, t.assume(assumedControllers, condition, text, with))
+		list = append(list, t.assume(AboutControllers, condition, text, with))
 	}
 	var ids, unplaced []int
 	for _, c := range l.Controllers {

@@ -36,10 +36,21 @@ type Row struct {
 	Causes []Cause
 }
 
+// Level is how grave a cell is. The page's styles have the same names.
+type Level string
+
+// The levels.
+const (
+	LevelOK      Level = "ok"
+	LevelPartial Level = "partial" // some consumer groups stop
+	LevelStop    Level = "stop"
+	LevelLoss    Level = "loss"
+	LevelAssumed Level = "assumed" // the input lacks the topic
+)
+
 // Cell is what the failures of a column do to the topics of a row.
 type Cell struct {
-	// Level is ok, partial (some consumer groups stop), stop, loss or assumed (the topic is).
-	Level string
+	Level Level
 	// Lines say what happens, and Culprits names the subjects of the Causes.
 	Lines    []string
 	Culprits string
@@ -219,19 +230,20 @@ func (t tabulator) causing(topics []int, c column, effects Outcome) []int {
 // effect is a part of an outcome, with its texts for a cell and for the verdict.
 type effect struct {
 	Outcome
-	level, cell, verdict string
+	level         Level
+	cell, verdict string
 }
 
 var effects = []effect{
-	{WritesStop, "stop", "layout.cell-writes", "layout.verdict-writes"},
-	{ConsumersStop, "stop", "layout.cell-consumers", "layout.verdict-consumers"},
-	{ConsumersStall, "partial", "layout.cell-stall", ""},
-	{SomeGroupsStop, "partial", "layout.cell-groups", "layout.verdict-groups"},
-	{RecordsLost, "loss", "layout.cell-loss", "layout.verdict-loss"},
+	{WritesStop, LevelStop, "layout.cell-writes", "layout.verdict-writes"},
+	{ConsumersStop, LevelStop, "layout.cell-consumers", "layout.verdict-consumers"},
+	{ConsumersStall, LevelPartial, "layout.cell-stall", ""},
+	{SomeGroupsStop, LevelPartial, "layout.cell-groups", "layout.verdict-groups"},
+	{RecordsLost, LevelLoss, "layout.cell-loss", "layout.verdict-loss"},
 }
 
 func (t tabulator) cell(topics []int, c column, faults cellFaults) Cell {
-	cell, outcome := Cell{Level: "ok"}, t.union(topics, c.failures)
+	cell, outcome := Cell{Level: LevelOK}, t.union(topics, c.failures)
 	if outcome == 0 {
 		cell.Lines = []string{t.say("layout.cell-ok")}
 	}
@@ -259,9 +271,9 @@ func (t tabulator) cell(topics []int, c column, faults cellFaults) Cell {
 	}
 	topic := topics[0]
 	if t.Layout.Topics[topic].Assumed && outcome == 0 { // the real topic may well fail
-		cell.Level, cell.Lines = "assumed", []string{t.say("layout.cell-unknown")}
+		cell.Level, cell.Lines = LevelAssumed, []string{t.say("layout.cell-unknown")}
 	} else if t.Layout.Topics[topic].Assumed {
-		cell.Level, cell.Lines = "assumed", append(cell.Lines, t.say("layout.cell-assumed"))
+		cell.Level, cell.Lines = LevelAssumed, append(cell.Lines, t.say("layout.cell-assumed"))
 	}
 	cell.Causes = t.causes(faults)
 	var subjects []string

@@ -33,8 +33,11 @@ func (a *Advice) Simulated() bool { return a.Change.Setting != nil }
 // Promising reports whether it can be run, keeps every guarantee, and has not proved useless.
 func (a *Advice) Promising() bool { return a.Simulated() && a.standing() <= partial }
 
-// cause is a reason of the core, and the ID of the measure that it has raised.
-type cause struct{ reason, measure string }
+// cause is a reason, and the ID of the measure that it has raised.
+type cause struct {
+	reason  reason
+	measure string
+}
 
 // CuresGravest reports whether replays have shown that a setting reduces a world's gravest harm,
 // without a worse one. It is false for advice on a lesser harm, or on an earlier moment's.
@@ -51,23 +54,23 @@ func causesOf(w *world.World) (list []cause) {
 	slices.SortStableFunc(damage, func(a, b world.Damage) int {
 		return cmp.Compare(b.Count, a.Count)
 	})
-	add := func(when bool, reason, measure string) {
-		known := slices.ContainsFunc(list, func(c cause) bool { return c.reason == reason })
-		if when && reason != "" && !known {
-			list = append(list, cause{reason: reason, measure: measure})
+	add := func(when bool, why reason, measure string) {
+		known := slices.ContainsFunc(list, func(c cause) bool { return c.reason == why })
+		if when && why != "" && !known {
+			list = append(list, cause{reason: why, measure: measure})
 		}
 	}
 	damaged := func(kind, measure string) {
 		for _, d := range damage {
-			add(string(d.Kind) == kind, string(d.Cause.Reason), measure)
+			add(string(d.Kind) == kind, reason(d.Cause.Reason), measure)
 		}
 	}
 	stalls := func(open bool) {
-		writes := func() { add(o.Writes.Open == open, string(o.Writes.Obstacle.Reason), "writes") }
+		writes := func() { add(o.Writes.Open == open, reason(o.Writes.Obstacle.Reason), "writes") }
 		if o.Writes.Length >= o.Reads.Length || o.Writes.Obstacle == o.Reads.Obstacle {
 			writes()
 		}
-		add(o.Reads.Open == open, string(o.Reads.Obstacle.Reason), "reads")
+		add(o.Reads.Open == open, reason(o.Reads.Obstacle.Reason), "reads")
 		writes()
 	}
 	for _, m := range o.Mirroring {
@@ -82,16 +85,16 @@ func causesOf(w *world.World) (list []cause) {
 	for _, m := range o.Mirroring {
 		add(m.StrandedInTarget > 0, leftInTarget, "stranded")
 		add(m.StoppedEarly, stoppedEarly, "stranded")
-		add(m.StrandedInSource > 0, string(m.StrandedBy.Reason), "stranded")
+		add(m.StrandedInSource > 0, reason(m.StrandedBy.Reason), "stranded")
 		add(len(m.Uncounted) > 0, copyUnread, "skipped")
 	}
 	damaged("duplicated", "duplicated")
 	damaged("reordered", "reordered")
 	damaged("blocked", "unreadable")
 	stalls(true)
-	add(o.Unreadable.Records > 0, string(o.Unreadable.Obstacle.Reason), "unreadable")
-	add(o.Behind.Records > 0, string(o.Behind.Obstacle.Reason), "behind")
-	add(o.Unmirrored.Records > 0, string(o.Unmirrored.Obstacle.Reason), "unmirrored")
+	add(o.Unreadable.Records > 0, reason(o.Unreadable.Obstacle.Reason), "unreadable")
+	add(o.Behind.Records > 0, reason(o.Behind.Obstacle.Reason), "behind")
+	add(o.Unmirrored.Records > 0, reason(o.Unmirrored.Obstacle.Reason), "unmirrored")
 	add(o.Failed > 0 && o.Expired, deliveryExpired, "failed")
 	add(o.Failed > 0 && !o.Expired, sendRejected, "failed")
 	stalls(false)
@@ -101,9 +104,9 @@ func causesOf(w *world.World) (list []cause) {
 }
 
 func curesOf(c cause) []cure {
-	for _, key := range []string{c.reason + "/" + c.measure, c.reason} {
+	for _, key := range []string{string(c.reason) + "/" + c.measure, string(c.reason)} {
 		for _, row := range causes {
-			if slices.Contains(strings.Fields(row.reasons), key) {
+			if slices.Contains(strings.Fields(string(row.reasons)), key) {
 				return row.cures
 			}
 		}

@@ -140,7 +140,8 @@ func TestEveryReasonHasCuresAndEveryCureItsTexts(t *testing.T) {
 	require.NotEmpty(t, damage)
 	var withoutCure []string
 	for _, match := range append(obstacles, damage...) {
-		if len(curesOf(cause{reason: match[1]})) == 0 && !slices.Contains(withoutCure, match[1]) {
+		cures := curesOf(cause{reason: reason(match[1])})
+		if len(cures) == 0 && !slices.Contains(withoutCure, match[1]) {
 			withoutCure = append(withoutCure, match[1])
 		}
 	}

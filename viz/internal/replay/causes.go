@@ -80,25 +80,29 @@ var (
 	readBoth          = cure{id: "read-both"}
 )
 
+// reason is the key of a way in which a harm comes about, such as "not-replicated". Most are the
+// core's, from its damage and its obstacles.
+type reason string
+
 // The causes that the core gives no reason for.
 const (
-	deliveryExpired = "delivery-expired"
-	sendRejected    = "send-rejected"
-	standbyReady    = "standby-ready"
-	leftInTarget    = "left-in-target"
-	stoppedEarly    = "stopped-early"
-	copyUnread      = "copy-unread"
-	bufferDropped   = "buffer-dropped"
-	deletedUnread   = "deleted-unread"
+	deliveryExpired reason = "delivery-expired"
+	sendRejected    reason = "send-rejected"
+	standbyReady    reason = "standby-ready"
+	leftInTarget    reason = "left-in-target"
+	stoppedEarly    reason = "stopped-early"
+	copyUnread      reason = "copy-unread"
+	bufferDropped   reason = "buffer-dropped"
+	deletedUnread   reason = "deleted-unread"
 	// A deleted topic has the reason of its obstacle.
-	topicDeleted = "no-topic"
+	topicDeleted reason = "no-topic"
 )
 
 // causes gives the reasons of damage and of obstacles their cures, the likeliest first. A reason
 // with a measure after a slash holds where it has raised that measure. What a command can end
 // is in package repair.
 var causes = []struct {
-	reasons string
+	reasons reason // one, or several with spaces between them
 	cures   []cure
 }{
 	// Lost records.
