@@ -99,7 +99,7 @@ func TestRunAgainByMouse(t *testing.T) {
 		assert.Regexp(t, `In your run: \d\d sends failed.*replay: no send failed`, u.text())
 		assert.Empty(t, draw.Check(u.look()))
 		require.NoError(t, u.session.Do("guess on"))
-		assert.NotContains(t, u.text(), "Failed:")
+		assert.NotContains(t, u.text(), "no send failed")
 		u.click("Show the result", "Close the comparison")
 		assert.Nil(t, u.session.Status().Incident.Table)
 		require.NoError(t, u.session.Do("again min.insync.replicas=1"))
