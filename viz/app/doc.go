@@ -20,24 +20,26 @@
 //	Owner        Example                        Lasts until               Changed by
 //	player.Run   the commands, the typed lines  Undo, or the next command only its running clock
 //	playhead     the run on screen, the moment  (its speed stays)         commands and Tick
-//	opened       selection, menu, replay, steps a lesson is opened        commands and Tick
+//	opened       selection, menu, replay, steps a lesson is opened        commands, pointer, Tick
 //	figure       an author's range and parts    a lesson is opened        links and commands
 //	preferences  language, theme, stops visited the session ends          commands, the front end
 //	library      lessons, and their played runs the session ends          OpenLesson and links
 //	bench        the sandbox behind its steps   those steps are closed    workbench.go
+//	column       how far the text is scrolled   it has another topic      the front end, frames
 //	notices      the console's last answer      the next replaces it      commands and links
 //
+// A figure keeps its layout, colours, caption and extent, which are the page's or the reader's.
 // Everything else is a cache, under a key that names all that it depends on: layouts, terms,
 // output, prepared, ahead, and the lines and stages of bench.
 //
 // A command is a method of Session, with a row in commands.go. A method of snapshot draws or
-// describes, and writes only to caches. There is one exception: listing the goals keeps the step
-// that has completed a task from being folded, because links depend on that step.
+// describes, and writes only to caches. There is one exception: listing the goals or making a link
+// keeps the step that has completed a task from being folded, because links depend on that step.
 //
 // # What is elsewhere
 //
-// These packages under viz/internal cannot see a session. Each reads a value that one small method
-// here makes for it.
+// These packages under viz/internal cannot see a session. Those that describe a moment read a
+// Moment that one small method here makes for them. The others take a link's keys or a run.
 //
 //	links    reads the links of every release
 //	screens  draws and describes a moment

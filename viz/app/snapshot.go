@@ -38,7 +38,7 @@ type snapshot struct {
 }
 
 // preferences is what belongs to the reader or to the front end, such as the language and the
-// theme. Opening a lesson changes none of it.
+// theme. Opening a lesson resets none of it, though texts follow the names of the run on screen.
 type preferences struct {
 	chrome  Chrome
 	texts   *i18n.Texts

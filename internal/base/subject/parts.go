@@ -3,10 +3,11 @@ package subject
 import "slices"
 
 // Parts says which optional parts of a picture are drawn at one stop, as the stops so far have
-// declared with show= and hide=. For example, after show=(watermarks), the high watermark is drawn
-// at that stop and the later ones, until one hides it.
+// declared with show= and hide=. For example, after show=(removal-timer), a tombstone's countdown
+// is drawn at that stop and the later ones, until one hides it.
 //
-// A part that is shown stays in Shown until it is hidden. The zero value is a full picture.
+// A part that is shown stays in Shown until it is hidden, but a screen draws some only where they
+// are Wanted. The zero value is a full picture.
 type Parts struct {
 	// Wanted is what that stop shows. Shown also has the earlier stops' parts, unless hidden since.
 	Wanted, Shown, Hidden []string

@@ -33,7 +33,8 @@ func (t *Turn) nameMapped(read Records) {
 	if !read.IsWhole() || len(latest) > keysMax || int64(len(latest)) != keys {
 		return
 	}
-	t.Case, t.Others = Named, Records{Named: latest, Count: keys}
+	t.retell(Named, t.Test)
+	t.Others = Records{Named: latest, Count: keys}
 	t.lightRecords(t.From, t.Others)
 }
 

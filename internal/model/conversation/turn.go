@@ -89,7 +89,8 @@ type Turn struct {
 	Address Address
 	Kind    Kind
 	Name    Name
-	// Case comes from the caseOf function of its kind. Only retell changes it afterwards.
+	// Case is the verdict of the core's report, unless the caseOf function of its kind says more.
+	// Only retell changes it afterwards.
 	Case Case
 	// Verb is that of a command, and empty for any other turn.
 	Verb string

@@ -114,6 +114,8 @@ func TestOneShortMessageASecondKeepsTheActiveSegment(t *testing.T) {
 	require.Empty(t, forecastOf(t, topic+"rate:75B/s,record:75").Warning)
 }
 
+// BenchmarkForecast times one forecast for each kind of topic. The last is the worst case, with a
+// cleaner pass after every record.
 func BenchmarkForecast(b *testing.B) {
 	for _, c := range []struct{ name, topic string }{
 		{"defaults", ""},

@@ -21,9 +21,9 @@ type Actor struct {
 	ID, Say string
 	// Target is what a click on it selects. It is zero while the actor does not exist.
 	Target nodeview.Target
-	// Owners are the names whose outcome it holds, and whose verdict colours its edge.
 	// Roof is the part of a site that stands above its box.
-	Roof   draw.Box
+	Roof draw.Box
+	// Owners are the names whose outcome it holds, and whose verdict colours its edge.
 	Owners []string
 	// Leads and Blocked give it a stronger edge, unless a verdict does. Selected gives it a ring.
 	Leads, Blocked, Selected bool

@@ -20,8 +20,8 @@ import (
 // at which any consumer has to wait. For example, after billing has polled offsets 0 to 2, its
 // pointer stands at 3.
 //
-// Its offset is the core's, from World.Pointers. It adds only what is needed to draw and to move
-// it.
+// The offset of a position or a commit is the core's, from World.Pointers. A Reader adds only what
+// is needed to draw and to move it.
 type Reader struct {
 	world.Pointer
 	// From is its offset before the step that plays.
