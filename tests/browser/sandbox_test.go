@@ -196,7 +196,7 @@ func TestSandboxRunsInAnArticle(t *testing.T) {
 }
 
 func TestAVerdictIsWholeAndLeavesThePictureInPlace(t *testing.T) {
-	for _, size := range [][2]int{{375, 553}, {1280, 800}} {
+	for _, size := range [][2]int{{375, 553}, {760, 460}, {1280, 800}} {
 		v := visitSandbox(t, setup{w: size[0], h: size[1]}, "en")
 		const stage = `JSON.stringify(document.getElementById("stage").getBoundingClientRect())`
 		before := eval[string](v.tab, stage)
