@@ -142,3 +142,20 @@ func TestSeededEditsAndPressesInAScenarioSurviveUndoAndALink(t *testing.T) {
 		})
 	}
 }
+
+func TestAChallengeKeepsItsDescriptionUntilAVerdict(t *testing.T) {
+	const description = "Make the cluster lose an acknowledged record."
+	s, _ := inChallenge(t)
+	assert.Equal(t, 1, strings.Count(cardWords(s), description))
+	do(t, s, "do slow b2 by=5s", "do slow b3 by=5s", "do wait 3s")
+	assert.Contains(t, s.Status().Workbench.News, description)
+	do(t, s, "do kill b1", "do wait 15s")
+	assert.NotContains(t, cardWords(s), description)
+}
+
+// The stage is that of a window of 760×460, in which the verdict stands beside the picture.
+func TestALowStageKeepsTheConsumerOfAChallenge(t *testing.T) {
+	s := atWorkbench(t)
+	require.NoError(t, s.OpenLink("#lesson=sandbox&variant=challenge-lso"))
+	assert.Contains(t, buttonsIn(s.Frame(510, 416)), "do close billing-1")
+}

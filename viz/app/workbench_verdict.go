@@ -71,7 +71,21 @@ func (s *snapshot) workbench() *Workbench {
 	}
 	s.addAnswer(bench)
 	s.addTimeNews(bench)
+	s.addPremise(bench)
 	return bench
+}
+
+// addPremise keeps the description of an open challenge in view, until a verdict needs the room.
+func (s *snapshot) addPremise(bench *Workbench) {
+	premise := s.run().Home().Stops[0].Say.In(string(s.lang))
+	isOpen := len(s.goals()) > 0 && !s.solved()
+	if !isOpen || bench.Verdict != "" || strings.Contains(bench.Text, premise) {
+		return
+	}
+	if bench.News != "" { // a headline has no full stop
+		premise = strings.TrimSuffix(bench.News, ".") + ". " + premise
+	}
+	bench.News = premise
 }
 
 // addTimeNews says what a jump has done with the traffic. If nothing is harmed, it also tells of a
