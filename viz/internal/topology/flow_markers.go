@@ -24,7 +24,8 @@ func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 	if lso < now.HW {
 		meaning = f.in.Say("flow.lso-stops", "level", "read_committed")
 	}
-	if lso < now.HW && role != logview.Offline && !f.isGrowing(l, now.EndOffset) {
+	isTaken := f.isGrowing(l, now.EndOffset) || f.live != nil && len(f.World.Traffic) > 0
+	if lso < now.HW && role != logview.Offline && !isTaken {
 		_, free := l.row.box.CutLeft(l.window.Left(now.EndOffset)-l.row.box.X, cellGap)
 		f.label(free, f.T.Words(theme.Body).Bold().In(f.T.Wait.Edge), f.in.Say("flow.undecided"))
 	}

@@ -201,7 +201,8 @@ func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
 	cell := logview.Cell{ID: number(c.From)}
 	cleanup, mark := f.World.Cleanup(l.id, l.tp), l.harmed.markOf(c.From)
 	was, isKnown := cleanup.Written(c.From)
-	if isKnown && c.Single() && (mark != 0 || cleanup.HasRemoved(c.From)) {
+	showsRecord := isKnown && c.Single() && (mark != 0 || cleanup.HasRemoved(c.From))
+	if showsRecord {
 		cell = f.writtenCell(l.tp, was)
 		cell.Marks = mark
 	}
@@ -214,6 +215,9 @@ func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
 		cell.Names = subject.OffsetName(c.From)
 	}
 	f.in.DrawCell(f.Kit, cell, b)
+	if !showsRecord {
+		f.label(b, f.T.Words(theme.Body).In(f.T.Mute).At(draw.Middle), f.in.Say("flow.removed"))
+	}
 	if cell.Marks == logview.Missed {
 		word := f.in.Say("damage.mark.missed")
 		room := b.Pad(-f.overhang(word, b)/2, 0)
