@@ -94,7 +94,7 @@ func TestAHistoryIsPastedEditedSharedAndReopened(t *testing.T) {
 	phone.click("#history-toggle")
 	phone.assertVisible("#history-credit")
 	assert.Contains(t, eval[string](phone, `document.getElementById("history-credit").textContent`),
-		"A reader wrote")
+		"not part of the Highwater book")
 	assertValue(phone, markedUpLines+ending, historyLines)
 	assert.Contains(t, phone.text("#history-remarks"), ": <s>Roll</s> it.")
 	assertValue(phone, 0, `document.querySelectorAll("#planted, s").length`)

@@ -31,5 +31,5 @@ func TestOnlyAReadersHistoryIsCalledSo(t *testing.T) {
 	example := s.Status().History
 	assert.Contains(t, example.Credit, "an example")
 	require.NoError(t, s.OpenLesson(Source{Name: "own", Text: example.Text + "\n# Mine\n"}))
-	assert.Contains(t, s.Status().History.Credit, "A reader wrote")
+	assert.Contains(t, s.Status().History.Credit, "not part of the Highwater book")
 }
