@@ -7,6 +7,7 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/player"
+	"highwater/viz/internal/workbench"
 	pictures "highwater/viz/mirror"
 	"highwater/viz/view"
 )
@@ -30,6 +31,20 @@ func (s *snapshot) otherViewControl() Control {
 		return Control{ID: "view-grid", Label: s.say("sites.view-grid"), Line: "view cluster"}
 	}
 	return Control{ID: "view-sites", Label: s.say("sites.view-sites"), Line: "view " + sitesView}
+}
+
+// siteControls are the clients' usual moves under two sites. A drill has its own, and an example
+// that tells its own story needs the room.
+func (s *snapshot) siteControls() (list []Control) {
+	hasRoom := s.drill() == nil && !s.followsExample() && !s.figure.IsBare()
+	if !s.onWorkbench() || !s.showsSites() || !s.offersPresses() || !hasRoom {
+		return nil
+	}
+	for _, move := range workbench.SiteMoves(s.playhead.World(), s.say) {
+		list = append(list, Control{ID: "site-" + move.ID, Label: move.Label, Short: move.Label,
+			Line: "do " + move.Command})
+	}
+	return list
 }
 
 // sitesInput completes a frame of the sandbox's two sites. It reads no more than the last steps.

@@ -57,7 +57,7 @@ func (s *snapshot) offeredMoves() (task *lesson.Task, enabled bool) {
 // taskControls are the buttons of a task, for the keyboard and for screen readers.
 func (s *snapshot) taskControls() (list []Control) {
 	if !s.inTask() {
-		return s.drillControls()
+		return append(s.drillControls(), s.siteControls()...)
 	}
 	task, enabled := s.offeredMoves()
 	for i, move := range task.Moves {

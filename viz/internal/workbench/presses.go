@@ -81,6 +81,14 @@ func brokerPresses(w *world.World, id api.NodeID, say Say) []press {
 			isOffered: isUp && isSlow}}, power...)
 }
 
+// oneRecord ends the command of a Send button.
+const oneRecord = " customers=(bob)"
+
+// sendTo begins a command that writes to the topic of a partition.
+func sendTo(w *world.World, p *world.Producer, tp api.TP) string {
+	return "send " + p.Client.Name + " " + cluster.TopicName(w, tp.Topic)
+}
+
 // producerPresses write to the first topic.
 func (s *Stage) producerPresses(w *world.World, p *world.Producer, say Say) (presses []press) {
 	partitions := topology.Partitions(w)
@@ -92,14 +100,14 @@ func (s *Stage) producerPresses(w *world.World, p *world.Producer, say Say) (pre
 		presses = append(presses,
 			press{place: place, label: label, command: command, isOffered: runs && isPossible})
 	}
-	send := "send " + name + " " + cluster.TopicName(w, partitions[0].Topic)
+	send := sendTo(w, p, partitions[0])
 	if p.Client.Config.TransactionalID != "" {
 		state := p.Client.Txn.State
 		isOpen := state == producer.InTransaction
 		call := func(place, call string, isPossible bool) {
 			add(place, say("workbench.txn-"+call), "txn "+name+" "+call+" async", isPossible)
 		}
-		add(placeSend, say("workbench.send"), send+" customers=(bob)", isOpen)
+		add(placeSend, say("workbench.send"), send+oneRecord, isOpen)
 		call(placeNextCall, "init", state == producer.Uninitialized)
 		call(placeNextCall, "begin", state == producer.Ready)
 		call(placeNextCall, "commit", isOpen)
@@ -107,7 +115,7 @@ func (s *Stage) producerPresses(w *world.World, p *world.Producer, say Say) (pre
 		return presses
 	}
 	if !slices.ContainsFunc(w.Traffic, func(t world.Traffic) bool { return t.Producer == p.ID }) {
-		add(placeSend, say("workbench.send"), send+" customers=(bob)", true)
+		add(placeSend, say("workbench.send"), send+oneRecord, true)
 	}
 	if s.Key != "" {
 		add(placeFault, say("workbench.delete", "key", s.Key), send+" records=("+s.Key+")", true)
