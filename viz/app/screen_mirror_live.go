@@ -36,13 +36,13 @@ func (s *snapshot) otherViewControl() Control {
 // siteControls are the clients' usual moves under two sites. A drill has its own, and an example
 // that tells its own story needs the room.
 func (s *snapshot) siteControls() (list []Control) {
-	hasRoom := s.drill() == nil && !s.followsExample() && !s.figure.IsBare()
+	hasRoom := s.drill() == nil && !s.followsExample() && !s.figure.IsBare() && s.steps == nil
 	if !s.onWorkbench() || !s.showsSites() || !s.offersPresses() || !hasRoom {
 		return nil
 	}
 	for _, move := range workbench.SiteMoves(s.playhead.World(), s.say) {
 		list = append(list, Control{ID: "site-" + move.ID, Label: move.Label, Short: move.Label,
-			Line: "do " + move.Command})
+			Line: "do " + move.Command, Off: move.Command == ""})
 	}
 	return list
 }

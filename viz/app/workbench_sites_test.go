@@ -38,3 +38,26 @@ func TestOneSiteHasNoButtonsUnderItAndADrillOnlyItsOwn(t *testing.T) {
 	require.NoError(t, s.OpenLink("#lesson=sandbox&variant=drill"))
 	assert.Equal(t, s.drillControls(), s.Status().TaskActions)
 }
+
+func TestAProducersButtonKeepsItsPlaceAndSaysWhatItDoes(t *testing.T) {
+	const twoSites = "cluster brokers=3\ntopic orders\ncluster brokers=3\n"
+	for _, c := range []struct{ lines, label, line string }{
+		{"topic pay on=2\nproducer shop on=2", "Send from shop",
+			"do send shop pay customers=(bob)"},
+		{"producer shop on=2", "Send from shop", ""},
+		{"producer shop\ncrash shop", "Send from shop", ""},
+		{"topic pay\nproducer shop\ntraffic shop pay\ntraffic shop orders",
+			"Stop shop's traffic to pay", "do traffic shop pay stop"},
+	} {
+		s := atWorkbench(t)
+		edit(t, s, twoSites+c.lines)
+		require.Len(t, siteButtons(s), 2, c.lines)
+		assert.Equal(t, c.label, siteButtons(s)[0])
+		button := s.Status().TaskActions[0]
+		require.Equal(t, c.line == "", button.Off, c.lines)
+		if !button.Off {
+			assert.Equal(t, c.line, button.Line)
+			assert.NoError(t, s.Do(button.Line))
+		}
+	}
+}

@@ -82,7 +82,8 @@ func (s *snapshot) addPremise(bench *Workbench) {
 	if !isOpen || bench.Verdict != "" || strings.Contains(bench.Text, premise) {
 		return
 	}
-	if bench.News != "" { // a headline has no full stop
+	premise = s.say("workbench.at-start", "text", premise) // a press may have changed that
+	if bench.News != "" {                                  // a headline has no full stop
 		premise = strings.TrimSuffix(bench.News, ".") + ". " + premise
 	}
 	bench.News = premise

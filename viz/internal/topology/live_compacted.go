@@ -216,7 +216,9 @@ func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
 	}
 	f.in.DrawCell(f.Kit, cell, b)
 	if !showsRecord {
-		f.label(b, f.T.Words(theme.Body).In(f.T.Mute).At(draw.Middle), f.in.Say("flow.removed"))
+		words := f.T.Words(theme.Body).In(f.T.Mute).At(draw.Middle)
+		f.Group(draw.Group{ID: "removed-" + cell.ID, Role: draw.RoleNote, Box: b},
+			func() { f.label(b, words, f.in.Say("flow.removed")) })
 	}
 	if cell.Marks == logview.Missed {
 		word := f.in.Say("damage.mark.missed")

@@ -2,14 +2,17 @@ package workbench
 
 import (
 	"fmt"
+	"slices"
 
+	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/viz/cluster"
 	"highwater/viz/internal/topology"
 )
 
 // SiteMove is a button under the picture of two sites, whose cards are too small for one. Its ID
-// names its place in the row, which it keeps when its label and its command change.
+// names its place in the row, which it keeps when its label and its command change. The command
+// is empty while the move is impossible.
 type SiteMove struct{ ID, Label, Command string }
 
 // SiteMoves are the usual moves of the clients of two sites: a producer stops its traffic or sends
@@ -26,8 +29,8 @@ func SiteMoves(w *world.World, say Say) (moves []SiteMove) {
 			Command: fmt.Sprintf("restart %s on=%d", name, to+1)})
 	}
 	for _, p := range w.Producers {
-		if write, isPossible := writeOf(w, p, say); isPossible {
-			moves = append(moves, write)
+		if p.Client.Config.TransactionalID == "" { // it would need its calls too
+			moves = append(moves, writeOf(w, p, say))
 		}
 		addMove(p.Client.Name, p.Cluster)
 	}
@@ -37,21 +40,26 @@ func SiteMoves(w *world.World, say Say) (moves []SiteMove) {
 	return moves
 }
 
-// writeOf stops a producer's traffic or, if it has none, sends one record to the first topic.
-func writeOf(w *world.World, p *world.Producer, say Say) (move SiteMove, isPossible bool) {
-	name, partitions := p.Client.Name, topology.Partitions(w)
-	if p.Client.Closed || p.Client.Config.TransactionalID != "" || len(partitions) == 0 {
-		return move, false
-	}
-	move.ID = "write-" + name
-	for _, traffic := range w.Traffic {
-		if traffic.Producer == p.ID {
-			move.Label = say("workbench.stop-traffic", "client", name)
-			move.Command = "traffic " + name + " " + cluster.TopicName(w, traffic.Topic) + " stop"
-			return move, true
+// writeOf stops a producer's traffic or, if it has none, sends one record to the first topic of its
+// cluster.
+func writeOf(w *world.World, p *world.Producer, say Say) SiteMove {
+	name := p.Client.Name
+	move := SiteMove{ID: "write-" + name, Label: say("workbench.send-from", "client", name)}
+	traffic := slices.DeleteFunc(slices.Clone(w.Traffic),
+		func(t world.Traffic) bool { return t.Producer != p.ID })
+	partitions := slices.DeleteFunc(topology.Partitions(w), func(tp api.TP) bool {
+		return cluster.PartitionIn(w, p.Cluster, tp.Topic, tp.Partition) == nil
+	})
+	switch {
+	case len(traffic) > 0:
+		topic, key := cluster.TopicName(w, traffic[0].Topic), "workbench.stop-traffic"
+		if len(traffic) > 1 {
+			key = "workbench.stop-traffic-to"
 		}
+		move.Label = say(key, "client", name, "topic", topic)
+		move.Command = "traffic " + name + " " + topic + " stop"
+	case len(partitions) > 0 && !p.Client.Closed:
+		move.Command = sendTo(w, p, partitions[0]) + oneRecord
 	}
-	move.Label = say("workbench.send-from", "client", name)
-	move.Command = sendTo(w, p, partitions[0]) + oneRecord
-	return move, true
+	return move
 }
