@@ -1,5 +1,3 @@
-//go:build js && wasm
-
 package jstable
 
 import "highwater/internal/ops/layout"
@@ -13,7 +11,7 @@ func Object(table layout.Table) map[string]any {
 				return map[string]any{"why": c.Why, "cure": c.Cure}
 			}),
 			"cells": array(row.Cells, func(c layout.Cell) any {
-				return map[string]any{"level": c.Level, "lines": Strings(c.Lines),
+				return map[string]any{"level": string(c.Level), "lines": Strings(c.Lines),
 					"culprits": c.Culprits, "link": c.Link}
 			})}
 	})
