@@ -47,6 +47,9 @@ func (s *snapshot) premise(r *player.Run, beat float32) (p premise) {
 	if (p.note != "" || s.figure.IsBare() && isBrief) && isAllOf(r.Lesson.Differs, w) {
 		p.badge = s.say(key + "-badge")
 	}
+	if !hasNotes && p.badge == "" {
+		return premise{} // only a badge outlasts the notes
+	}
 	return p
 }
 

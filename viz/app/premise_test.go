@@ -40,3 +40,12 @@ func TestABadgeStandsForANoticeThatIsStillTold(t *testing.T) {
 		assert.Contains(t, s.FigureReport().Offer.Picture, want.notice, keys)
 	}
 }
+
+func TestHidingTheNoticeTooDoesNotBringItBack(t *testing.T) {
+	const link = "#lesson=mxfo-mxro&scene=saved-transfer&set.mode=kafka&ui=bare&hide="
+	s := open(t, Options{Lang: "en"})
+	for hidden, isTold := range map[string]bool{"notice": true, "notes": false, "notes,notice": false} {
+		assert.NoError(t, s.OpenLink(link+hidden))
+		assert.Equal(t, isTold, s.premise(s.run(), s.playhead.Beat).notice != "", hidden)
+	}
+}
