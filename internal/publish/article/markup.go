@@ -295,12 +295,17 @@ func (f *Figure) figure(p page) string {
 	if p.jsx {
 		class = "className"
 	}
-	fmt.Fprintf(&b, `<figure %s="highwater">`, class)
+	// A caption explains the moments, from which the whole figure would part it at the end.
+	moments, head, foot := f.ownMomentsMarkup(p, class), "", f.captionMarkup()
+	if moments != "" {
+		head, foot = foot, ""
+	}
+	fmt.Fprintf(&b, `<figure %s="highwater">%s`, class, head)
 	if p.first {
 		fmt.Fprintf(&b, `%s<script defer src="%sembed.js"></script>`, p.styleSheet(),
 			escapeAttribute(root))
 	}
-	b.WriteString(f.ownMomentsMarkup(p, class))
+	b.WriteString(moments)
 	if prompt := f.value("prompt"); prompt != "" {
 		b.WriteString("<p>" + rich(prompt) + "</p>")
 	}
@@ -336,7 +341,7 @@ func (f *Figure) figure(p page) string {
 	if f.hasLines() && f.stillLine != "" {
 		b.WriteString("<noscript>" + escape(f.stillLine) + "</noscript>")
 	}
-	b.WriteString("</highwater-figure>" + after + f.captionMarkup())
+	b.WriteString("</highwater-figure>" + after + foot)
 	return f.underQuestion(b.String()+"</figure>", class)
 }
 

@@ -26,6 +26,8 @@ func TestABlocksMomentsStandAboveItsFigureOrInPlaceOfItsImage(t *testing.T) {
 	assert.Regexp(t, `(?s)class="highwater-moments">.*idempotence: off</b>.*idempotence: on</b>.*`+
 		`</div><highwater-figure.*At first.<span data-highwater-cue="start"[^>]*><.*remember`,
 		string(d.Markdown("")))
+	assert.Contains(t, string(d.Markdown("")), `"highwater"><figcaption>Both.</figcaption>`)
+	assert.NotContains(t, string(d.Markdown("")), "</figcaption></figure>")
 
 	d, err = play(t, "post.md", post, Options{Images: "png"})
 	require.NoError(t, err)
