@@ -44,7 +44,8 @@ func TestABadgeStandsForANoticeThatIsStillTold(t *testing.T) {
 func TestHidingTheNoticeTooDoesNotBringItBack(t *testing.T) {
 	const link = "#lesson=mxfo-mxro&scene=saved-transfer&set.mode=kafka&ui=bare&hide="
 	s := open(t, Options{Lang: "en"})
-	for hidden, isTold := range map[string]bool{"notice": true, "notes": false, "notes,notice": false} {
+	cases := map[string]bool{"notice": true, "notes": false, "notes,notice": false}
+	for hidden, isTold := range cases {
 		assert.NoError(t, s.OpenLink(link+hidden))
 		assert.Equal(t, isTold, s.premise(s.run(), s.playhead.Beat).notice != "", hidden)
 	}

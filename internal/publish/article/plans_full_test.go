@@ -52,9 +52,10 @@ func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
 				assert.Equal(t, f.value("corrects") != "", f.contradicts, f.Source)
 				assert.Regexp(t, "[а-я]", f.value("prompt"), f.Source)
 				assert.Equal(t, i == len(d.Figures)-1, f.machine, f.Source)
-				if len(f.ownMoments) > 0 { // they tell its outcomes, and its prompt asks for a move
+				if len(f.ownMoments) > 0 { // they tell its outcomes, so it waits for any move
 					assert.Empty(t, f.value("fold")+f.value("plays"), f.Source)
-					assert.NotEmpty(t, f.waits, f.Source)
+					asksToWatch := strings.HasPrefix(f.value("prompt"), "Посмотрите")
+					assert.Equal(t, asksToWatch, len(f.waits) == 0, f.Source)
 				}
 			}
 			require.NotEmpty(t, d.Differences())
