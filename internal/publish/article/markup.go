@@ -295,7 +295,7 @@ func (f *Figure) figure(p page) string {
 	if p.jsx {
 		class = "className"
 	}
-	// A caption explains the moments, from which the whole figure would part it at the end.
+	// The caption explains the moments, so it stands next to them.
 	moments, head, foot := f.ownMomentsMarkup(p, class), "", f.captionMarkup()
 	if moments != "" {
 		head, foot = foot, ""

@@ -39,6 +39,10 @@ func standIn(t *testing.T, name string) (post, plan *Document) {
 }
 
 func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
+	// Every other figure with moments must wait for the reader. These have no move to wait for.
+	withoutMoves := map[string][]string{
+		"compaction-bug": {"saved-transfer", "missed-commit", "frozen", "poison"},
+	}
 	for _, name := range plans.Names {
 		t.Run(name, func(t *testing.T) {
 			post, plan := standIn(t, name)
@@ -47,17 +51,20 @@ func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
 			require.NoError(t, d.Check(allLessons(t)))
 			assert.Empty(t, d.Warnings())
 			require.Len(t, d.Figures, len(plan.Figures))
+			var unattended []string
 			for i, f := range d.Figures {
 				assert.Equal(t, plan.Figures[i].Source, f.Source)
 				assert.Equal(t, f.value("corrects") != "", f.contradicts, f.Source)
 				assert.Regexp(t, "[а-я]", f.value("prompt"), f.Source)
 				assert.Equal(t, i == len(d.Figures)-1, f.machine, f.Source)
-				if len(f.ownMoments) > 0 { // they tell its outcomes, so it waits for any move
+				if len(f.ownMoments) > 0 { // they tell its outcomes, and its prompt asks for a move
 					assert.Empty(t, f.value("fold")+f.value("plays"), f.Source)
-					asksToWatch := strings.HasPrefix(f.value("prompt"), "Посмотрите")
-					assert.Equal(t, asksToWatch, len(f.waits) == 0, f.Source)
+					if len(f.waits) == 0 {
+						unattended = append(unattended, f.value("scene"))
+					}
 				}
 			}
+			assert.Equal(t, withoutMoves[name], unattended)
 			require.NotEmpty(t, d.Differences())
 			for _, note := range d.Differences() {
 				assert.Regexp(t, `^post.md:\d+: (ошибка|уточнение)`, note)
