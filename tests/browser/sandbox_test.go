@@ -214,3 +214,16 @@ func TestAVerdictIsWholeAndLeavesThePictureInPlace(t *testing.T) {
 		})()`), size)
 	}
 }
+
+func TestALongVerdictLeavesTheCommandFieldOnTheScreen(t *testing.T) {
+	v := visitSandbox(t, setup{w: 1366, h: 650}, "en")
+	for _, line := range []string{"link #lesson=sandbox&variant=challenge-failover", "wait 2s",
+		"do mirror a-to-b stop topics=(orders)", "wait 6s", "do restart shop on=2", "wait 5s",
+		"pause"} {
+		v.say(line)
+	}
+	v.awaitText("#harm", "stranded")
+	const bottom = `document.getElementById(%q).getBoundingClientRect().bottom`
+	assert.Greater(t, eval[float64](v.tab, fmt.Sprintf(bottom, "now")), 650.0)
+	assert.LessOrEqual(t, eval[float64](v.tab, fmt.Sprintf(bottom, "line")), 650.0)
+}
