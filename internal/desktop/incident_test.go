@@ -96,7 +96,8 @@ func TestRunAgainByMouse(t *testing.T) {
 		u.click("More")
 		assert.Contains(t, u.text(), "Writes stopped for")
 		u.click("More suggestions", "again min.insync.replicas=1")
-		assert.Regexp(t, `In your run: \d\d sends failed.*replay: no send failed`, u.text())
+		assert.Regexp(t, `In your run, by [\d:]+: \d\d sends failed.*replay: no send failed`,
+			u.text())
 		assert.Empty(t, draw.Check(u.look()))
 		require.NoError(t, u.session.Do("guess on"))
 		assert.NotContains(t, u.text(), "no send failed")

@@ -2,6 +2,7 @@ package app
 
 import (
 	"slices"
+	"strings"
 
 	"highwater/core/amount"
 	"highwater/core/api"
@@ -84,6 +85,19 @@ func (s *snapshot) addDrillAdvice(p *incident.Panel, w *world.World) {
 		p.Repairs = slices.Insert(p.Repairs, 0, incident.Choice{Label: s.drillLabel(next.Button),
 			Price: next.Reason.In(lang), Line: "do " + next.Command})
 	}
+}
+
+// drillSummary is what a drill has cost. It is empty until the drill is over.
+func (s *snapshot) drillSummary(w *world.World) string {
+	d := s.drill()
+	if d == nil || !drill.IsOver(d.Workload, w) {
+		return ""
+	}
+	sentences := []string{s.say("drill.over")}
+	for _, cost := range d.Workload.Costs(w)[:len(w.Switchovers())+1] { // without the caveats
+		sentences = append(sentences, cost.In(amount.Lang(s.lang)))
+	}
+	return strings.Join(sentences, " ")
 }
 
 // editDrill shows or hides the workload's form. With other values, the drill starts again.

@@ -37,8 +37,8 @@ func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 		{"tombstone", "compacted", "It took two passes"},
 		{"retention", "deleted", "A record goes with its whole segment"},
 		{"retry", "seq 1", "sent `paid` again under its old number"},
-		{"replica", "await broker 3", "The tombstone waits for broker 3"},
-		{"mirror", "leader epoch 18", "B keeps its epoch above A's: 18 and 8"},
+		{"replica", "from offset [23]", "No replica has missed the delete"},
+		{"mirror", "leader epoch 18", "B has raised its epoch to 18; A has 8"},
 		{"transaction", "ABORT", "2 by `audit`, and 1 by `billing`"},
 		{"order", "placed", "out of order"},
 	} {
@@ -48,6 +48,8 @@ func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 			assert.True(t, s.Status().Playing)
 			assert.Empty(t, s.Status().Workbench.Verdict)
 			assert.Equal(t, strings.TrimSpace(text), linesOf(s))
+			assert.Empty(t, s.Status().History.Notes)
+			assert.Contains(t, offered(s), "records")
 			letRun(s, 20)
 			assert.Contains(t, verdictWithText(s), row.answer)
 			assert.NotEmpty(t, labelsLike(s.Frame(1000, 520), ".*"+row.drawn+".*"))
@@ -69,11 +71,54 @@ func TestTheFirstExampleSaysWhatToTryAndWhyNothingWasLost(t *testing.T) {
 	letRun(s, 5)
 	assert.Contains(t, s.Status().Workbench.Verdict, "cannot be read")
 	assert.Contains(t, s.Status().Workbench.News, "switch broker 1 off")
+	pressOn(t, s, "Broker 1: Switch off")
+	letRun(s, 6)
+	assert.NotContains(t, s.Status().Workbench.Verdict, "nothing was lost")
+	assert.Regexp(t, `only one broker has: [1-9]`, s.Status().Workbench.News)
 
 	s = atWorkbench(t)
 	pressOn(t, s, "Broker 1: Switch off")
 	letRun(s, 20)
 	assert.Contains(t, verdictWithText(s), "broker 2 had every acknowledged record")
+}
+
+func TestAnExampleHoldsItsTurningPointLongEnoughToRead(t *testing.T) {
+	const leastSeconds = 5
+	for goal, verdict := range map[string]string{"replica": "The tombstone waits for broker 3",
+		"mirror": "A's epoch rises, and B's is still 10"} {
+		s, held := atWorkbench(t), 0
+		edit(t, s, exampleWithGoal(t, goal))
+		for range 20 {
+			letRun(s, 1)
+			if spaced(s.Status().Workbench.Verdict) == verdict {
+				held++
+			}
+		}
+		assert.GreaterOrEqual(t, held, leastSeconds, goal)
+	}
+}
+
+func TestADrillKeepsItsTaskAndEndsOnItsCost(t *testing.T) {
+	const stepsMax = 20
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=drill")
+	do(t, s, s.drillControls()[0].Line) // a peak
+	assert.Contains(t, spaced(s.Status().Workbench.Text), "One simulated record stands for 1000")
+	assert.Contains(t, s.Status().Workbench.News, "bring them home")
+	assert.Contains(t, offered(s), "more", "the task names it")
+	for range stepsMax {
+		next := slices.Index(offered(s), "repair")
+		if next < 0 {
+			break
+		}
+		offer := s.Status().Workbench.Offers[next]
+		assert.Contains(t, offer.Label, "Next step: ")
+		assert.NotContains(t, verdictWithText(s), "The drill is over")
+		do(t, s, offer.Line, "wait 2s")
+	}
+	assert.Regexp(t, `The drill is over.*From A to B: .*From B to A: .*\d reread`,
+		verdictWithText(s))
+	assert.NotContains(t, s.Status().Workbench.News, "bring them home")
 }
 
 func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
@@ -85,9 +130,8 @@ func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
 		{"tombstone", "retention.ms=4000", "retention.ms=60000", "The first pass keeps"},
 		{"tombstone", "segment.ms=3000", "segment.ms=60000", "waits for a first pass"},
 		{"retry", "idempotence=true", "idempotence=false", "has 1 duplicate"},
-		{"replica", "stop b3", "stop b2", "The tombstone waits for broker 2"},
-		{"replica", "stop b3\n", "", "The tombstone is no longer needed"},
-		{"mirror", "count=4", "count=1", "above A's: 10 and 5"},
+		{"replica", "start b3 async\n", "", "The tombstone waits for broker 3"},
+		{"mirror", "count=4", "count=1", "B's is still 10"},
 		{"transaction", "=read_uncommitted", "=read_committed", "1 by `audit`"},
 		{"order", "idempotence=false", "idempotence=true", "the order has held"},
 	} {

@@ -31,6 +31,8 @@ type incidentState struct {
 	routine      []incident.Upcoming
 	// jumpHint says what has become of the traffic, while the latest action is a jump.
 	jumpHint string
+	// drillSummary takes the place of a verdict's cause once a drill is over.
+	drillSummary string
 	// reasons are those of the entries that have been asked about, by their ID and text.
 	reasons map[string][]string
 }
@@ -75,7 +77,7 @@ func (s *snapshot) account() *incidentState {
 	a.Update(s.texts, s.lang, h)
 	w := r.World(at.told)
 	a.of, a.panel = at, s.incidentAt(at.told, w)
-	a.outcome, a.damage = w.Outcome(), w.Damage()
+	a.outcome, a.damage, a.drillSummary = w.Outcome(), w.Damage(), s.drillSummary(w)
 	if s.board() == nil {
 		s.addOutcome(a.panel, w, &a.outcome)
 	}

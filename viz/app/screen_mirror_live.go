@@ -50,7 +50,10 @@ func (s *snapshot) siteControls() (list []Control) {
 // sitesInput completes a frame of the sandbox's two sites. It reads no more than the last steps.
 func (s *snapshot) sitesInput(in *view.Input, r *player.Run) {
 	const recentTicks = int(api.Second / player.TickLength)
-	parts := []string{"tiles", "positions", "losses", "group-sync", "costs", "state-graph"}
+	parts := []string{"tiles", "positions", "losses", "costs", "state-graph"}
+	if w := r.World(r.Timeline.Len()); len(w.Members)+len(cluster.ConsumerList(w)) > 0 {
+		parts = append(parts, "group-sync")
+	}
 	if declared := r.AnswerParts("mirror"); declared != nil && s.followsExample() {
 		parts = declared
 	}

@@ -202,7 +202,7 @@ func TestAReplaysVerdictFollowsTheMomentAndKeepsScoresAndPrice(t *testing.T) {
 	perform(t, s, "rewind 15s")
 	assert.Contains(t, said(), "Your run at 0:15: nothing lost.")
 	assert.Empty(t, marksIn(s.Frame(1128, 640), "lost"))
-	assert.Contains(t, said(), "In your run: 1 record lost")
+	assert.Regexp(t, `In your run, by 0:\d\d: 1 record lost`, said())
 	assert.Contains(t, said(), "Every write waits for the slowest in-sync replica.")
 }
 

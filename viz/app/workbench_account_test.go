@@ -48,7 +48,8 @@ func TestAReplayRestsWhereTheRecordsAreSaved(t *testing.T) {
 	letRun(s, 60)
 	bench := s.Status().Workbench
 	assert.Contains(t, bench.Text, "the leader has `bob=#5`, `carol=#6`")
-	assert.Contains(t, spaced(bench.News), "In your run: 2 records lost and writes waited 9 s.")
+	assert.Contains(t, spaced(bench.News),
+		"In your run, by 0:34: 2 records lost and writes waited 9 s.")
 	assert.NotContains(t, bench.News, "cknowledged", "that score is the same in both runs")
 }
 
@@ -62,4 +63,44 @@ func TestOnlyTheReadersOwnRunSaysWhatKeepsTheRecords(t *testing.T) {
 		do(t, s, "do produce shop orders count=1")
 		assert.Equal(t, isFreePlay, strings.Contains(cardWords(s), "`retention.ms` removes"), link)
 	}
+}
+
+func TestEscapeLeadsFromTheTableBackToThePicture(t *testing.T) {
+	s := loseARecord(t)
+	lines := linesOf(s)
+	do(t, s, s.Status().Workbench.Offers[slices.Index(offered(s), "records")].Line)
+	require.True(t, s.steps.IsTable())
+	assert.True(t, s.Key("Escape"))
+	assert.Contains(t, offered(s), "records")
+	assert.Equal(t, lines, linesOf(s))
+}
+
+func TestTheOfferOfAReplaySaysATimeAsPeopleDo(t *testing.T) {
+	s := atWorkbench(t)
+	edit(t, s, exampleWithGoal(t, "compacted"))
+	do(t, s, "end")
+	for s.Study(100) {
+	}
+	replay := slices.Index(offered(s), "replay")
+	require.GreaterOrEqual(t, replay, 0)
+	assert.Regexp(t, "`delete.retention.ms=\\d+` \\(\\d+ [a-z]+\\)$",
+		spaced(s.Status().Workbench.Offers[replay].Label))
+}
+
+func TestTwoSitesTellOfGroupOffsetsOnlyWithAConsumer(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=challenge-failover")
+	assert.Empty(t, labelsLike(s.Frame(1000, 560), "bookmarks"))
+	do(t, s, "do consumer billing orders group=billing")
+	letRun(s, 2)
+	assert.NotEmpty(t, labelsLike(s.Frame(1000, 560), "bookmarks"))
+}
+
+func TestANarrowTileOfTwoSitesKeepsItsNumber(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=challenge-failover", "wait 2s",
+		"do traffic shop orders stop", "wait 3s")
+	frame := s.Frame(1000, 560)
+	require.NotEmpty(t, labelsLike(frame, "#9"))
+	assert.Len(t, labelsLike(frame, "#?10"), 4, "a tile and an offset in each site")
 }

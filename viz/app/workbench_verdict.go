@@ -75,10 +75,12 @@ func (s *snapshot) workbench() *Workbench {
 	return bench
 }
 
-// addPremise keeps the description of an open challenge in view, until a verdict needs the room.
+// addPremise keeps the description of an open challenge or drill in view, until a verdict needs the
+// room.
 func (s *snapshot) addPremise(bench *Workbench) {
 	premise := s.run().Home().Stops[0].Say.In(string(s.lang))
-	isOpen := len(s.goals()) > 0 && !s.solved()
+	isDrilling := s.drill() != nil && !s.reader.drill.formShown && s.account().drillSummary == ""
+	isOpen := len(s.goals()) > 0 && !s.solved() || isDrilling
 	if !isOpen || bench.Verdict != "" || strings.Contains(bench.Text, premise) {
 		return
 	}
@@ -126,13 +128,19 @@ func (s *snapshot) addVerdict(bench *Workbench) {
 	if len(a.panel.Upcoming) > 0 {
 		bench.News = a.panel.Upcoming[0].Text
 	}
+	records := Control{ID: "records", Label: s.say("workbench.records"),
+		Line: stepview.Records.Line()}
+	wantsMore := more.On || s.timeBar().HasMoves() || s.workloadControl() != nil
 	card := a.panel.Outcome
 	if card == nil {
 		for _, starter := range s.starters() {
 			bench.Offers = append(bench.Offers,
 				Control{ID: starter.ID, Label: starter.Text, Line: starter.Line})
 		}
-		if more.On || s.timeBar().HasMoves() || s.workloadControl() != nil {
+		if s.followsExample() {
+			bench.Offers = append(bench.Offers, records)
+		}
+		if wantsMore {
 			bench.Offers = append(bench.Offers, more)
 		}
 		return
@@ -158,18 +166,17 @@ func (s *snapshot) addVerdict(bench *Workbench) {
 			bench.News = a.news
 		}
 	}
+	bench.Text = cmp.Or(a.drillSummary, bench.Text)
 	if !strings.HasPrefix(caption, s.runningCaption()) || s.zoomLevel() != levelCluster {
 		bench.Text = caption // a refusal, or the words of a close-up
 	}
-	records := Control{ID: "records", Label: s.say("workbench.records"),
-		Line: stepview.Records.Line()}
 	next := s.repairOffer(w)
 	if title, challenges := s.suggestions(); s.solved() && len(challenges) > 0 {
 		next = []Control{{ID: "next", Label: title + ": " + challenges[0].Label,
 			Line: challenges[0].Line}}
 	}
 	bench.Offers = slices.Concat(bench.Offers, []Control{records}, next)
-	if hasDetails := !card.Harmless() || more.On || s.timeBar().HasMoves(); hasDetails {
+	if wantsMore || !card.Harmless() {
 		bench.Offers = append(bench.Offers, more)
 	}
 }
@@ -184,11 +191,15 @@ func (s *snapshot) verdictOffers(w *world.World) []Control {
 	if best < 0 || s.guessing {
 		return offers
 	}
-	words := s.incidentWords()
-	choice := words.Advice(&ranked[best])
+	words, change := s.incidentWords(), ranked[best].Change
+	choice, setting := words.Advice(&ranked[best]), words.Change(change)
+	isBare := change.Setting != nil && strings.HasSuffix(setting, "`")
+	if isBare && words.Value(change) != change.Value { // few can read a week in milliseconds
+		setting += " (" + words.Value(change) + ")"
+	}
 	return append(offers, Control{ID: "replay", Line: choice.Line,
 		Reason: strings.TrimSpace(choice.Text()),
-		Label:  s.say("workbench.replay", "setting", words.Change(ranked[best].Change))})
+		Label:  s.say("workbench.replay", "setting", setting)})
 }
 
 // repairOffer has the first repair that applies, if there is one.
@@ -199,6 +210,9 @@ func (s *snapshot) repairOffer(w *world.World) []Control {
 	}
 	offer := Control{ID: "repair", Label: choices[0].Label, Line: choices[0].Line,
 		Reason: choices[0].Price}
+	if d := s.drill(); d != nil && d.Workload.Next(w) != nil {
+		offer.Label = s.say("drill.next-title") + ": " + offer.Label
+	}
 	for _, r := range repair.Offered(w, &s.account().outcome) {
 		if repairLine(r.ID) == offer.Line {
 			offer.Short = strings.Join(r.Commands, "\n")

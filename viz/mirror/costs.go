@@ -120,7 +120,7 @@ func (s *scene) drawSwitchover(b draw.Box, over world.Switchover) {
 		view.Whole(s.Kit, left, gone, say("sites.missing-brief", "n", n),
 			say("sites.missing-short", "time", i18n.Number(n)))
 	case n > 0:
-		view.Whole(s.Kit, left, gone,
+		view.Whole(s.Kit, left, gone, say("sites.missing-then", "n", n, "time", span),
 			say("sites.missing", "n", n, "time", span), say("sites.missing-short", "time", span))
 	default:
 		view.Whole(s.Kit, left, words.In(s.T.Live.Edge).At(draw.End), say("sites.all-copied"))

@@ -3,6 +3,7 @@ package mirror
 import (
 	"fmt"
 	"math"
+	"strings"
 
 	"highwater/core/log"
 	"highwater/internal/base/subject"
@@ -358,6 +359,9 @@ func (s *scene) fitLabel(cell *logview.Cell, b draw.Box) {
 	if isSmall && subject.IsName(cell.Key) && cell.Value != "" { // its colour stands for the key
 		cell.Say = cell.Words()
 		cell.Relabel(cell.Value)
+		if !logview.Holds(s.T, b, cell.Key) {
+			cell.Key = strings.TrimPrefix(cell.Key, "#")
+		}
 		cell.Value = ""
 	}
 }

@@ -56,6 +56,12 @@ func (w Workload) Next(now *world.World) *Advice {
 	return s.comeHome()
 }
 
+// IsOver reports whether the clients have been to B and are home again, with no step left.
+func IsOver(w Workload, now *world.World) bool {
+	_, hasCast := castOf(now)
+	return hasCast && !now.IsDark(int(siteB)) && w.Next(now) == nil
+}
+
 // press advises a button. The reason's text is drill.next.REASON.
 func (s situation) press(id, reason string) *Advice {
 	return &Advice{Button: s.button(id), Reason: forecast.Say("drill.next."+reason,

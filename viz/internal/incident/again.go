@@ -220,6 +220,6 @@ func (w Words) scores(r *replay.Replay) string {
 	if !hasNews {
 		return ""
 	}
-	return w.say("again.scores", "own", events.List(w.Texts, w.Lang, own),
-		"other", events.List(w.Texts, w.Lang, other))
+	return w.say("again.scores", "clock", Clock(r.ScoredAt),
+		"own", events.List(w.Texts, w.Lang, own), "other", events.List(w.Texts, w.Lang, other))
 }

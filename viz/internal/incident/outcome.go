@@ -69,11 +69,14 @@ func (w Words) Card(o *world.Outcome, actions []Action) *Card {
 		phrases = append(phrases, w.say("outcome.copy-unread"))
 	}
 	if lost == 0 && !mayBeLost(o) {
-		at := len(ongoing)
+		at, key := len(ongoing), "outcome.no-loss"
+		if card.goesOn {
+			key = "outcome.no-loss-yet"
+		}
 		if card.Tone == string(subject.Bad) {
 			at++
 		}
-		phrases = slices.Insert(phrases, at, w.say("outcome.no-loss"))
+		phrases = slices.Insert(phrases, at, w.say(key))
 	}
 	named := min(len(phrases), headlineMost)
 	card.Headline = events.Capital(strings.Join(phrases[:named], "; "))

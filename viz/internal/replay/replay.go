@@ -29,10 +29,13 @@ type Replay struct {
 	// Rest is the last such step, or else the last of all.
 	Rest    int
 	Measure *Measure
+	// ScoredAt is the time at which the user's own run has its outcome in Effect.
+	ScoredAt api.Time
 }
 
 func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
-	r := &Replay{Effect: effectOf(other.change, []*result{own.result}, []*result{other.result})}
+	r := &Replay{Effect: effectOf(other.change, []*result{own.result}, []*result{other.result}),
+		ScoredAt: own.result.end.Now}
 	differs := r.difference()
 	var times []api.Time
 	for _, m := range slices.Concat(own.result.marks, other.result.marks) {

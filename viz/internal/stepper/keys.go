@@ -35,6 +35,9 @@ func (s *Stepper) KeyLine(chord string) string {
 	if n, isDigit := strings.CutPrefix(chord, "Digit"); isDigit && s.sheet == stepview.Records {
 		return "steps record=" + n
 	}
+	if s.isTable && s.FromWorkbench && chord == "Escape" {
+		return offLine
+	}
 	if s.isTable && chord != "ArrowRight" && chord != "Space" {
 		return ""
 	}

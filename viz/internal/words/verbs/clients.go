@@ -70,6 +70,9 @@ func traffic(a *action) string {
 	if a.subject.Why == why.TrafficNeedsTransaction {
 		a.hint = a.reason(a.subject)
 	}
+	if scale := a.before.Link.Real(1); scale > 1 {
+		a.hint = cmp.Or(a.hint, a.format("acted.bandwidth-scale", "n", scale))
+	}
 	switch c := a.command; {
 	case c.PeakFor > 0:
 		return a.format("acted.traffic-peak", "peak", c.PeakEvery.MS(), "length", c.PeakFor.MS())
