@@ -33,14 +33,19 @@ func (s *snapshot) otherViewControl() Control {
 	return Control{ID: "view-sites", Label: s.say("sites.view-sites"), Line: "view " + sitesView}
 }
 
-// siteControls are the clients' usual moves under two sites. A drill has its own, and an example
-// that tells its own story needs the room.
+// siteControls are the usual moves under two sites. A drill has its own, and an example that
+// tells its own story needs the room.
 func (s *snapshot) siteControls() (list []Control) {
 	hasRoom := s.drill() == nil && !s.followsExample() && !s.figure.IsBare() && s.steps == nil
 	if !s.onWorkbench() || !s.showsSites() || !s.offersPresses() || !hasRoom {
 		return nil
 	}
-	for _, move := range workbench.SiteMoves(s.playhead.World(), s.say) {
+	moves := workbench.SiteMoves(s.playhead.World(), s.say)
+	if command, hasMirror := s.actionContext().StopMirror(); hasMirror && moves != nil {
+		moves = append(moves, workbench.SiteMove{ID: "stop-mirror",
+			Label: s.say("workbench.stop-mirror"), Command: command})
+	}
+	for _, move := range moves {
 		list = append(list, Control{ID: "site-" + move.ID, Label: move.Label, Short: move.Label,
 			Line: "do " + move.Command, Off: move.Command == ""})
 	}

@@ -19,14 +19,17 @@ func pressUnderSites(t *testing.T, s *Session, place int) {
 }
 
 func TestTheButtonsUnderTwoSitesFailOverWithoutLoss(t *testing.T) {
-	const write, move = 0, 1
+	const write, move, stop = 0, 1, 2
 	s := atWorkbench(t)
 	require.NoError(t, s.OpenLink("#lesson=sandbox&variant=challenge-failover"))
-	require.Equal(t, []string{"Stop shop's traffic", "Move shop to B"}, siteButtons(s))
+	require.Equal(t, []string{"Stop shop's traffic", "Move shop to B", "Stop the mirror"},
+		siteButtons(s))
 	pressUnderSites(t, s, write)
-	do(t, s, "do mirror a-to-b stop topics=(orders)", "do wait 10s")
+	pressUnderSites(t, s, stop)
+	assert.True(t, s.Status().TaskActions[stop].Off)
 	pressUnderSites(t, s, move)
-	require.Equal(t, []string{"Send from shop", "Move shop to A"}, siteButtons(s))
+	require.Equal(t, []string{"Send from shop", "Move shop to A", "Stop the mirror"},
+		siteButtons(s))
 	require.False(t, s.Status().Solved)
 	pressUnderSites(t, s, write)
 	assert.True(t, s.Status().Solved)

@@ -112,6 +112,24 @@ func (m *menu) failOver(link *cluster.Mirror) {
 	}
 }
 
+// StopMirror is the menus' command that fails over, for the first mirror that can be stopped. It is
+// empty if none can.
+func (c *Context) StopMirror() (command string, hasMirror bool) {
+	m := &menu{Context: c}
+	for destination := range c.World.Clusters {
+		for _, p := range topics(c.World, destination) {
+			if link := cluster.MirrorIn(c.World, destination, p.topic, 0); link != nil {
+				hasMirror = true
+				m.failOver(link)
+			}
+		}
+	}
+	if len(m.entries) == 0 {
+		return "", hasMirror
+	}
+	return m.entries[0].Command, true
+}
+
 // nextMirrorCommand is what a mirror offers in a state, besides failover.
 var nextMirrorCommand = map[mirror.State]string{mirror.Mirroring: "pause", mirror.Paused: "resume",
 	mirror.Stopped: "start", mirror.Unknown: "start", mirror.Failed: "recover"}
