@@ -94,7 +94,7 @@ func (s *snapshot) drillSummary(w *world.World) string {
 		return ""
 	}
 	sentences := []string{s.say("drill.over")}
-	for _, cost := range d.Workload.Costs(w)[:len(w.Switchovers())+1] { // without the caveats
+	for _, cost := range drill.Summary(w) {
 		sentences = append(sentences, cost.In(amount.Lang(s.lang)))
 	}
 	return strings.Join(sentences, " ")

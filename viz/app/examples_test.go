@@ -37,7 +37,7 @@ func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 		{"tombstone", "compacted", "It took two passes"},
 		{"retention", "deleted", "A record goes with its whole segment"},
 		{"retry", "seq 1", "sent `paid` again under its old number"},
-		{"replica", "from offset [23]", "No replica has missed the delete"},
+		{"replica", "from offset [2-4]", "No replica has missed the delete"},
 		{"mirror", "leader epoch 18", "B has raised its epoch to 18; A has 8"},
 		{"transaction", "ABORT", "2 by `audit`, and 1 by `billing`"},
 		{"order", "placed", "out of order"},
@@ -113,12 +113,13 @@ func TestADrillKeepsItsTaskAndEndsOnItsCost(t *testing.T) {
 		}
 		offer := s.Status().Workbench.Offers[next]
 		assert.Contains(t, offer.Label, "Next step: ")
-		assert.NotContains(t, verdictWithText(s), "The drill is over")
+		assert.NotContains(t, s.Status().Workbench.News, "The drill is over")
 		do(t, s, offer.Line, "wait 2s")
 	}
 	assert.Regexp(t, `The drill is over.*From A to B: .*From B to A: .*\d reread`,
-		verdictWithText(s))
+		spaced(s.Status().Workbench.News))
 	assert.NotContains(t, s.Status().Workbench.News, "bring them home")
+	assert.Contains(t, verdictWithText(s), "process ended", "a harm keeps its cause")
 }
 
 func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
@@ -131,6 +132,7 @@ func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
 		{"tombstone", "segment.ms=3000", "segment.ms=60000", "waits for a first pass"},
 		{"retry", "idempotence=true", "idempotence=false", "has 1 duplicate"},
 		{"replica", "start b3 async\n", "", "The tombstone waits for broker 3"},
+		{"replica", " compaction=coordinated", "", "came back on broker 3"},
 		{"mirror", "count=4", "count=1", "B's is still 10"},
 		{"transaction", "=read_uncommitted", "=read_committed", "1 by `audit`"},
 		{"order", "idempotence=false", "idempotence=true", "the order has held"},
@@ -139,6 +141,16 @@ func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
 		edit(t, s, strings.Replace(exampleWithGoal(t, row.goal), row.old, row.new, 1))
 		assert.Contains(t, verdictWithText(s), row.answer, row.new)
 	}
+}
+
+func TestRedpandasRuleIsNotToldOfKafkasCleaner(t *testing.T) {
+	const rule = "Every replica has got the tombstone"
+	s := atWorkbench(t)
+	kept := strings.Replace(exampleWithGoal(t, "replica"), "ms=2000", "ms=600000", 1)
+	edit(t, s, kept)
+	assert.Contains(t, verdictWithText(s), rule)
+	edit(t, s, strings.Replace(kept, " compaction=coordinated", "", 1))
+	assert.NotContains(t, verdictWithText(s), rule)
 }
 
 func TestAReplayOfAnExampleHasThePartsOfItsPicture(t *testing.T) {

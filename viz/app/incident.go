@@ -31,7 +31,7 @@ type incidentState struct {
 	routine      []incident.Upcoming
 	// jumpHint says what has become of the traffic, while the latest action is a jump.
 	jumpHint string
-	// drillSummary takes the place of a verdict's cause once a drill is over.
+	// drillSummary is the first news once a drill is over.
 	drillSummary string
 	// reasons are those of the entries that have been asked about, by their ID and text.
 	reasons map[string][]string

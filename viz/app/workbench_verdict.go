@@ -72,6 +72,7 @@ func (s *snapshot) workbench() *Workbench {
 	s.addAnswer(bench)
 	s.addTimeNews(bench)
 	s.addPremise(bench)
+	bench.News = strings.TrimSpace(s.account().drillSummary + " " + bench.News)
 	return bench
 }
 
@@ -166,7 +167,6 @@ func (s *snapshot) addVerdict(bench *Workbench) {
 			bench.News = a.news
 		}
 	}
-	bench.Text = cmp.Or(a.drillSummary, bench.Text)
 	if !strings.HasPrefix(caption, s.runningCaption()) || s.zoomLevel() != levelCluster {
 		bench.Text = caption // a refusal, or the words of a close-up
 	}
@@ -193,8 +193,7 @@ func (s *snapshot) verdictOffers(w *world.World) []Control {
 	}
 	words, change := s.incidentWords(), ranked[best].Change
 	choice, setting := words.Advice(&ranked[best]), words.Change(change)
-	isBare := change.Setting != nil && strings.HasSuffix(setting, "`")
-	if isBare && words.Value(change) != change.Value { // few can read a week in milliseconds
+	if change.Setting != nil && words.Value(change) != change.Value { // a time in milliseconds
 		setting += " (" + words.Value(change) + ")"
 	}
 	return append(offers, Control{ID: "replay", Line: choice.Line,

@@ -56,7 +56,8 @@ func (w Workload) Next(now *world.World) *Advice {
 	return s.comeHome()
 }
 
-// IsOver reports whether the clients have been to B and are home again, with no step left.
+// IsOver reports whether the producer has written in B, and both clients are in A with no step
+// left.
 func IsOver(w Workload, now *world.World) bool {
 	_, hasCast := castOf(now)
 	return hasCast && !now.IsDark(int(siteB)) && w.Next(now) == nil

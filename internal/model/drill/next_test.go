@@ -102,7 +102,14 @@ func TestTheNextStepOfADrill(t *testing.T) {
 	} {
 		w, now := drilled(t, c.workload, c.steps)
 		assertAdvice(t, c.button, c.reason, w.Next(now), c.name)
+		assert.Equal(t, c.button == "", IsOver(w, now), c.name)
 	}
+}
+
+func TestADrillWithoutANextStepNeedNotBeOver(t *testing.T) {
+	w, now := drilled(t, "", "")
+	assert.False(t, IsOver(w, scenario.Play(t, &sim.Run{W: now}, "outage begin on=2")))
+	assert.False(t, IsOver(w, scenario.Play(t, sim.NewRun(), "cluster; topic t")))
 }
 
 func assertAdvice(t *testing.T, button, reason string, got *Advice, name string) {

@@ -9,9 +9,8 @@ import (
 	"highwater/internal/model/forecast"
 )
 
-// Costs tells each switchover of a history, and what the whole has cost, in real records.
-func (w Workload) Costs(now *world.World) (lines []forecast.Text) {
-	copiesLate := false
+// Summary tells each switchover of a history, and what the whole has cost, in real records.
+func Summary(now *world.World) (lines []forecast.Text) {
 	for _, s := range now.Switchovers() {
 		key := "drill.switched"
 		switch {
@@ -27,17 +26,22 @@ func (w Workload) Costs(now *world.World) (lines []forecast.Text) {
 		}
 		lines = append(lines, forecast.Say(key, "from", site(s.From).letter(),
 			"to", site(s.To).letter(), "missing", missing, "downtime", wholeSeconds(s.Downtime)))
-		copiesLate = copiesLate || w.UsesMaker() && s.Missing > 0 && s.To >= 0
 	}
 	o, scaled := now.Outcome(), now.Link.Real
-	lines = append(lines, forecast.Say("drill.totals", "lost", scaled(o.Lost),
+	return append(lines, forecast.Say("drill.totals", "lost", scaled(o.Lost),
 		"stranded", scaled(o.Stranded), "duplicated", scaled(o.Duplicated),
 		"reread", scaled(o.Reread), "skipped", scaled(o.Skipped),
 		"failed", scaled(o.Failed+o.Dropped)))
+}
+
+// Costs is the Summary, and then how the cost would differ outside the drill.
+func (w Workload) Costs(now *world.World) []forecast.Text {
+	lines := Summary(now)
 	for _, caveat := range w.Caveats(now) {
 		lines = append(lines, caveat.Text)
 	}
-	if copiesLate {
+	leftRecords := func(s world.Switchover) bool { return s.Missing > 0 && s.To >= 0 }
+	if w.UsesMaker() && slices.ContainsFunc(now.Switchovers(), leftRecords) {
 		lines = append(lines, forecast.Say("drill.late-order"))
 	}
 	return lines

@@ -63,7 +63,7 @@ func TestWhatACardPutsInView(t *testing.T) {
 			`^A group does not read[^;]*\|`},
 		{"a whole standby", outcome{Writes: stalled,
 			Mirroring: sites(world.Mirroring{CanFailOver: true})},
-			`no loss yet\|.*has all its records.$`},
+			`no loss at this point\|.*has all its records.$`},
 		{"one that is behind", outcome{Writes: stalled,
 			Mirroring: sites(world.Mirroring{CanFailOver: true,
 				MirrorCounts: counts{OnlyInSource: 1}})}, `so far\|.*lacks 10 records.$`},
