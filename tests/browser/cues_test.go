@@ -203,9 +203,10 @@ func TestACueMovesAFigureThatHasNoStillOrStaysInView(t *testing.T) {
 		p := newTab(t, setup{before: figureProbes, media: reducedMotion()})
 		p.visit(address)
 		p.await("the figure", "f.ready")
-		p.do(turnOff) // or a cue would leave its mark on the parent from which it is moved
-		p.await("no cue", `!document.querySelector("[data-cued]")`)
-		p.do(layout + "delete document.body.dataset.highwaterCues")
+		if layout == spaced { // a cue that the page moves must not leave its old parent marked
+			p.await("a cue in place", `(scrollBy(0, 20), document.querySelector("[data-cued]"))`)
+		}
+		p.do(layout + "scrollTo(0, 0)")
 		p.await("the first cue", fmt.Sprintf(nextCue, "record"))
 		assertValue(p, false, `[...document.querySelectorAll("[data-highwater-still]")]
 			.some((still) => still.checkVisibility())`)

@@ -136,6 +136,9 @@ function isHeldByPress(figure, marks) {
 /** @type {WeakMap<object, HTMLElement | null>} the mark that the view of each figure has been told of */
 const followed = new WeakMap();
 
+/** @type {WeakMap<object, Element | null>} the paragraph of each view's cue, which the page may since have moved */
+const cuedParagraphs = new WeakMap();
+
 /** @type {Map<Figure, {mark: HTMLElement | null, timer: number}>} marks that have only just been reached */
 const arriving = new Map();
 
@@ -154,13 +157,14 @@ function follow(figure, mark) {
   if (!view) return;
   const before = followed.get(view);
   followed.set(view, mark);
-  if (before) paragraphOf(before).removeAttribute("data-cued");
+  cuedParagraphs.get(view)?.removeAttribute("data-cued");
   if (mark && !mark.matches(cueSelector)) {
     view.go(mark.dataset.moment ?? "");
     return;
   }
   const goesBack = !!mark && !!before && !!(before.compareDocumentPosition(mark) & Node.DOCUMENT_POSITION_PRECEDING);
-  if (mark) paragraphOf(mark).setAttribute("data-cued", "");
+  cuedParagraphs.set(view, mark && paragraphOf(mark));
+  cuedParagraphs.get(view)?.setAttribute("data-cued", "");
   view.followCue(mark && cueOf(mark), !goesBack);
   lightTermsOf(mark && paragraphOf(mark), figure);
 }
