@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -226,4 +227,28 @@ func TestALongVerdictLeavesTheCommandFieldOnTheScreen(t *testing.T) {
 	const bottom = `document.getElementById(%q).getBoundingClientRect().bottom`
 	assert.Greater(t, eval[float64](v.tab, fmt.Sprintf(bottom, "now")), 650.0)
 	assert.LessOrEqual(t, eval[float64](v.tab, fmt.Sprintf(bottom, "line")), 650.0)
+}
+
+func TestAPressStaysWithAnOfferThatTheVerdictMoves(t *testing.T) {
+	const more, isOpen = "#offers [data-id=more]", `highwater.last.panel === "incident"`
+	p := warm(t, setup{w: 1440, h: 900}, "en/sandbox/#variant=challenge-loss&motion=none")
+	p.say("cut b1 b2", "cut b1 b3", "wait 10s", "kill b1", "wait 20s", "pause")
+	p.await("the offer of a replay", `document.querySelector("#offers [data-id=replay]")`)
+	pressAt := func() (x, y float64) {
+		at := p.box(more)
+		x, y = at.X+at.W/2, at.Y+at.H/2
+		p.mouse(input.DispatchMouseEventTypeMouseMoved, x, y, 0)
+		p.mouse(input.DispatchMouseEventTypeMousePressed, x, y, 1)
+		return x, y
+	}
+	x, y := pressAt()
+	p.mouse(input.DispatchMouseEventTypeMouseMoved, x+80, y, 1)
+	p.mouse(input.DispatchMouseEventTypeMouseReleased, x+80, y, 0)
+	assertValue(p, false, isOpen) // a pointer that leaves gives the press up
+
+	x, y = pressAt()
+	p.say("guess on")
+	p.await("that offer to go", `!document.querySelector("#offers [data-id=replay]")`)
+	p.mouse(input.DispatchMouseEventTypeMouseReleased, x, y, 0)
+	p.await("the details", isOpen)
 }

@@ -36,10 +36,27 @@ export function showWorkbench(bench) {
   showControls("presses", bench?.presses);
 }
 
+/**
+ * A new offer or a longer verdict may move a button while it is pressed. The press then stays with it,
+ * unless the pointer leaves the place where the button was.
+ * @param {HTMLElement} button
+ */
+function keepingPress(button) {
+  button.addEventListener("pointerdown", ({ pointerId }) => {
+    const { left, right, top, bottom } = button.getBoundingClientRect();
+    button.setPointerCapture(pointerId);
+    button.onpointermove = ({ clientX, clientY }) => {
+      const hasLeft = clientX < left || clientX > right || clientY < top || clientY > bottom;
+      if (hasLeft && button.hasPointerCapture(pointerId)) button.releasePointerCapture(pointerId);
+    };
+  });
+  return button;
+}
+
 /** @param {string} id @param {Control[]} [controls] */
 function showControls(id, controls = []) {
   keyed(byID(id), controls, (control) => control.id,
-    (control) => el("button", { type: "button", "data-id": control.id, "data-key": `${id}-${control.id}` }),
+    (control) => keepingPress(el("button", { type: "button", "data-id": control.id, "data-key": `${id}-${control.id}` })),
     (button, { label, short, line, on, off, reason }) => {
       const opens = /^(menu|panel)\b/.test(line);
       part(button, label, rich);
