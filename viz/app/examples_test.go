@@ -143,6 +143,14 @@ func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
 	}
 }
 
+func TestRedpandasExampleNamesTheBrokerThatIsOff(t *testing.T) {
+	s, text := atWorkbench(t), exampleWithGoal(t, "replica")
+	edit(t, s, strings.NewReplacer("stop b3", "stop b2", "start b3 async\n", "").Replace(text))
+	assert.Contains(t, verdictWithText(s), "The tombstone waits for broker 2")
+	edit(t, s, strings.NewReplacer("stop b3\n", "", "start b3 async\n", "").Replace(text))
+	assert.Contains(t, verdictWithText(s), "No replica has missed the delete")
+}
+
 func TestRedpandasRuleIsNotToldOfKafkasCleaner(t *testing.T) {
 	const rule = "Every replica has got the tombstone"
 	s := atWorkbench(t)
