@@ -23,7 +23,8 @@ var unpinned = []string{"cluster", "topic", "producer", "consumer", "traffic", "
 // TimeBar shows a run on the time bar that the games use. The bar spans the run from its first
 // command to its end.
 type TimeBar struct {
-	Run *player.Run
+	Run      *player.Run
+	Commands *Commands
 	// Now is the moment on display, and End the latest that has been on display.
 	Now, End api.Time
 	// Damage lists the damage in the world on display.
@@ -89,7 +90,7 @@ func (t TimeBar) Bar(say Say) *machine.Bar {
 // differently, so the pin names no broker.
 func (t TimeBar) pinOf(move trace.Entry, say Say) (pin machine.Pin) {
 	verb, _, _ := strings.Cut(move.Text, " ")
-	command := commandOf(move)
+	command := t.Commands.of(move)
 	if command.Node.IsBroker() && t.Run.ShownBrokers() == "" {
 		pin.Object = cluster.Number(command.Node)
 	}

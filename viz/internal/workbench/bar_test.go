@@ -17,7 +17,7 @@ import (
 
 func barOf(r *player.Run) TimeBar {
 	end := r.TimeAfter(r.Timeline.Len())
-	return TimeBar{Run: r, Now: end, End: end}
+	return TimeBar{Run: r, Commands: new(Commands), Now: end, End: end}
 }
 
 func pinsOf(r *player.Run) string {

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/line"
 	"highwater/core/trace"
 	"highwater/core/world"
 	"highwater/viz/cluster"
@@ -45,7 +44,8 @@ type Stages struct {
 	stage *Stage
 	of    stageKey
 	// casts are those of the worlds after some steps, by the steps' hashes.
-	casts map[uint64]string
+	casts    map[uint64]string
+	commands Commands
 }
 
 // stageKey is all that a stage depends on.
@@ -59,7 +59,7 @@ type stageKey struct {
 func (s *Stages) Of(r *player.Run) *Stage {
 	source := cmp.Or(r.Written, r.Home())
 	key := stageKey{home: r.Home(), written: r.Written,
-		deleted: cmp.Or(lastDeletedKey(r.Timeline), lastDeletedKey(source.Timeline)),
+		deleted: cmp.Or(s.lastDeletedKey(r.Timeline), s.lastDeletedKey(source.Timeline)),
 		cast:    castOf(r.World(r.Timeline.Len()))}
 	if key.home != s.of.home {
 		s.casts = map[uint64]string{}
@@ -230,25 +230,17 @@ func isWord(key string) bool {
 
 // lastDeletedKey returns the key of the latest tombstone that a command has named, or "" if there
 // is none.
-func lastDeletedKey(timeline *trace.Timeline) string {
+func (s *Stages) lastDeletedKey(timeline *trace.Timeline) string {
 	entries := timeline.Journal().Lines
 	for _, entry := range slices.Backward(entries) {
 		if entry.RunOn || !strings.Contains(entry.Text, "records=") {
 			continue
 		}
-		for _, record := range commandOf(entry).Records {
+		for _, record := range s.commands.of(entry).Records {
 			if record.Null && isWord(record.Key) {
 				return record.Key
 			}
 		}
 	}
 	return ""
-}
-
-// commandOf parses a journal entry. The entry has been played already, so neither parsing it nor
-// converting it can fail.
-func commandOf(entry trace.Entry) world.Command {
-	parsed, _ := line.Parse(entry.Command())
-	command, _ := parsed.Command()
-	return command
 }
