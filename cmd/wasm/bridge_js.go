@@ -32,6 +32,8 @@ type bridge struct {
 	sent     int       // version of the last status sent
 	sentAt   time.Time // and when
 	coasting bool      // it told of a running clock, and the user has done nothing since
+	answers  bool      // the next frame is the first since a line, a key or a press
+	isLate   bool      // the status that is due has already waited for such a frame
 	cursor   string
 	over     string // what the thing under the pointer is called
 	isStill  bool   // the page lets the engine rest
@@ -106,6 +108,7 @@ func (b *bridge) say(_ js.Value, args []js.Value) any {
 // do performs a line, and reports whether it could. What was wrong with it is in the status.
 func (b *bridge) do(line string) bool {
 	defer b.stir()
+	b.answers = true
 	return b.session.Do(line) == nil
 }
 
@@ -152,6 +155,7 @@ func (b *bridge) incidentReport(_ js.Value, args []js.Value) any {
 func (b *bridge) key(_ js.Value, args []js.Value) any {
 	used := b.session.Key(args[0].String())
 	if used {
+		b.answers = true
 		b.stir()
 	}
 	return used
@@ -177,6 +181,7 @@ func (b *bridge) pointer(_ js.Value, args []js.Value) any {
 		b.over = o
 		b.host.Call("over", o)
 	}
+	b.answers = b.answers || line != ""
 	b.stir()
 	return line
 }
@@ -332,10 +337,17 @@ func (b *bridge) currentStatus(js.Value, []js.Value) any {
 	return string(appendJSON(nil, reflect.ValueOf(b.session.Status())))
 }
 
-// report sends the status if it changed, at most ten times a second.
+// report sends the status if it changed, at most ten times a second. Writing it into the page takes
+// as long as a frame, so the frame that answers the reader is painted first. A drag is answered in
+// every frame, so a status waits only once.
 func (b *bridge) report(now time.Time) {
-	since := now.Sub(b.sentAt)
+	since, pictureGoesFirst := now.Sub(b.sentAt), b.answers && !b.isLate
+	b.answers = false
 	if b.session.Version() == b.sent || since < statusEvery || b.coasting && since < coastingEvery {
+		return
+	}
+	b.isLate = pictureGoesFirst
+	if b.isLate {
 		return
 	}
 	status := b.session.Status()

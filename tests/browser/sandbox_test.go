@@ -5,6 +5,7 @@ package browser
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
@@ -251,4 +252,31 @@ func TestAPressStaysWithAnOfferThatTheVerdictMoves(t *testing.T) {
 	p.await("that offer to go", `!document.querySelector("#offers [data-id=replay]")`)
 	p.mouse(input.DispatchMouseEventTypeMouseReleased, x, y, 0)
 	p.await("the details", isOpen)
+}
+
+// watchTurns lists, for each status, whether it came in the first frame after a line.
+const watchTurns = `window.statuses = [];
+	const { status, turn } = highwater.host;
+	let isFirst = false;
+	highwater.host.turn = (frame) => turn(() => {
+		window.beforeFrame?.();
+		[isFirst, window.hasSaid] = [!!window.hasSaid, false];
+		frame();
+	});
+	highwater.host.status = (json) => { statuses.push(isFirst); status(json); };`
+
+func TestThePictureAnswersBeforeThePageAndADragDoesNotHoldThePageBack(t *testing.T) {
+	p := newTab(t, setup{}).open("en/open/#lesson=lines")
+	p.say("pause")
+	p.atRest()
+	p.afterTimers(300 * time.Millisecond) // the next status is due at once
+	p.do("{" + watchTurns + "}")
+	p.do(`hasSaid = true; highwater.say("do slow b2 by=5s")`)
+	p.await("a status", "statuses.length > 0")
+	assertValue(p, false, "statuses[0]")
+
+	p.do(`statuses = []; { let count = 0; window.beforeFrame = () => {
+		hasSaid = true; highwater.say("rewind share=" + (count++ % 2 ? 0.4 : 0.6)); }; }
+		highwater.say("play")`)
+	p.await("statuses during a drag", "statuses.filter(Boolean).length > 2")
 }
