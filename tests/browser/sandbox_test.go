@@ -280,3 +280,20 @@ func TestThePictureAnswersBeforeThePageAndADragDoesNotHoldThePageBack(t *testing
 		highwater.say("play")`)
 	p.await("statuses during a drag", "statuses.filter(Boolean).length > 2")
 }
+
+func TestTheFirstPictureHasTheSizeThatItKeeps(t *testing.T) {
+	const watchSizes = `window.sizes = new Set();
+		new MutationObserver(() => {
+			const size = document.querySelector("#still > svg")?.getAttribute("viewBox");
+			if (size) sizes.add(size);
+		}).observe(document, { subtree: true, childList: true, attributeFilter: ["viewBox"] });`
+	for _, address := range []string{"en/open/#lesson=lines", "en/sandbox/"} {
+		for _, size := range []setup{{w: 1440, h: 800}, {w: 390, h: 664, touch: true}} {
+			size.before, size.pixels = watchSizes, true // fewer frames would hide the first
+			p := newTab(t, size).open(address)
+			p.say("pause")
+			p.atRest()
+			assert.Len(t, eval[[]string](p, "[...sizes]"), 1, "%s at %d", address, size.w)
+		}
+	}
+}

@@ -36,6 +36,7 @@ let lessons = [];
 let texts = "";
 let kept = {};
 let fonts = new Map();
+let measureStage = () => {};
 const shapes = new Shapes();
 
 const host = {
@@ -48,7 +49,7 @@ const host = {
   connect: (functions) => {
     connect(functions);
     openPendingFile();
-    stage.watch((w, h, ratio) => program()?.resize(w, h, ratio));
+    measureStage = stage.watch((w, h, ratio) => program()?.resize(w, h, ratio));
     adopt($("stage")); // the engine has made its canvas, whether it will be used or not
     if (picture !== "canvas") {
       dismiss();
@@ -65,6 +66,7 @@ const host = {
     showLayoutDialog(s);
     frame.report(s);
     search(s.quest);
+    if (!$("poster").hidden) measureStage(); // the first status lays out the page
   },
   still: (yes) => rest("still", yes),
   drawn: () => arrived(),

@@ -9,6 +9,7 @@ const limits = matchMedia("(pointer: coarse)").matches
 let size = { w: 0, h: 0, ratio: 0 };
 
 // watch calls resized with the size in points and the pixels of a point, now and at every change.
+// It returns a function that looks at once: the browser tells of a change only after the next frame.
 export function watch(resized) {
   const stage = $("stage");
   const update = () => {
@@ -32,6 +33,7 @@ export function watch(resized) {
   };
   ratioChanged();
   update();
+  return update;
 }
 
 // seen shuts the engine's gate while no part of the picture is in view.
