@@ -16,6 +16,7 @@ import (
 	"highwater/internal/model/fate"
 	"highwater/internal/testutil/suite"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/invite"
 )
 
 // drawnRecord is a record in a broker's log, or in a consumer's card.
@@ -335,6 +336,16 @@ func TestButtonsStayInPlaceAfterAnAddition(t *testing.T) {
 		pressOn(t, s, "Broker 3: Switch off")
 		assert.Equal(t, before["do kill b3"], buttonsIn(s.Frame(1000, 560))["do start b3 async"])
 	}
+}
+
+func TestALowBrokersButtonsKeepTheirShape(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=challenge-lso")
+	buttons := buttonsIn(s.Frame(940, 380))
+	power, slow := buttons["do kill b3"], buttons["do slow b3 by=5s"]
+	require.Equal(t, power.Y, slow.Y, "they share a row")
+	assert.GreaterOrEqual(t, power.X-slow.Right(), float32(invite.Gap)-0.01)
+	assert.InDelta(t, power.H, power.W, 0.01)
 }
 
 func TestASecondPartitionKeepsOffsetsAndRecordNumbers(t *testing.T) {

@@ -106,7 +106,9 @@ func (c *cast) makeLive(clients *planner.Cast) {
 func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	var widest float32
 	for _, h := range l.hosts {
-		widest = max(widest, c.moves().On(h.broker.String()).Widest(c.stops[0].Theme))
+		t, buttons := c.stops[0].Theme, c.moves().On(h.broker.String())
+		inOneRow := invite.AtOnce(buttons, t).BriefWidth(t) // as a low broker has them
+		widest = max(widest, buttons.Widest(t), inOneRow)
 	}
 	b.Note = draw.P(widest, 0)
 	if l.byBroker() {
