@@ -21,6 +21,7 @@ const (
 	lastKnownLeader  = "last-known-leader"
 	electedAfterLoss = "elected-after-loss"
 	seeked           = "seek"
+	retried          = "retry"
 )
 
 const acksAll = -1

@@ -28,12 +28,34 @@ func Worst(texts *i18n.Texts, lang i18n.Lang, w *world.World,
 		main := slices.MaxFunc(groups,
 			func(a, b []world.Damage) int { return cmp.Compare(count(a), count(b)) })
 		text := out.cause(main)
+		if areRetriesReordered(main) {
+			text += " " + out.say("damage.retries-reordered")
+		}
 		if n := count(slices.Concat(groups...)) - count(main); n > 0 {
 			text += " " + out.say("damage.other-causes", "n", w.Link.Real(n))
 		}
 		return out.summary(main), text
 	}
 	return "", ""
+}
+
+// areRetriesReordered reports whether a producer's retries stand in another order than the records
+// that they repeat, in the first partition of some damage with one cause.
+func areRetriesReordered(entries []world.Damage) bool {
+	first := &entries[0]
+	if first.Kind != "duplicated" || first.Cause.Reason != retried {
+		return false
+	}
+	var copies []world.DamagedRecord
+	for _, d := range entries {
+		if d.Topic == first.Topic && d.Partition == first.Partition {
+			copies = append(copies, d.Records...)
+		}
+	}
+	slices.SortFunc(copies,
+		func(a, b world.DamagedRecord) int { return cmp.Compare(a.Offset, b.Offset) })
+	return !slices.IsSortedFunc(copies,
+		func(a, b world.DamagedRecord) int { return cmp.Compare(a.Related, b.Related) })
 }
 
 // Groups sorts damage by kind, worst first, and parts it by cause.

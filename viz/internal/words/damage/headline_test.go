@@ -19,3 +19,18 @@ func TestAHeadlineGivesSkippedRecordsOnlyTheirOwnCause(t *testing.T) {
 	require.Contains(t, damage.Headline(loadTexts(t), i18n.EN, w),
 		"1 more record has a different cause.")
 }
+
+func TestAHeadlineSaysWhenRetriesHaveChangedTheirOrder(t *testing.T) {
+	const start = orders + "producer app acks=1 request.timeout.ms=3000;" + first +
+		"drop-response app;"
+	headline := func(sends string) string {
+		w := play(t, start+sends+"wait 10s", func(*world.World) {})
+		require.EqualValues(t, 2, w.Counters().Duplicated)
+		return damage.Headline(loadTexts(t), i18n.EN, w)
+	}
+	inTwoBatches := headline("send app orders records=(bob=v2); wait 1s;" +
+		"send app orders records=(carol=v3);")
+	require.Contains(t, inTwoBatches, "(`carol=v3`, `bob=v2`)")
+	require.Contains(t, inTwoBatches, "these retries came in another order")
+	require.NotContains(t, headline("send app orders records=(bob=v2, carol=v3);"), "order.")
+}
