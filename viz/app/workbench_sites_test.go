@@ -27,6 +27,7 @@ func TestTheButtonsUnderTwoSitesFailOverWithoutLoss(t *testing.T) {
 	pressUnderSites(t, s, write)
 	pressUnderSites(t, s, stop)
 	assert.True(t, s.Status().TaskActions[stop].Off)
+	assert.Equal(t, "Stop the mirror", s.timeBar().Bar(s.say).Moves[0].Verb)
 	pressUnderSites(t, s, move)
 	require.Equal(t, []string{"Send from shop", "Move shop to A", "Stop the mirror"},
 		siteButtons(s))

@@ -104,6 +104,8 @@ func (t TimeBar) pinOf(move trace.Entry, say Say) (pin machine.Pin) {
 		pin.Verb = say("workbench.outage-"+command.How, "cluster", site)
 	case command.Verb == world.RestartClient && command.On > 0:
 		pin.Verb = say("drill.move", "client", command.Who, "to", site)
+	case command.Verb == world.Mirror && command.How == "stop":
+		pin.Verb = say("workbench.stop-mirror")
 	case verb == "slow" && command.Span > 0:
 		pin.Verb = say("workbench.slow")
 	case verb == "slow":
