@@ -31,6 +31,6 @@ func TestAHeadlineSaysWhenRetriesHaveChangedTheirOrder(t *testing.T) {
 	inTwoBatches := headline("send app orders records=(bob=v2); wait 1s;" +
 		"send app orders records=(carol=v3);")
 	require.Contains(t, inTwoBatches, "(`carol=v3`, `bob=v2`)")
-	require.Contains(t, inTwoBatches, "these retries came in another order")
-	require.NotContains(t, headline("send app orders records=(bob=v2, carol=v3);"), "order.")
+	require.Contains(t, inTwoBatches, "their order has changed")
+	require.NotContains(t, headline("send app orders records=(bob=v2, carol=v3);"), "their order")
 }
