@@ -348,6 +348,35 @@ func TestALowBrokersButtonsKeepTheirShape(t *testing.T) {
 	assert.InDelta(t, power.H, power.W, 0.01)
 }
 
+// A consumer's card may give way on a phone, but the reader acts through the others.
+func TestAPhoneKeepsTheProducersMovesAndTheBrokersSwitches(t *testing.T) {
+	starts := []string{"do producer bank transactional.id=bank", "do " + strings.TrimSpace(reads),
+		"do alter orders partitions=2"}
+	for _, scenario := range atWorkbench(t).listedScenarios() {
+		if scenario.Line != openLayout {
+			starts = append(starts, scenario.Line)
+		}
+	}
+	for _, start := range starts {
+		for _, width := range []float32{365, 380} {
+			s := atWorkbench(t)
+			do(t, s, start)
+			stage := s.flowStage()
+			if stage == nil { // two sites have their buttons under the picture
+				continue
+			}
+			w, frame := s.playhead.World(), s.Frame(width, 360)
+			for _, press := range stage.Presses(w, s.say, false) {
+				if !press.IsSpare && w.Member(press.Object) == nil {
+					button, _ := invite.Find(frame, press.Line)
+					assert.GreaterOrEqual(t, button.W, float32(invite.Height),
+						"%s after %s", press.Name, start)
+				}
+			}
+		}
+	}
+}
+
 func TestASecondPartitionKeepsOffsetsAndRecordNumbers(t *testing.T) {
 	s := atWorkbench(t)
 	do(t, s, "do alter orders partitions=2")

@@ -103,7 +103,11 @@ func (d *draft) placeBroker(rows []Row, top float32, heights fit.Table[struct{}]
 		foot := boxes[len(boxes)-footRows+1]
 		inner.H -= under.H + foot.H
 		b.Name, _ = inner.Pad(0, nameMargin).CutLeft(d.Name-nameGap/2, 0)
-		b.Aside, _ = inner.Pad(0, asideMargin).CutRight(max(d.Outcome-outcomeGap, 0), 0)
+		aside := max(d.Outcome-outcomeGap, 0)
+		if d.narrowNames {
+			aside = d.brokers.AsideLeast
+		}
+		b.Aside, _ = inner.Pad(0, asideMargin).CutRight(aside, 0)
 		hasOutcome = d.Outcome > 0 && b.Aside.H-d.brokers.Note.Y >= outcomeLeast
 	}
 	if hasOutcome {

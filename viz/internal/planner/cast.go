@@ -85,6 +85,8 @@ type Brokers struct {
 	NameRow float32
 	// Note is room for the screen's own words, above a broker's outcome.
 	Note draw.Pt
+	// AsideLeast is the width that stays of that room where narrow names stand beside the rows.
+	AsideLeast float32
 	// Linked keeps a lane at the right, for arrows from one broker to another.
 	Linked bool
 	// Width is that of the rows inside a broker.

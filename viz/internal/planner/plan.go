@@ -106,7 +106,10 @@ func Plan(stage Stage, cast Cast, choices ...Brokers) *Layout {
 			try(choice, a)
 		}
 	}
-	for choice := 0; choice < len(choices) && best.overflow > 0; choice++ {
+	needsLeast := func() bool { // in a dense picture, the producers' cards have the reader's moves
+		return best.overflow > 0 || cast.Dense && slices.Contains(best.Dropped, rowProducers)
+	}
+	for choice := 0; choice < len(choices) && needsLeast(); choice++ {
 		try(choice, arrangement{producers: draw.Up, consumers: draw.Down, tight: true,
 			cramped: true, narrowNames: true})
 	}

@@ -102,7 +102,13 @@ func (d *draft) edge() float32 {
 }
 
 // frame is the width of a broker without its rows.
-func (d *draft) frame() float32 { return 2*d.edge() + d.Name + d.Outcome }
+func (d *draft) frame() float32 {
+	frame := 2*d.edge() + d.Name + d.Outcome
+	if d.narrowNames && d.brokers.AsideLeast > 0 {
+		frame += d.brokers.AsideLeast + narrowEdge
+	}
+	return frame
+}
 
 // margin is what stands left or right of the brokers: a column of cards, and lanes for arrows.
 func (d *draft) margin(side draw.Side) Row {

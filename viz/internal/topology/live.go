@@ -104,11 +104,17 @@ func (c *cast) makeLive(clients *planner.Cast) {
 
 // liveBrokers keeps a column for the brokers' buttons, and a lane above them.
 func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
+	const roomyWidth = 700 // below it, a wider column would cost the logs one of few records
 	var widest float32
 	for _, h := range l.hosts {
 		t, buttons := c.stops[0].Theme, c.moves().On(h.broker.String())
-		inOneRow := invite.AtOnce(buttons, t).BriefWidth(t) // as a low broker has them
-		widest = max(widest, buttons.Widest(t), inOneRow)
+		widest = max(widest, buttons.Widest(t))
+		if slices.ContainsFunc(buttons, func(m invite.Move) bool { return m.Power }) {
+			b.AsideLeast = invite.Height
+		}
+		if c.width >= roomyWidth { // a low broker has them in one row
+			widest = max(widest, invite.AtOnce(buttons, t).BriefWidth(t))
+		}
 	}
 	b.Note = draw.P(widest, 0)
 	if l.byBroker() {
@@ -453,7 +459,12 @@ func (f *flow) withButtons(object string, room draw.Box) draw.Box {
 }
 
 func (f *flow) drawButtons(object string, room draw.Box) {
-	invite.DrawAmong(f.Kit, f.in.Moves.On(object), f.allButtons(object), room)
+	moves, all := f.in.Moves.On(object), f.allButtons(object)
+	if room.W <= invite.Height { // only a power switch fits
+		isNeeded := func(m *invite.Move) bool { return !m.IsSpare }
+		moves, all = moves.Where(isNeeded), all.Where(isNeeded)
+	}
+	invite.DrawAmong(f.Kit, moves, all, room)
 }
 
 // allButtons has one for each place that the layout keeps on an object.

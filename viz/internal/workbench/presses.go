@@ -37,7 +37,7 @@ func (s *Stage) Presses(w *world.World, say Say, all bool) (moves invite.Moves) 
 			if all || p.isOffered {
 				moves = append(moves, invite.Move{Line: "do " + p.command, Label: p.label,
 					Name: name + ": " + p.label, Object: object, Place: p.place,
-					Power: p.place == placePower})
+					Power: p.place == placePower, IsSpare: p.place == placeSpeed})
 			}
 		}
 	}

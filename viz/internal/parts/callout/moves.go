@@ -22,7 +22,9 @@ type Unplaced struct {
 // stand together, in its corner or at its side.
 func DrawMoves(k ui.Kit, moves invite.Moves, room Room) Unplaced {
 	left := Unplaced{Feet: fit.Feet{}}
-	moves = moves.Where(func(m *invite.Move) bool { return m.Object != "" && !m.Drawn(k.Frame) })
+	moves = moves.Where(func(m *invite.Move) bool {
+		return m.Object != "" && !m.IsSpare && !m.Drawn(k.Frame)
+	})
 	var done []string
 	for _, m := range moves {
 		object, found := invite.Find(k.Frame, m.Object)

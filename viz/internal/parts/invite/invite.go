@@ -37,6 +37,8 @@ type Move struct {
 	Place string
 	// Power makes it a power switch, which can do without its label.
 	Power bool
+	// IsSpare leaves it to its object's menu, if the screen has kept no room for its button.
+	IsSpare bool
 	// Setting names its row under a machine, and Chosen marks the value in effect.
 	Setting string
 	Chosen  bool
