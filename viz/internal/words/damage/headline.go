@@ -40,22 +40,20 @@ func Worst(texts *i18n.Texts, lang i18n.Lang, w *world.World,
 }
 
 // areRetriesReordered reports whether a producer's retries stand in another order than the records
-// that they repeat, in the first partition of some damage with one cause.
+// that they repeat, in the first entry of some damage with one cause. It compares only the copies
+// of one leader epoch, because a later one may use their offsets again.
 func areRetriesReordered(entries []world.Damage) bool {
 	first := &entries[0]
 	if first.Kind != "duplicated" || first.Cause.Reason != retried {
 		return false
 	}
-	var copies []world.DamagedRecord
-	for _, d := range entries {
-		if d.Topic == first.Topic && d.Partition == first.Partition {
-			copies = append(copies, d.Records...)
-		}
+	isLaterCopyOfEarlier := func(a, b world.DamagedRecord) bool {
+		return a.Epoch == b.Epoch && a.Offset > b.Offset && a.Related < b.Related
 	}
-	slices.SortFunc(copies,
-		func(a, b world.DamagedRecord) int { return cmp.Compare(a.Offset, b.Offset) })
-	return !slices.IsSortedFunc(copies,
-		func(a, b world.DamagedRecord) int { return cmp.Compare(a.Related, b.Related) })
+	return slices.ContainsFunc(first.Records, func(a world.DamagedRecord) bool {
+		return slices.ContainsFunc(first.Records,
+			func(b world.DamagedRecord) bool { return isLaterCopyOfEarlier(a, b) })
+	})
 }
 
 // Groups sorts damage by kind, worst first, and parts it by cause.
