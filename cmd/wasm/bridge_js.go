@@ -16,8 +16,8 @@ import (
 )
 
 // bridge carries lines and pointers from the page to the session, and the status back. The
-// browser calls it between two updates, never during one, because both run on one thread and no
-// call into the session waits for anything.
+// browser calls it between two updates, because both run on one thread and no call into the session
+// waits for anything. Only resize may also come from within a report.
 type bridge struct {
 	host    js.Value
 	session *app.Session
