@@ -348,7 +348,7 @@ func TestALowBrokersButtonsKeepTheirShape(t *testing.T) {
 	assert.InDelta(t, power.H, power.W, 0.01)
 }
 
-// A consumer's card may give way on a phone, but the reader acts through the others.
+// A consumer's card, "Slow down" and some of the records may give way for them.
 func TestAPhoneKeepsTheProducersMovesAndTheBrokersSwitches(t *testing.T) {
 	starts := []string{"do producer bank transactional.id=bank", "do " + strings.TrimSpace(reads),
 		"do alter orders partitions=2"}

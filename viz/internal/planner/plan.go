@@ -106,10 +106,12 @@ func Plan(stage Stage, cast Cast, choices ...Brokers) *Layout {
 			try(choice, a)
 		}
 	}
-	needsLeast := func() bool { // in a dense picture, the producers' cards have the reader's moves
-		return best.overflow > 0 || cast.Dense && slices.Contains(best.Dropped, rowProducers)
+	// The lowest form is also worth the producers' cards, if it leaves the brokers a button.
+	needsLowest := func(brokers *Brokers) bool {
+		return best.overflow > 0 ||
+			brokers.AsideLeast > 0 && slices.Contains(best.Dropped, rowProducers)
 	}
-	for choice := 0; choice < len(choices) && needsLeast(); choice++ {
+	for choice := 0; choice < len(choices) && needsLowest(&choices[choice]); choice++ {
 		try(choice, arrangement{producers: draw.Up, consumers: draw.Down, tight: true,
 			cramped: true, narrowNames: true})
 	}

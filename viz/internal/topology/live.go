@@ -109,10 +109,11 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	for _, h := range l.hosts {
 		t, buttons := c.stops[0].Theme, c.moves().On(h.broker.String())
 		widest = max(widest, buttons.Widest(t))
-		if slices.ContainsFunc(buttons, func(m invite.Move) bool { return m.Power }) {
-			b.AsideLeast = invite.Height
+		if !slices.ContainsFunc(buttons, func(m invite.Move) bool { return m.IsSpare }) {
+			continue
 		}
-		if c.width >= roomyWidth { // a low broker has them in one row
+		b.AsideLeast = invite.Height // for the power switch
+		if c.width >= roomyWidth {   // a low broker has both in one row
 			widest = max(widest, invite.AtOnce(buttons, t).BriefWidth(t))
 		}
 	}
