@@ -33,7 +33,8 @@ func TestAHeadlineSaysWhenRetriesHaveChangedTheirOrder(t *testing.T) {
 		"send app orders records=(carol=v3);")
 	require.Contains(t, inTwoBatches, "(`carol=v3`, `bob=v2`)")
 	require.Contains(t, inTwoBatches, "a different order")
-	require.NotContains(t, headline("send app orders records=(bob=v2, carol=v3);"), "a different order")
+	require.NotContains(t, headline("send app orders records=(bob=v2, carol=v3);"),
+		"a different order")
 }
 
 func TestCopiesInATruncatedLogAreNotComparedWithLaterOnes(t *testing.T) {
