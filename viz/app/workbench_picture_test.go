@@ -367,7 +367,7 @@ func TestAPhoneKeepsTheProducersMovesAndTheBrokersSwitches(t *testing.T) {
 			}
 			w, frame := s.playhead.World(), s.Frame(width, 360)
 			for _, press := range stage.Presses(w, s.say, false) {
-				if !press.IsSpare && w.Member(press.Object) == nil {
+				if !invite.IsSpare(press) && w.Member(press.Object) == nil {
 					button, _ := invite.Find(frame, press.Line)
 					assert.GreaterOrEqual(t, button.W, float32(invite.Height),
 						"%s after %s", press.Name, start)

@@ -109,7 +109,7 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	for _, h := range l.hosts {
 		t, buttons := c.stops[0].Theme, c.moves().On(h.broker.String())
 		widest = max(widest, buttons.Widest(t))
-		if !slices.ContainsFunc(buttons, func(m invite.Move) bool { return m.IsSpare }) {
+		if !slices.ContainsFunc(buttons, invite.IsSpare) {
 			continue
 		}
 		b.AsideLeast = invite.Height // for the power switch
@@ -462,7 +462,7 @@ func (f *flow) withButtons(object string, room draw.Box) draw.Box {
 func (f *flow) drawButtons(object string, room draw.Box) {
 	moves, all := f.in.Moves.On(object), f.allButtons(object)
 	if room.W <= invite.Height { // only a power switch fits
-		isNeeded := func(m *invite.Move) bool { return !m.IsSpare }
+		isNeeded := func(m *invite.Move) bool { return !invite.IsSpare(*m) }
 		moves, all = moves.Where(isNeeded), all.Where(isNeeded)
 	}
 	invite.DrawAmong(f.Kit, moves, all, room)

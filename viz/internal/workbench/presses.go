@@ -34,10 +34,14 @@ const (
 func (s *Stage) Presses(w *world.World, say Say, all bool) (moves invite.Moves) {
 	add := func(object, name string, presses ...press) {
 		for _, p := range presses {
+			move := invite.Move{Line: "do " + p.command, Label: p.label,
+				Name: name + ": " + p.label, Object: object, Place: p.place,
+				Power: p.place == placePower}
+			if p.place == placeSpeed {
+				move = invite.Spare(move)
+			}
 			if all || p.isOffered {
-				moves = append(moves, invite.Move{Line: "do " + p.command, Label: p.label,
-					Name: name + ": " + p.label, Object: object, Place: p.place,
-					Power: p.place == placePower, IsSpare: p.place == placeSpeed})
+				moves = append(moves, move)
 			}
 		}
 	}

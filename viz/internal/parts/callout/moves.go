@@ -23,7 +23,7 @@ type Unplaced struct {
 func DrawMoves(k ui.Kit, moves invite.Moves, room Room) Unplaced {
 	left := Unplaced{Feet: fit.Feet{}}
 	moves = moves.Where(func(m *invite.Move) bool {
-		return m.Object != "" && !m.IsSpare && !m.Drawn(k.Frame)
+		return m.Object != "" && !invite.IsSpare(*m) && !m.Drawn(k.Frame)
 	})
 	var done []string
 	for _, m := range moves {

@@ -37,8 +37,6 @@ type Move struct {
 	Place string
 	// Power makes it a power switch, which can do without its label.
 	Power bool
-	// IsSpare leaves it to its object's menu, if the screen has kept no room for its button.
-	IsSpare bool
 	// Setting names its row under a machine, and Chosen marks the value in effect.
 	Setting string
 	Chosen  bool
@@ -54,7 +52,18 @@ type Move struct {
 	ButtonOnly bool
 	// Term is what prose calls its button, and UrgingTerm is added while it urges.
 	Term, UrgingTerm string
+
+	isSpare bool
 }
+
+// Spare returns a move that is left to its object's menu, if the screen has kept no room for it.
+func Spare(m Move) Move {
+	m.isSpare = true
+	return m
+}
+
+// IsSpare reports whether a move comes from Spare.
+func IsSpare(m Move) bool { return m.isSpare }
 
 // Moves are those of one moment.
 type Moves []Move
