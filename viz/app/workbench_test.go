@@ -3,6 +3,7 @@ package app
 import (
 	"fmt"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -133,6 +134,27 @@ func TestOneLostResponseDuplicatesARecord(t *testing.T) {
 	pressOn(t, s, "shop: Lose a response")
 	letRun(s, 10)
 	assert.Contains(t, s.Status().Workbench.Verdict, "duplicates")
+}
+
+// The retries are reversed, so the first copy in the log is that of another record.
+func TestWhyFollowsTheRecordWhoseResponseWasLost(t *testing.T) {
+	for _, link := range []string{"#lesson=lines", "#lesson=sandbox&variant=challenge-duplicate"} {
+		s := atWorkbench(t)
+		do(t, s, "link "+link)
+		pressOn(t, s, "shop: Lose a response")
+		letRun(s, 15)
+		require.Contains(t, s.Status().Workbench.Text, "in a different order")
+		do(t, s, "steps harm")
+		heading, story := s.Status().Caption, ""
+		for range 8 {
+			perform(t, s, "steps next; 5s")
+			story += s.Status().Caption
+		}
+		unanswered := regexp.MustCompile("response for (`.*?`) is lost").FindStringSubmatch(story)
+		require.NotNil(t, unanswered, story)
+		assert.Contains(t, heading, unanswered[1], link)
+		assert.Contains(t, story, "queues "+unanswered[1]+" for another attempt", link)
+	}
 }
 
 func TestADeletedKeyComesBackInFourPresses(t *testing.T) {

@@ -1,6 +1,7 @@
 package turns
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -86,12 +87,18 @@ func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range,
 	return c
 }
 
-// HarmedName names the record with the gravest harm in a world. It is empty if there is none.
+// HarmedName names the record with the gravest harm in a world. It is empty if there is none. Of
+// records that were retried together, it names the one that was sent first, where the story begins.
 func HarmedName(w *world.World) string {
 	q := conversation.Question{Walker: fate.NewWalker(w), Harms: damage.Groups(w.Damage())}
 	harmed := harmedIn(&q, w, "", false)
 	if harmed == nil || harmed.ID == (fate.ID{}) {
 		return ""
+	}
+	if d := harmed.Harm; d != nil && d.Kind == "duplicated" {
+		first := slices.MinFunc(d.Records,
+			func(a, b world.DamagedRecord) int { return cmp.Compare(a.Related, b.Related) })
+		harmed.ID = cmp.Or(q.Walker.Damaged(d, first), harmed.ID)
 	}
 	return fate.ExactName(w, harmed.ID)
 }
