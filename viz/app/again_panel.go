@@ -141,10 +141,11 @@ func (s *snapshot) replayVerdict() column.Verdict {
 		effect = &both.Effect
 	}
 	own, other := s.replayNames()
+	here, there := s.replayWorlds()
+	result := words.Result(both, effect, &replay.Pair{Own: here.Outcome(), Other: there.Outcome()})
 	verdict := column.Verdict{Headline: own + ". " + other + ".", Text: s.say("again.alike"),
-		News: strings.TrimSpace(words.Result(both, effect) + " " + s.priceOf(both.Change))}
+		News: strings.TrimSpace(result + " " + s.priceOf(both.Change))}
 	if both.Parting > 0 {
-		here, there := s.replayWorlds()
 		parting := s.say("fix.part", "clock", incident.Clock(both.Original.Step(both.Parting).At))
 		sentences := []string{parting}
 		if here.Link.Real(1) == 1 { // or else the headline counts other records than these

@@ -48,9 +48,15 @@ func TestAReplayRestsWhereTheRecordsAreSaved(t *testing.T) {
 	letRun(s, 60)
 	bench := s.Status().Workbench
 	assert.Contains(t, bench.Text, "the leader has `bob=#5`, `carol=#6`")
-	assert.Contains(t, spaced(bench.News),
-		"In your run, by 0:34: 2 records lost and writes waited 9 s.")
+	assert.Regexp(t, "2 records lost. With .*: nothing lost", spaced(bench.Verdict))
+	assert.Regexp(t, `writes waited .* instead of 9 s`, spaced(bench.News))
+	assert.NotContains(t, bench.News, "In your run", "both scores have been said")
 	assert.NotContains(t, bench.News, "cknowledged", "that score is the same in both runs")
+
+	perform(t, s, "rewind 15s")
+	require.NotContains(t, s.Status().Workbench.Verdict, "records lost")
+	assert.Contains(t, spaced(s.Status().Workbench.News),
+		"In your run, by 0:34: 2 records lost. In the replay: nothing lost.")
 }
 
 func TestOnlyTheReadersOwnRunSaysWhatKeepsTheRecords(t *testing.T) {

@@ -191,11 +191,13 @@ func (w Words) skipped(commands []string) string {
 }
 
 // Result is how a replay ends: its effect, and the scores that differ between the runs. e is the
-// effect over all start times, or that of the replay until those are measured.
-func (w Words) Result(r *replay.Replay, e *replay.Effect) string {
-	sentences := []string{w.say("again.result", "effect", w.Effect(e))}
-	if e.Verdict != replay.Impossible {
-		sentences = append(sentences, w.scores(r))
+// effect over all start times, or that of the replay until those are measured. shown has the
+// outcomes of the moment on display.
+func (w Words) Result(r *replay.Replay, e *replay.Effect, shown *replay.Pair) string {
+	effect := w.Effect(e)
+	sentences := []string{w.say("again.result", "effect", effect)}
+	if scores := w.scores(r, effect, shown); scores != "" && e.Verdict != replay.Impossible {
+		sentences = append(sentences, scores)
 	}
 	if e.Runs == 1 && e.Verdict != replay.Impossible {
 		sentences = append(sentences, w.say("again.one-run"))
@@ -206,18 +208,21 @@ func (w Words) Result(r *replay.Replay, e *replay.Effect) string {
 	return strings.Join(sentences, " ")
 }
 
-// scores are the measures in which two runs end differently, in one sentence. It is empty if that
-// is only the one in which they part, since the names of the runs have it.
-func (w Words) scores(r *replay.Replay) string {
+// scores are the measures in which two runs end differently. It leaves out those whose two figures
+// the reader has already, in the names of the runs or in the words of the effect.
+func (w Words) scores(r *replay.Replay, effect string, shown *replay.Pair) string {
 	var own, other []string
-	e, hasNews := &r.Effect, false
 	for i := range replay.Measures {
-		if m := &replay.Measures[i]; w.cell(m, &e.Own) != w.cell(m, &e.Other) {
-			own, other = append(own, w.Measure(m, &e.Own)), append(other, w.Measure(m, &e.Other))
-			hasNews = hasNews || r.Measure == nil || m.ID != r.Measure.ID
+		m := &replay.Measures[i]
+		ownEnd, otherEnd := w.cell(m, &r.Own), w.cell(m, &r.Other)
+		isInNames := r.Measure != nil && m.ID == r.Measure.ID &&
+			ownEnd == w.cell(m, &shown.Own) && otherEnd == w.cell(m, &shown.Other)
+		both := w.say("again.instead", "other", w.Measure(m, &r.Other), "own", ownEnd)
+		if ownEnd != otherEnd && !isInNames && !strings.Contains(effect, both) {
+			own, other = append(own, w.Measure(m, &r.Own)), append(other, w.Measure(m, &r.Other))
 		}
 	}
-	if !hasNews {
+	if len(own) == 0 {
 		return ""
 	}
 	return w.say("again.scores", "clock", Clock(r.ScoredAt),
