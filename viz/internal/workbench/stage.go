@@ -44,8 +44,9 @@ type Stages struct {
 	stage *Stage
 	of    stageKey
 	// casts are those of the worlds after some steps, by the steps' hashes.
-	casts    map[uint64]string
-	commands Commands
+	casts map[uint64]string
+	// Commands also serves the run's time bar.
+	Commands Commands
 }
 
 // stageKey is all that a stage depends on.
@@ -236,7 +237,7 @@ func (s *Stages) lastDeletedKey(timeline *trace.Timeline) string {
 		if entry.RunOn || !strings.Contains(entry.Text, "records=") {
 			continue
 		}
-		for _, record := range s.commands.of(entry).Records {
+		for _, record := range s.Commands.of(entry).Records {
 			if record.Null && isWord(record.Key) {
 				return record.Key
 			}
