@@ -402,6 +402,22 @@ func TestATransactionIsMadeOnItsProducersCard(t *testing.T) {
 		}
 	}
 	assert.Equal(t, []string{"bob #2"}, heldBy(s, "billing"))
+	assert.Subset(t, drawnWords(s.Frame(1000, 560)),
+		[]string{"offset", "0", "2", "LSO 4: last stable offset"})
+}
+
+func TestAPhoneCutsNoLabelOfATransactionsButtons(t *testing.T) {
+	for _, lang := range []string{"en", "ru"} {
+		s := open(t, Options{Workbench: true, Chrome: Canvas, Lang: lang})
+		do(t, s, "link #lesson=sandbox&variant=challenge-lso")
+		perform(t, s, "txn bank begin")
+		for _, width := range []float32{365, 380} {
+			drawn := drawnWords(s.Frame(width, 360))
+			for _, call := range []string{"send", "commit", "abort"} {
+				assert.Contains(t, drawn, s.say("workbench.txn-"+call))
+			}
+		}
+	}
 }
 
 func TestALinkKeepsAConsumerThatWasClosedBeforeItsFirstRead(t *testing.T) {

@@ -244,7 +244,7 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 		if f.in.Cue.Parts.Names(partTransactions) {
 			f.drawLSO(l, ground.Role)
 		} else {
-			f.drawOffsets(k, l)
+			f.drawOffsets(k, l, draw.Box{})
 		}
 		f.drawSegments(k, l)
 		f.drawCleaner(k, l)
@@ -400,7 +400,8 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 	}
 }
 
-func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
+// drawOffsets leaves out those that a flag in their row would cover.
+func (f *flow) drawOffsets(k ui.Kit, l *shownLog, flag draw.Box) {
 	ruler := l.row.above
 	if f.withRequests {
 		_, ruler = ruler.CutTop(memoryRow, 0)
@@ -423,8 +424,10 @@ func (f *flow) drawOffsets(k ui.Kit, l *shownLog) {
 	for _, c := range l.window.Cols {
 		b := l.boxOf(c.From)
 		_, progress := f.arrival(l, c.From, b)
-		if !ruler.Empty() && c.Single() && c.From < end && progress == 1 {
-			logview.Offset(k, draw.B(b.X, ruler.Y, b.W, ruler.H), c.From, c.To, nodeview.NameSize)
+		b.Y, b.H = ruler.Y, ruler.H
+		isFree := !ruler.Empty() && b.Meet(flag).Empty()
+		if isFree && c.Single() && c.From < end && progress == 1 {
+			logview.Offset(k, b, c.From, c.To, nodeview.NameSize)
 		}
 	}
 }

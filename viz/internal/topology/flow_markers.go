@@ -20,9 +20,13 @@ func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 	lso := now.LastStableOffset()
 	x := l.window.way(l.in(f.in.Before).LastStableOffset(), l.log.LastStableOffset(),
 		f.afterWrites())
-	meaning := f.in.Say("flow.lso")
+	name, numbered := "LSO", "LSO "+number(lso)
+	if f.live != nil { // a verdict cites offsets, and the flag covers its own
+		name = numbered
+	}
+	meaning := f.in.Say("flow.lso", "name", name)
 	if lso < now.HW {
-		meaning = f.in.Say("flow.lso-stops", "level", "read_committed")
+		meaning = f.in.Say("flow.lso-stops", "name", name, "level", "read_committed")
 	}
 	isTaken := f.isGrowing(l, now.EndOffset) || f.live != nil && len(f.World.Traffic) > 0
 	if lso < now.HW && role != logview.Offline && !isTaken {
@@ -34,12 +38,14 @@ func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 		return
 	}
 	area := l.row.above.Join(l.row.box)
-	flag := logview.Marker{ID: "lso", Say: "LSO " + number(lso), Label: meaning,
-		Names: subject.NameLSO}
+	flag := logview.Marker{ID: "lso", Say: numbered, Label: meaning, Names: subject.NameLSO}
 	if l != f.logs[0] || flag.Width(f.T) > area.W {
-		flag.Label = "LSO"
+		flag.Label = name
 	}
-	flag.Flag(f.Kit, x, area)
+	covered := flag.Flag(f.Kit, x, area)
+	if f.live != nil {
+		f.drawOffsets(f.Kit, l, covered)
+	}
 }
 
 // isGrowing reports whether the place after a log's end is about to be taken.

@@ -106,6 +106,8 @@ func (t TimeBar) pinOf(move trace.Entry, say Say) (pin machine.Pin) {
 		pin.Verb = say("drill.move", "client", command.Who, "to", site)
 	case command.Verb == world.Mirror && command.How == "stop":
 		pin.Verb = say("workbench.stop-mirror")
+	case command.Verb == world.CallTxn && command.How != "offsets": // that call has no button
+		pin.Verb = say("workbench.txn-" + command.How)
 	case verb == "slow" && command.Span > 0:
 		pin.Verb = say("workbench.slow")
 	case verb == "slow":

@@ -38,6 +38,9 @@ func TestAMoveHasAPinWithTheNameOfItsButton(t *testing.T) {
 		{rule: "A delay of zero speeds a broker up.", presses: "slow b2 by=5s; slow b2 by=0s",
 			want: "slow 2, fast 2"},
 		{rule: "A client is not named.", presses: "drop-response shop", want: "lose-response"},
+		{rule: "A transactional call is named.", want: "txn-init, txn-begin, txn-abort",
+			presses: "producer bank transactional.id=bank; txn bank init; txn bank begin; " +
+				"txn bank abort"},
 		{rule: "A jump says how far it goes.", presses: "jump 2s", want: "jump-2000"},
 		{rule: "One tombstone is a delete.", presses: "send shop orders records=(bob)",
 			want: "delete-bob"},

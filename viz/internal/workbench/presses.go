@@ -111,7 +111,7 @@ func (s *Stage) producerPresses(w *world.World, p *world.Producer, say Say) (pre
 		call := func(place, call string, isPossible bool) {
 			add(place, say("workbench.txn-"+call), "txn "+name+" "+call+" async", isPossible)
 		}
-		add(placeSend, say("workbench.send"), send+oneRecord, isOpen)
+		add(placeSend, say("workbench.txn-send"), send+oneRecord, isOpen)
 		call(placeNextCall, "init", state == producer.Uninitialized)
 		call(placeNextCall, "begin", state == producer.Ready)
 		call(placeNextCall, "commit", isOpen)
