@@ -406,6 +406,29 @@ func TestATransactionIsMadeOnItsProducersCard(t *testing.T) {
 		[]string{"offset", "0", "2", "LSO 4: last stable offset"})
 }
 
+func TestTheOffsetsBesideAStalledLSOCanBeRead(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=challenge-lso")
+	perform(t, s, "do txn bank begin async; 1s; do send bank orders records=(x=1); 25s")
+	for _, then := range []string{"1s", "do kill b1; 14s"} {
+		s.playhead.Playing = true
+		perform(t, s, then+"; pause")
+		frame := s.Frame(1000, 560)
+		assert.Contains(t, drawnWords(frame), "offset")
+		assert.Empty(t, draw.Check(frame), then)
+	}
+}
+
+// Beside the verdict of a low window, the stage is this small.
+func TestANarrowPictureKeepsTheAbortedRecordInItsLog(t *testing.T) {
+	s := atWorkbench(t)
+	edit(t, s, exampleWithGoal(t, "transaction"))
+	letRun(s, 20)
+	isAborted := func(r drawnRecord) bool { return r.node == "b1" && r.text == "bob paid" }
+	records := recordsIn(s.Frame(514, 402), "")
+	assert.True(t, slices.ContainsFunc(records, isAborted), "%+v", records)
+}
+
 func TestAPhoneCutsNoLabelOfATransactionsButtons(t *testing.T) {
 	for _, lang := range []string{"en", "ru"} {
 		s := open(t, Options{Workbench: true, Chrome: Canvas, Lang: lang})

@@ -242,7 +242,7 @@ func (f *flow) drawRow(k ui.Kit, h *host, row *logRow) {
 		f.drawLogName(l, head, ink)
 		f.drawRecords(l, ground.Role, ink)
 		if f.in.Cue.Parts.Names(partTransactions) {
-			f.drawLSO(l, ground.Role)
+			f.drawLSO(k, l, ground.Role)
 		} else {
 			f.drawOffsets(k, l, draw.Box{})
 		}
@@ -415,7 +415,11 @@ func (f *flow) drawOffsets(k ui.Kit, l *shownLog, flag draw.Box) {
 		}
 		title := nodeview.Text{Forms: []string{f.in.Say("replicas.offset")},
 			Words: k.T.Words(theme.Body).In(k.T.Mute).At(draw.End)}
-		title.Write(k, draw.B(left, ruler.Y, l.window.box.X-left, ruler.H))
+		right := l.window.box.X
+		if !flag.Empty() {
+			right = min(right, flag.X-cellGap)
+		}
+		title.Write(k, draw.B(left, ruler.Y, right-left, ruler.H))
 	}
 	end := l.log.EndOffset
 	if f.live != nil { // any replica may be the longest

@@ -15,7 +15,7 @@ import (
 )
 
 // drawLSO draws the flag of a log's last stable offset. The first flag says what it means.
-func (f *flow) drawLSO(l *shownLog, role logview.Role) {
+func (f *flow) drawLSO(k ui.Kit, l *shownLog, role logview.Role) {
 	now := l.in(f.settled.World)
 	lso := now.LastStableOffset()
 	x := l.window.way(l.in(f.in.Before).LastStableOffset(), l.log.LastStableOffset(),
@@ -44,7 +44,7 @@ func (f *flow) drawLSO(l *shownLog, role logview.Role) {
 	}
 	covered := flag.Flag(f.Kit, x, area)
 	if f.live != nil {
-		f.drawOffsets(f.Kit, l, covered)
+		f.drawOffsets(k, l, covered)
 	}
 }
 

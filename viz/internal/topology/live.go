@@ -108,13 +108,19 @@ func (c *cast) liveBrokers(l *flowLayout, b *planner.Brokers) {
 	var widest float32
 	for _, h := range l.hosts {
 		t, buttons := c.stops[0].Theme, c.moves().On(h.broker.String())
+		atOnce := invite.AtOnce(buttons, t)
+		isLoneSwitch := len(atOnce) == 1 && atOnce[0].Power && atOnce[0].Place != ""
+		if isLoneSwitch && c.width < roomyWidth { // its label gives way to the records
+			widest = max(widest, atOnce.BriefWidth(t))
+			continue
+		}
 		widest = max(widest, buttons.Widest(t))
 		if !slices.ContainsFunc(buttons, invite.IsSpare) {
 			continue
 		}
 		b.AsideLeast = invite.Height // for the power switch
 		if c.width >= roomyWidth {   // a low broker has both in one row
-			widest = max(widest, invite.AtOnce(buttons, t).BriefWidth(t))
+			widest = max(widest, atOnce.BriefWidth(t))
 		}
 	}
 	b.Note = draw.P(widest, 0)
