@@ -59,6 +59,24 @@ func TestAReplayRestsWhereTheRecordsAreSaved(t *testing.T) {
 		"In your run, by 0:34: 2 records lost. In the replay: nothing lost.")
 }
 
+const stallWrites = "do alter orders min.insync.replicas=3; do stop b3; 35s"
+
+func TestAReplaySaysHowLongAStallHasGoneOnInTheEnd(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=challenge-quorum")
+	perform(t, s, stallWrites+"; again min.insync.replicas=2; 60s")
+	assert.Regexp(t, `In your run, .*writes stopped for 2 min`, spaced(s.Status().Workbench.News))
+}
+
+func TestWhyPassesOverARereadThatWasAskedFor(t *testing.T) {
+	s := atWorkbench(t)
+	do(t, s, "link #lesson=sandbox&variant=challenge-quorum")
+	perform(t, s, "do close billing-1; 3s; do reset-offsets billing orders to=0; "+
+		"do restart billing-1; 10s; "+stallWrites)
+	_, story := storyOfHarm(t, s)
+	assert.Contains(t, story, "NOT_ENOUGH_REPLICAS")
+}
+
 func TestOnlyTheReadersOwnRunSaysWhatKeepsTheRecords(t *testing.T) {
 	for link, isFreePlay := range map[string]bool{"#lesson=lines": true, challengeLink: false,
 		"#lesson=sandbox&variant=drill": false} {

@@ -136,24 +136,34 @@ func TestOneLostResponseDuplicatesARecord(t *testing.T) {
 	assert.Contains(t, s.Status().Workbench.Verdict, "duplicates")
 }
 
+// storyOfHarm presses "Why?", and reads on.
+func storyOfHarm(t *testing.T, s *Session) (heading, story string) {
+	do(t, s, "steps harm")
+	heading = s.Status().Caption
+	for range 15 {
+		perform(t, s, "steps next; 5s")
+		story += s.Status().Caption
+	}
+	return heading, spaced(story)
+}
+
 // The retries are reversed, so the first copy in the log is that of another record.
 func TestWhyFollowsTheRecordWhoseResponseWasLost(t *testing.T) {
-	for _, link := range []string{"#lesson=lines", "#lesson=sandbox&variant=challenge-duplicate"} {
+	const challenge = "link #lesson=sandbox&variant=challenge-duplicate"
+	const lose = "; do drop-response shop; 2s"
+	for _, row := range []struct{ moves, told string }{
+		{moves: "link #lesson=lines" + lose, told: "for another attempt"},
+		{moves: challenge + lose, told: "The duplicate has an offset of its own"},
+		{moves: challenge + lose + "; do send shop orders count=20", told: "for another attempt"},
+	} {
 		s := atWorkbench(t)
-		do(t, s, "link "+link)
-		pressOn(t, s, "shop: Lose a response")
-		letRun(s, 15)
-		require.Contains(t, s.Status().Workbench.Text, "in a different order")
-		do(t, s, "steps harm")
-		heading, story := s.Status().Caption, ""
-		for range 8 {
-			perform(t, s, "steps next; 5s")
-			story += s.Status().Caption
-		}
-		unanswered := regexp.MustCompile("response for (`.*?`) is lost").FindStringSubmatch(story)
+		perform(t, s, row.moves+"; 20s")
+		heading, story := storyOfHarm(t, s)
+		unanswered := regexp.MustCompile("response for (`[^`]*`) is lost. Producer").
+			FindStringSubmatch(story)
 		require.NotNil(t, unanswered, story)
-		assert.Contains(t, heading, unanswered[1], link)
-		assert.Contains(t, story, "queues "+unanswered[1]+" for another attempt", link)
+		assert.Contains(t, heading, unanswered[1], row.moves)
+		assert.Contains(t, story, row.told, row.moves)
 	}
 }
 

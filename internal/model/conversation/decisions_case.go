@@ -72,7 +72,7 @@ func senderAwaitsMarkers(refusal *event.Event, w *world.World) bool {
 func caseOfRead(t *Turn, w *world.World) Case {
 	e := &t.Event
 	hasDuplicate := func(d world.DamagedRun) bool {
-		isRead := d.Cluster == e.Peer.Cluster() && e.From <= d.From && d.From < e.To
+		isRead := d.Cluster == e.Peer.Cluster() && e.From < d.To && d.From < e.To
 		return d.Kind == duplicated && isRead
 	}
 	passesOnlyMarkers := t.Name == Poll && eventview.Read(e).Records == 0 &&

@@ -214,12 +214,15 @@ func (w Words) scores(r *replay.Replay, effect string, shown *replay.Pair) strin
 	var own, other []string
 	for i := range replay.Measures {
 		m := &replay.Measures[i]
-		ownEnd, otherEnd := w.cell(m, &r.Own), w.cell(m, &r.Other)
+		if w.cell(m, &r.Own) == w.cell(m, &r.Other) {
+			continue
+		}
+		ownEnd, otherEnd := w.Measure(m, &r.Own), w.Measure(m, &r.Other)
 		isInNames := r.Measure != nil && m.ID == r.Measure.ID &&
-			ownEnd == w.cell(m, &shown.Own) && otherEnd == w.cell(m, &shown.Other)
-		both := w.say("again.instead", "other", w.Measure(m, &r.Other), "own", ownEnd)
-		if ownEnd != otherEnd && !isInNames && !strings.Contains(effect, both) {
-			own, other = append(own, w.Measure(m, &r.Own)), append(other, w.Measure(m, &r.Other))
+			ownEnd == w.Measure(m, &shown.Own) && otherEnd == w.Measure(m, &shown.Other)
+		both := w.say("again.instead", "other", otherEnd, "own", w.cell(m, &r.Own))
+		if !isInNames && !strings.Contains(effect, both) {
+			own, other = append(own, ownEnd), append(other, otherEnd)
 		}
 	}
 	if len(own) == 0 {

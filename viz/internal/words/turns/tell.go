@@ -1,7 +1,6 @@
 package turns
 
 import (
-	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -87,20 +86,34 @@ func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range,
 	return c
 }
 
-// HarmedName names the record with the gravest harm in a world. It is empty if there is none. Of
-// records that were retried together, it names the one that was sent first, where the story begins.
+// HarmedName names the record with the gravest harm in a world. It is empty if there is none.
 func HarmedName(w *world.World) string {
-	q := conversation.Question{Walker: fate.NewWalker(w), Harms: damage.Groups(w.Damage())}
+	q := conversation.Question{Walker: fate.NewWalker(w),
+		Harms: slices.DeleteFunc(damage.Groups(w.Damage()), isIntended)}
 	harmed := harmedIn(&q, w, "", false)
 	if harmed == nil || harmed.ID == (fate.ID{}) {
 		return ""
 	}
 	if d := harmed.Harm; d != nil && d.Kind == "duplicated" {
-		first := slices.MinFunc(d.Records,
-			func(a, b world.DamagedRecord) int { return cmp.Compare(a.Related, b.Related) })
-		harmed.ID = cmp.Or(q.Walker.Damaged(d, first), harmed.ID)
+		harmed.ID = firstSent(&q, harmed)
 	}
 	return fate.ExactName(w, harmed.ID)
+}
+
+// firstSent is the duplicate with which their story begins. Reversed retries put it last in the
+// log, where it may lie beyond the records that the damage lists.
+func firstSent(q *conversation.Question, duplicate *conversation.Choice) fate.ID {
+	d, first := duplicate.Harm, duplicate.ID
+	copies := []fate.ID{q.Walker.At(d.Cluster, d.TP, d.To-1)}
+	for _, r := range d.Records {
+		copies = append(copies, q.Walker.Damaged(d, r))
+	}
+	for _, id := range copies {
+		if id.Producer == first.Producer && id.Life == first.Life && id.Send < first.Send {
+			first = id
+		}
+	}
+	return first
 }
 
 // NameAt names the record at an offset of a replica, or the one that was there.
