@@ -3,7 +3,8 @@
 //	render pictures DIR [LESSON...]                    every variant, language, theme and size
 //	render storyboard DIR LESSON VARIANT LANG THEME    the stops and the frames that lead to them
 //
-// tests/review copies this package into older revisions, so it must use only the released API.
+// tests/review copies this package into the revision that it compares with, so it must compile
+// there too.
 package main
 
 import (
