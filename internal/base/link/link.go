@@ -7,6 +7,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -95,6 +96,14 @@ func (l Link) Get(name string) string {
 	return ""
 }
 
+// Anchor returns the name of the first key that has no equals sign, or "".
+func (l Link) Anchor() string {
+	if i := slices.IndexFunc(l.keys, func(k key) bool { return k.isBare }); i >= 0 {
+		return l.keys[i].name
+	}
+	return ""
+}
+
 // All yields the names and values in their order.
 func (l Link) All() iter.Seq2[string, string] {
 	return func(yield func(name, value string) bool) {
@@ -116,6 +125,9 @@ func (l Link) WithOptional(name, value string) Link {
 	}
 	return l.With(name, value)
 }
+
+// WithAnchor adds a key without an equals sign.
+func (l Link) WithAnchor(name string) Link { return l.with(key{name: name, isBare: true}) }
 
 func (l Link) with(k key) Link {
 	l.keys = slices.Clone(l.keys)
@@ -153,15 +165,22 @@ func (l Link) On(page string) Link {
 }
 
 // String prints the page, and the fragment if there is a key.
-func (l Link) String() string {
+func (l Link) String() string { return l.print(escape) }
+
+// Readable is String for a link that people read. It keeps colons, commas and all letters.
+func (l Link) Readable() string { return l.print(escapeSigns) }
+
+// Fragment prints the keys alone, without the number sign.
+func (l Link) Fragment() string { return l.printKeys(escape) }
+
+func (l Link) print(escape func(string) string) string {
 	if len(l.keys) == 0 {
 		return l.Page
 	}
-	return l.Page + "#" + l.Fragment()
+	return l.Page + "#" + l.printKeys(escape)
 }
 
-// Fragment prints the keys alone, without the number sign.
-func (l Link) Fragment() string {
+func (l Link) printKeys(escape func(string) string) string {
 	items := make([]string, len(l.keys))
 	for i, k := range l.keys {
 		items[i] = escape(k.name)
@@ -176,3 +195,15 @@ func (l Link) Fragment() string {
 var fragmentForms = strings.NewReplacer("+", "%20", "%2F", "/")
 
 func escape(text string) string { return fragmentForms.Replace(url.QueryEscape(text)) }
+
+func escapeSigns(text string) string {
+	var escaped strings.Builder
+	for _, r := range text {
+		if unicode.IsLetter(r) || r == ':' || r == ',' {
+			escaped.WriteRune(r)
+		} else {
+			escaped.WriteString(escape(string(r)))
+		}
+	}
+	return escaped.String()
+}

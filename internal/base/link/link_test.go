@@ -48,6 +48,13 @@ func TestAChangeLeavesTheOriginal(t *testing.T) {
 	assert.Equal(t, "#lesson=a&at=b&ui=bare", original.String())
 }
 
+func TestAReadableLinkEscapesOnlySigns(t *testing.T) {
+	l := Link{Page: "ru/"}.With("values", "acks:all,a b&c").WithAnchor("ваша-очередь")
+	assert.Equal(t, "ru/#values=acks:all,a%20b%26c&ваша-очередь", l.Readable())
+	assert.Equal(t, "ваша-очередь", MustParse(l.String()).Anchor())
+	assert.Empty(t, MustParse("#back=").Anchor())
+}
+
 func TestAnyTextSurvivesAsAValue(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.OneOf(rapid.String(), rapid.StringMatching(`(&|amp;|#|=|%|\+| |/|2F|я){0,6}`))
@@ -56,8 +63,10 @@ func TestAnyTextSurvivesAsAValue(t *testing.T) {
 		for name, value := range keys {
 			written = written.With(name, value)
 		}
-		read, err := Parse(written.String())
-		require.NoError(t, err)
-		assert.Equal(t, keys, maps.Collect(read.All()))
+		for _, printed := range []string{written.String(), written.Readable()} {
+			read, err := Parse(printed)
+			require.NoError(t, err)
+			assert.Equal(t, keys, maps.Collect(read.All()))
+		}
 	})
 }
