@@ -54,7 +54,7 @@ var smallParts = map[string][]selection{
 		{dir: "web"},
 		{dir: "viz/ebit", tests: "ASceneAndAMachineInAWindow|DesktopWindow"},
 		{dir: "tests/kafka", tests: "KafkaHasTheAccidents"},
-		{dir: "cmd/highwater", tests: "ReleasedLinks|ReleasedFlags|ReleasedLessonFiles"},
+		{dir: "cmd/highwater", tests: "ReleasedLinks|ReleasedFlags|ReleasedLessonFiles|Frozen"},
 		{dir: "viz/app", tests: "ReleasedGames"},
 		{dir: "internal/desktop", files: "released"},
 	},
