@@ -131,9 +131,9 @@ func TestAReleasedLinkOpensTheCauseThatItNamed(t *testing.T) {
 		link, names, _ := strings.Cut(line, "\t")
 		causes := strings.Fields(names)
 		for _, cause := range causes {
-			for _, keys := range []string{cause, causes[0] + causeKey + cause} {
+			for _, keys := range []string{cause, causes[0] + "&cause=" + cause} {
 				var b Box
-				require.NoError(t, b.Open(link+likelyKey+keys), link)
+				require.NoError(t, b.Open(link+"&likely="+keys), link)
 				assert.Equal(t, cause, path.Base(b.complaint.place), link)
 			}
 		}

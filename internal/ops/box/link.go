@@ -4,64 +4,59 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 	"highwater/internal/model/forecast"
 	"highwater/internal/ops/symptom"
 )
 
 // A link is #setup=KIND&values=VALUES. That of a complaint goes on with the keys below.
 const (
-	kindKey   = "#setup="
-	valuesKey = "&values="
+	kindKey   = "setup"
+	valuesKey = "values"
 
-	withKey     = "&with." // and a kind, with the values of one more paste
-	messagesKey = "&messages="
-	namedKey    = "&named="
-	fitsKey     = "&fits="
-	factsKey    = "&facts="
-	askKey      = "&ask="
-	symptomKey  = "&symptom="
-	likelyKey   = "&likely=" // in older links, the cause unless they have causeKey
-	causeKey    = "&cause="
+	withPrefix  = "with." // and a kind, with the values of one more paste
+	messagesKey = "messages"
+	namedKey    = "named"
+	fitsKey     = "fits"
+	factsKey    = "facts"
+	askKey      = "ask"
+	symptomKey  = "symptom"
+	causeKey    = "cause"
 )
 
-// mergedSymptoms has today's names for those of older links.
-var mergedSymptoms = strings.NewReplacer("gone-early", "lost", "skipped", "lost")
-
-// unescaped undoes what a chat or a mail program may do to a link.
-var unescaped = strings.NewReplacer("%3A", ":", "%2C", ",", "%2F", "/", "%20", " ", "&amp;", "&")
-
-// IsLink reports whether a text is an address that Open takes.
+// IsLink reports whether a text is an address for Open.
 func IsLink(text string) bool {
-	return strings.Contains(text, kindKey) && len(strings.Fields(text)) == 1
+	l, _ := link.Parse(text) // Open refuses a key that cannot be read
+	return l.Has(kindKey) && strings.Contains(text, "#") && len(strings.Fields(text)) == 1
 }
 
 func (b *Box) link() string {
+	l := link.Link{}.With(kindKey, string(b.kind))
 	switch {
 	case defaults[b.kind] != nil:
-		return kindKey + string(b.kind) + valuesKey + b.setup.String() + b.complaintKeys()
+		l = l.With(valuesKey, b.setup.String())
 	case b.kind == Log:
-		return kindKey + string(b.kind) + valuesKey + b.log.lead().Summary() + b.complaintKeys()
-	case b.kind == Question && b.complaint.isOpen():
-		return kindKey + string(b.kind) + b.complaintKeys()
+		l = l.With(valuesKey, b.log.lead().Summary())
+	case b.kind != Question || !b.complaint.isOpen():
+		return ""
 	}
-	return ""
+	return l.Merge(b.complaintKeys()).Readable()
 }
 
 // complaintKeys have only Highwater's own names, and none of the reader's words.
-func (b *Box) complaintKeys() (keys string) {
+func (b *Box) complaintKeys() (keys link.Link) {
 	c := b.complaint
 	if !c.isOpen() {
-		return ""
+		return keys
 	}
 	for _, kind := range assumedKinds {
 		if setup, ok := b.pasted(kind); ok && kind != b.kind {
-			keys += withKey + string(kind) + "=" + setup.String()
+			keys = keys.With(withPrefix+string(kind), setup.String())
 		}
 	}
 	add := func(key string, names ...string) {
-		if list := strings.Join(names, ","); list != "" {
-			keys += key + list
-		}
+		keys = keys.WithOptional(key, strings.Join(names, ","))
 	}
 	add(messagesKey, slices.Compact(slices.Sorted(slices.Values(c.messages)))...)
 	add(namedKey, c.named...)
@@ -76,27 +71,19 @@ func (b *Box) complaintKeys() (keys string) {
 	return keys
 }
 
-// valueIn returns what follows a key in a link, and whether the link has that key.
-func valueIn(fragment, key string) (string, bool) {
-	_, value, found := strings.Cut(fragment, key)
-	value, _, _ = strings.Cut(value, "&")
-	return value, found
-}
-
 // openComplaint reads complaintKeys. The first step has the values of the link's own kind.
-func (b *Box) openComplaint(fragment string) error {
+func (b *Box) openComplaint(l link.Link) error {
 	for _, kind := range assumedKinds {
-		if values, found := valueIn(fragment, withKey+string(kind)+"="); found && kind != b.kind {
+		if key := withPrefix + string(kind); l.Has(key) && kind != b.kind {
 			b.found[kind] = nil
-			b.steps[0].entries[kind] = forecast.Entries(values)
+			b.steps[0].entries[kind] = forecast.Entries(l.Get(key))
 			if _, err := b.replay(kind); err != nil {
 				return err
 			}
 		}
 	}
 	list := func(key string) []string {
-		value, _ := valueIn(fragment, key)
-		return strings.FieldsFunc(value, func(r rune) bool { return r == ',' })
+		return strings.FieldsFunc(l.Get(key), func(r rune) bool { return r == ',' })
 	}
 	c := &b.complaint
 	c.messages = slices.DeleteFunc(list(messagesKey),
@@ -107,14 +94,13 @@ func (b *Box) openComplaint(fragment string) error {
 	c.facts = slices.DeleteFunc(list(factsKey),
 		func(key string) bool { return !symptom.IsFact(key) })
 	for _, key := range list(askKey) {
-		key = mergedSymptoms.Replace(key)
 		if !slices.Contains(c.suggested, key) {
 			c.suggested = append(c.suggested, key)
 		}
 		c.place = suggestions
 	}
 	if keys := list(symptomKey); len(keys) > 0 {
-		c.place = mergedSymptoms.Replace(keys[0])
+		c.place = keys[0]
 	}
 	isUnknown := func(key string) bool { return b.evidence().Causes(key) == nil }
 	hasBadSuggestions := len(list(askKey)) > symptom.SuggestedMax ||
@@ -122,18 +108,21 @@ func (b *Box) openComplaint(fragment string) error {
 	if hasBadSuggestions || !b.has(c.place) || b.kind == Question && !c.isOpen() {
 		return refuse("box.bad-link")
 	}
-	if causes := slices.Concat(list(causeKey), list(likelyKey)); len(causes) > 0 {
+	if causes := list(causeKey); len(causes) > 0 {
 		c.place += "/" + causes[0]
 	}
 	return nil
 }
 
 // Open replaces all that the box holds by what a link says.
-func (b *Box) Open(link string) error {
-	_, fragment, _ := strings.Cut(unescaped.Replace(strings.TrimSpace(link)), kindKey)
-	name, _, _ := strings.Cut(fragment, "&")
-	values, _ := valueIn(fragment, valuesKey)
-	next := Box{kind: Kind(name), found: map[Kind]error{}}
+func (b *Box) Open(address string) error {
+	l, err := link.Parse(address)
+	if err != nil {
+		return refuse("box.bad-link")
+	}
+	l = migrate.BoxLink(l)
+	values := l.Get(valuesKey)
+	next := Box{kind: Kind(l.Get(kindKey)), found: map[Kind]error{}}
 	if values != "" {
 		next.found[next.kind] = nil
 	}
@@ -144,13 +133,13 @@ func (b *Box) Open(link string) error {
 		return refuse("box.bad-link")
 	}
 	next.steps = []step{{entries: map[Kind][]forecast.Entry{next.kind: forecast.Entries(values)}}}
-	if err := next.openComplaint(fragment); err != nil {
+	if err := next.openComplaint(l); err != nil {
 		return err
 	}
 	if err := b.become(next); err != nil {
 		return err
 	}
-	// An earlier release may have offered a cause that the same values rule out today.
+	// A link opens its cause's card, even if its values rule that cause out.
 	place := next.complaint.place
 	if key, cause, isCard := strings.Cut(place, "/"); isCard && b.evidence().HasCard(key, cause) {
 		b.complaint.place = place

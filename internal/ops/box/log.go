@@ -11,6 +11,7 @@ import (
 	"highwater/core/amount"
 	"highwater/core/inspect"
 	"highwater/core/pasted"
+	"highwater/internal/base/link"
 	"highwater/internal/ops/logscan"
 	"highwater/internal/ops/symptom"
 	"highwater/internal/ui/form"
@@ -149,11 +150,8 @@ func sceneOf(k *pasted.Kind, lang amount.Lang) *form.Scene {
 	if k.Lesson == "" {
 		return nil
 	}
-	link := "#lesson=" + k.Lesson
-	if k.Variant != "" {
-		link += "&variant=" + k.Variant
-	}
-	return form.Example(link+"&at="+k.Stop, lang)
+	scene := link.To(k.Lesson).WithOptional("variant", k.Variant).With("at", k.Stop)
+	return form.Example(scene.String(), lang)
 }
 
 func code(text string) string {
