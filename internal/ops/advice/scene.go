@@ -1,14 +1,16 @@
 package advice
 
 import (
-	"fmt"
+	"strconv"
 	"strings"
 
 	"highwater/core/trace"
+	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 )
 
 func atStop(lesson, stop string) func() string {
-	return func() string { return "#lesson=" + lesson + "&at=" + stop }
+	return func() string { return link.To(lesson).With("at", stop).String() }
 }
 
 // inSandbox is the link to a history in the sandbox. Both texts have a command on each line, or a
@@ -21,8 +23,9 @@ func inSandbox(setup, mistake string) string {
 		journal.Lines = append(journal.Lines,
 			trace.Entry{At: len(journal.Lines), Text: text, RunOn: waits})
 	}
-	return fmt.Sprintf("#lesson=%s&j=%s&own=%d&at=~1s", lesson, journal.Link(),
-		strings.Count(setup, "\n")+1)
+	return link.To(lesson).With("j", journal.Link()).
+		With("own", strconv.Itoa(strings.Count(setup, "\n")+1)).
+		With("v", strconv.Itoa(migrate.Version)).With("at", "~1s").String()
 }
 
 // shop has a producer and a consumer, and has written for a while.

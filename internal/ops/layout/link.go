@@ -1,13 +1,14 @@
 package layout
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 
 	"highwater/core/line"
 	"highwater/core/metadata"
 	"highwater/core/trace"
+	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 )
 
 // consumersMax leaves the sandbox room for consumers that the user adds.
@@ -67,12 +68,13 @@ func (r *Result) sandboxLink(lesson string, reduced *Layout) string {
 // link is the fragment of an address that replays the script in a lesson whose clock runs. The
 // lesson then runs on for a time.
 func (s *script) link(lesson string, from *Layout, runFor string) string {
-	link := "#lesson=" + lesson + "&j=" + trace.Journal{Lesson: lesson, Lines: s.entries}.Link() +
-		"&own=" + strconv.Itoa(s.setup) + "&at=~" + runFor
+	l := link.To(lesson).With("j", trace.Journal{Lesson: lesson, Lines: s.entries}.Link()).
+		With("own", strconv.Itoa(s.setup)).With("v", strconv.Itoa(migrate.Version)).
+		With("at", "~"+runFor)
 	if total := from.applicationPartitions(); s.layout.applicationPartitions() < total {
-		link += fmt.Sprint("&partitions=", total)
+		l = l.With("partitions", strconv.Itoa(total))
 	}
-	return link
+	return l.String()
 }
 
 func (l *Layout) applicationPartitions() (n int) {
