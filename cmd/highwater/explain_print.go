@@ -10,6 +10,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/lesson"
 	"highwater/core/pasted"
+	"highwater/internal/base/link"
 	"highwater/internal/ops/advice"
 	"highwater/internal/ops/logscan"
 	"highwater/internal/ui/form"
@@ -73,10 +74,8 @@ func (e *explaining) lessonLink(k *pasted.Kind) string {
 	if k.Lesson == "" {
 		return ""
 	}
-	if k.Variant != "" {
-		return fmt.Sprintf("%s/%s/#variant=%s&at=%s", e.lang, k.Lesson, k.Variant, k.Stop)
-	}
-	return fmt.Sprintf("%s/%s/#at=%s", e.lang, k.Lesson, k.Stop)
+	page := link.Link{Page: fmt.Sprintf("%s/%s/", e.lang, k.Lesson)}
+	return page.WithOptional("variant", k.Variant).With("at", k.Stop).String()
 }
 
 // operation says what failed, or "" if the log does not.

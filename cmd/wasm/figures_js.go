@@ -7,6 +7,7 @@ import (
 	"syscall/js"
 	"time"
 
+	"highwater/internal/base/link"
 	"highwater/viz/app"
 )
 
@@ -60,14 +61,18 @@ func (f *figures) openSession(ask js.Value) (*app.Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	link := ask.Get("link").String()
-	if file := ask.Get("file"); file.Truthy() {
-		if err := session.OpenLesson(lessonFile(file.Get("name"), file.Get("bytes"))); err != nil {
-			return nil, err
-		}
-		link += "&lesson=" + session.History().Lesson.ID
+	address, file := ask.Get("link").String(), ask.Get("file")
+	if !file.Truthy() {
+		return session, session.OpenLink(address)
 	}
-	return session, session.OpenLink(link)
+	if err := session.OpenLesson(lessonFile(file.Get("name"), file.Get("bytes"))); err != nil {
+		return nil, err
+	}
+	l, err := link.Parse(address)
+	if err != nil {
+		return nil, err
+	}
+	return session, session.OpenLink(l.With("lesson", session.History().Lesson.ID).String())
 }
 
 func (f *figures) remove(_ js.Value, args []js.Value) any {

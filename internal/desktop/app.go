@@ -378,7 +378,7 @@ func (a *App) replaceSessionPanel() {
 // rememberPlace records the position for "Continue".
 func (a *App) rememberPlace() {
 	if p := a.book.page; a.book.isLatest && p.chapter != nil {
-		a.settings.Place = place{Title: p.title(), Link: p.address()}
+		a.settings.Place = place{Title: p.title(), Link: p.address().Readable()}
 		return
 	}
 	if !a.started {
@@ -386,7 +386,7 @@ func (a *App) rememberPlace() {
 	}
 	status, s := a.session.Status(), &a.settings
 	s.Place = place{Title: status.Title,
-		Link: withoutKeys(status.Link, "lang", "theme", "motion", "ui")}
+		Link: withoutLook(readLink(status.Link)).Without("lang").String()}
 	if file := a.ownLessons[status.Lesson]; file != nil {
 		s.Place.File = file.path
 	}

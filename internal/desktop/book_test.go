@@ -168,7 +168,7 @@ func TestEveryFigureOpensAsLinesThatLeadToTheSameWorld(t *testing.T) {
 				if len(f.player.Report.Stops) > 1 && !f.player.Report.Endless {
 					f.player.Scrub(1)
 				}
-				link := f.player.LessonLink()
+				link := f.player.LessonLink().String()
 				require.NoError(t, u.openLink(link))
 				u.do("steps off")
 				want, keepsOffsets := shown(), u.session.Timeline().Journal().KeepOffsets

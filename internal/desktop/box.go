@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/amount"
+	"highwater/internal/base/link"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ops/box"
 	"highwater/internal/ui/form"
@@ -96,8 +97,8 @@ func (a *App) showAnswer(err error) {
 
 func (a *App) addToBox(text string) { a.showAnswer(a.own.Add(text)) }
 
-func (a *App) openBoxLink(link string) error {
-	if err := a.own.Open(link); err != nil {
+func (a *App) openBoxLink(address string) error {
+	if err := a.own.Open(address); err != nil {
 		return errors.New(box.Explain(err, a.lang()))
 	}
 	a.catalog.query.set("")
@@ -217,7 +218,8 @@ func (c *column) boxChoices() {
 }
 
 func (a *App) copyAnswerLink() {
-	if link := a.boxView().Link; link != "" && a.Copy(a.siteAddress()+string(a.lang())+"/"+link) {
+	l := link.MustParse(a.boxView().Link)
+	if l.Fragment() != "" && a.Copy(l.On(a.siteAddress()+string(a.lang())+"/").Readable()) {
 		a.notify(a.say("page.copied"))
 	}
 }

@@ -3,12 +3,11 @@ package desktop
 import (
 	"cmp"
 	"io/fs"
-	"net/url"
-	"strings"
 	"sync"
 
 	"highwater/assets"
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/course"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/article"
@@ -52,16 +51,16 @@ func (a *App) sectionOpener(s *lessonsearch.Section) func() {
 
 // sceneOpener shows a link's moment: in the book, unless it has the reader's values or is not drawn
 // there.
-func (a *App) sceneOpener(link string) func() {
-	keys, err := url.ParseQuery(strings.TrimPrefix(link, "#"))
-	if err != nil || withoutKeys(link, "lesson", "variant", "at") != "#" {
-		return a.linkOpener(link)
+func (a *App) sceneOpener(address string) func() {
+	l := link.MustParse(address)
+	if l.Without("lesson", "variant", "at").String() != "" {
+		return a.linkOpener(address)
 	}
-	if s := builtinBook().Find(lessonsearch.Place{Lesson: keys.Get("lesson"),
-		Variant: keys.Get("variant"), Stop: keys.Get("at")}); s != nil {
+	if s := builtinBook().Find(lessonsearch.Place{Lesson: l.Get("lesson"),
+		Variant: l.Get("variant"), Stop: l.Get("at")}); s != nil {
 		return a.sectionOpener(s)
 	}
-	return a.linkOpener(link)
+	return a.linkOpener(address)
 }
 
 // backAction is the toolbar's way back. A lesson names it otherwise, having a Back of its own.

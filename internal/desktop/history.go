@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/course/lessonfile"
 	"highwater/internal/ui/scroll"
 	"highwater/viz/app"
@@ -181,7 +182,7 @@ func (a *App) openWorkbench() {
 // it could. The lines stay as they are.
 func (a *App) needHistory() bool {
 	if a.session.Status().History == nil {
-		a.reportOpenError(a.session.OpenLink("#lesson=" + lesson.LinesID))
+		a.reportOpenError(a.session.OpenLink(link.To(lesson.LinesID).String()))
 	}
 	shown := a.session.Status().History
 	if shown != nil {

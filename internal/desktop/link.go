@@ -1,13 +1,15 @@
 package desktop
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"net/url"
 	"regexp"
-	"slices"
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/ops/box"
 	"highwater/viz/theme"
 )
@@ -15,20 +17,22 @@ import (
 // defaultSite is where `highwater serve` listens.
 const defaultSite = "http://127.0.0.1:8080/"
 
-var (
-	lessonInFragment = regexp.MustCompile(`(?:^|[#&])lesson=([^&#]+)`)
-	sharedMachine    = regexp.MustCompile(`#machine=([^&~]+)`)
-	lessonInPath     = regexp.MustCompile(`^https?://[^#?]*/(?:en|ru)/([^/#?]+)`)
-)
+var lessonInPath = regexp.MustCompile(`^https?://[^?]*/(?:en|ru)/([^/?]+)`)
 
 // linkedLesson returns the ID of the lesson that a link names, or "".
-func linkedLesson(link string) string {
-	for _, pattern := range []*regexp.Regexp{lessonInFragment, sharedMachine, lessonInPath} {
-		if m := pattern.FindStringSubmatch(link); m != nil {
-			return m[1]
-		}
+func linkedLesson(l link.Link) string {
+	machine, _, _ := strings.Cut(l.Get("machine"), "~")
+	var ofPage string
+	if m := lessonInPath.FindStringSubmatch(l.Page); m != nil {
+		ofPage = m[1]
 	}
-	return ""
+	return cmp.Or(l.Get("lesson"), machine, ofPage)
+}
+
+// readLink returns the keys that can be read. Only openLink tells the user about the others.
+func readLink(address string) link.Link {
+	l, _ := link.Parse(address)
+	return l
 }
 
 func isLink(text string) bool {
@@ -42,47 +46,52 @@ func validSite(address string) bool {
 	return isWeb && !strings.ContainsAny(address, "#? ")
 }
 
-func withoutKeys(link string, keys ...string) string {
-	address, fragment, found := strings.Cut(link, "#")
-	if !found {
-		return link
+// withoutLook leaves the theme, the motion and the layout to whoever opens a link.
+func withoutLook(l link.Link) link.Link { return l.Without("theme", "motion", "ui") }
+
+// openLink opens a link from any Highwater site, without using the network. It opens all that it
+// can read, and names a key that it cannot.
+func (a *App) openLink(address string) error {
+	if box.IsLink(address) {
+		return a.openBoxLink(address)
 	}
-	pairs := slices.DeleteFunc(strings.Split(fragment, "&"), func(pair string) bool {
-		key, _, _ := strings.Cut(pair, "=")
-		return slices.Contains(keys, key)
-	})
-	return address + "#" + strings.Join(pairs, "&")
+	l, err := link.Parse(address)
+	if bad, isBad := errors.AsType[*link.ValueError](err); isBad {
+		err = errors.New(a.say("link.value",
+			"name", fmt.Sprintf("%.24s", bad.Name), "value", fmt.Sprintf("%.24s", bad.Value)))
+	}
+	return errors.Join(a.goTo(l), err)
 }
 
-// openLink opens a link from any Highwater site, without using the network. The user's theme stays.
-func (a *App) openLink(link string) error {
-	link = strings.TrimSpace(link)
-	if box.IsLink(link) {
-		return a.openBoxLink(link)
-	}
-	if !sharedMachine.MatchString(link) { // its page may be a post that the app does not have
-		if isOwn, err := a.openBookLink(link); isOwn {
+// goTo opens a place in the book or a moment of a lesson. The user's theme stays.
+func (a *App) goTo(l link.Link) error {
+	if !l.Has("machine") { // a shared game's page may be a post that the app does not have
+		if isOwn, err := a.openBookLink(l); isOwn {
 			return err
 		}
 	}
-	id := linkedLesson(link)
+	id := linkedLesson(l)
 	if id == "" {
 		return errors.New(a.say("desktop.not-a-link"))
 	}
-	if _, ok := a.findLesson(id); !ok && id != lesson.LinesID {
+	if !a.canOpenLesson(id) {
 		return errors.New(a.say("desktop.unknown-lesson", "name", id))
 	}
-	link = withoutKeys(link, "theme", "motion", "ui")
-	_, fragment, _ := strings.Cut(link, "#")
-	history := a.session.HistoryOpenedBy("#" + fragment)
+	l = withoutLook(l)
+	history := a.session.HistoryOpenedBy(l.On("").String())
 	return a.playAhead(history, func() error {
 		if history.Text != "" {
 			delete(a.ownLessons, lesson.LinesID)
 		}
 		a.leaveAnswer(id)
 		a.show(lessonScreen)
-		return a.session.OpenLink(link)
+		return a.session.OpenLink(l.String())
 	})
+}
+
+func (a *App) canOpenLesson(id string) bool {
+	_, isListed := a.findLesson(id)
+	return isListed || id == lesson.LinesID
 }
 
 func (a *App) siteAddress() string {
@@ -97,9 +106,10 @@ func (a *App) hasLink() bool {
 func (a *App) link() string {
 	p := a.book.page
 	if a.screen == pageScreen {
-		return a.siteAddress() + p.lang + p.address()
+		here := p.address()
+		return here.On(a.siteAddress() + p.lang + here.Page).Readable()
 	}
-	return a.siteAddress() + withoutKeys(a.session.Link(), "theme", "motion", "ui")
+	return withoutLook(readLink(a.session.Link())).On(a.siteAddress()).String()
 }
 
 // copyReport copies the incident, with a link that leaves the theme to whoever opens it.
@@ -163,11 +173,11 @@ func (a *App) drawSiteField(c *column, site *field) {
 
 // copyAddress copies a figure's link. The default site is the user's own computer, so it asks once
 // for another.
-func (a *App) copyAddress(link string) {
+func (a *App) copyAddress(l link.Link) {
 	switch isLocal := a.settings.Site == defaultSite; {
 	case isLocal && !a.settings.SiteAsked:
-		a.askForSite(link)
-	case !a.Copy(a.siteAddress() + link):
+		a.askForSite(l)
+	case !a.Copy(l.On(a.siteAddress() + l.Page).String()):
 	case isLocal:
 		a.notify(a.say("desktop.copied-local"))
 	default:
@@ -175,14 +185,14 @@ func (a *App) copyAddress(link string) {
 	}
 }
 
-func (a *App) askForSite(link string) {
+func (a *App) askForSite(l link.Link) {
 	var site field
 	site.set(a.settings.Site)
 	submit := func() {
 		if address := strings.TrimSpace(site.String()); validSite(address) {
 			a.settings.Site, a.settings.SiteAsked = address, true
 			a.closeDialog()
-			a.copyAddress(link)
+			a.copyAddress(l)
 		}
 	}
 	a.setDialog(&dialog{title: a.say("desktop.site"), field: &site, submit: submit,

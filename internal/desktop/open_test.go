@@ -35,6 +35,13 @@ func TestLinks(t *testing.T) {
 	}
 }
 
+func TestALinkOpensWhatCanBeReadAndNamesTheRest(t *testing.T) {
+	u := launch(t, Options{Lang: "en"})
+	err := u.openLink("#lesson=compaction&amp;variant=100%&at=pass")
+	assert.ErrorContains(t, err, "variant=100%")
+	assert.Equal(t, "pass", u.session.Status().Stop)
+}
+
 func TestLessonFileIsReloadedAndItsErrorsAreShown(t *testing.T) {
 	text := fileText(t, russianLesson)
 	u := launch(t, Options{})

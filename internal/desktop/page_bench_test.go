@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/base/link"
 	"highwater/internal/course"
 )
 
@@ -27,7 +28,7 @@ func BenchmarkChapterText(b *testing.B) {
 		b.Run(r.ID, func(b *testing.B) {
 			for b.Loop() {
 				a.book.page = nil
-				require.NoError(b, a.openChapter(r, ""))
+				require.NoError(b, a.openChapter(r, link.Link{}))
 				a.Frame(1440, 900)
 			}
 		})
@@ -40,7 +41,7 @@ func BenchmarkChapterFigures(b *testing.B) {
 	for b.Loop() {
 		for _, r := range course.Builtin().Chapters() {
 			a.book.page = nil
-			require.NoError(b, a.openChapter(r, ""))
+			require.NoError(b, a.openChapter(r, link.Link{}))
 			a.Frame(1440, 900)
 			a.Wait()
 			require.Negative(b, a.book.page.nextFigure())

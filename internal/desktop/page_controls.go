@@ -3,6 +3,7 @@ package desktop
 import (
 	"strings"
 
+	"highwater/core/lesson"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -198,8 +199,9 @@ func (v figureView) menuItems() (items []action) {
 	}
 	if v.page.chapter != nil && v.File == "" {
 		items = append(items, action{label: v.say("embed.open-lines"), run: func() {
-			link := strings.Replace(v.LessonLink(), "lesson=", "lesson=lines&of=", 1)
-			v.reportOpenError(v.openLink(link))
+			l := v.LessonLink()
+			asLines := l.With("lesson", lesson.LinesID).With("of", l.Get("lesson"))
+			v.reportOpenError(v.goTo(asLines))
 		}})
 	}
 	return append(items, action{label: v.say("embed.source"), run: v.showSource})
@@ -211,7 +213,7 @@ func (v figureView) openLesson() {
 		err = v.openLessonFile(v.File)
 	}
 	if err == nil {
-		err = v.openLink(v.LessonLink())
+		err = v.goTo(v.LessonLink())
 	}
 	stops := v.Report.Stops
 	if err == nil && v.page.chapter != nil && v.Scene != "" &&

@@ -2,12 +2,11 @@ package desktop
 
 import (
 	"errors"
-	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 
-	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/course"
 	"highwater/internal/ending"
 	"highwater/internal/ops/advice"
@@ -21,12 +20,12 @@ import (
 func (a *App) followInPage(p *page, l *article.Link, words draw.Box) {
 	const noteHeight = 290
 	_, isTerm := a.linkedTerm(l.Address)
-	anchor, isAnchor := strings.CutPrefix(l.Address, "#")
+	target := readLink(l.Address)
 	switch {
 	case a.playStillAround(p, l):
 	case l.Address == "":
 		a.pointIntoFigure(p, l)
-	case isAnchor && p.goToAnchor(unescaped(anchor)):
+	case target.Page == "" && target.Anchor() != "" && p.goToAnchor(target.Anchor()):
 	case !a.canOpen(a.resolve(p, l.Address)):
 		address := strings.TrimPrefix(l.Address, "source:") // a file of the repository
 		if a.Copy(address) {
@@ -38,13 +37,6 @@ func (a *App) followInPage(p *page, l *article.Link, words draw.Box) {
 			a.dialog.anchor = draw.P(words.X, min(words.Bottom(), a.layout.window.H-noteHeight))
 		}
 	}
-}
-
-func unescaped(text string) string {
-	if plain, err := url.PathUnescape(text); err == nil {
-		return plain
-	}
-	return text
 }
 
 // resolve completes an address of a chapter, which is relative to its page on the site.
@@ -60,9 +52,8 @@ func (a *App) resolve(p *page, address string) string {
 
 // canOpen reports whether an address is one of Highwater's, and not of some other site.
 func (a *App) canOpen(address string) bool {
-	id := linkedLesson(address)
-	_, isLesson := a.findLesson(id)
-	return isLesson || id == lesson.LinesID || isLink(address) && bookAddress.MatchString(address)
+	l := readLink(address)
+	return a.canOpenLesson(linkedLesson(l)) || isLink(address) && bookPage.MatchString(l.Page)
 }
 
 // pointIntoFigure shows the figure of a term or a link, at its stop if it names one. A link that
@@ -93,19 +84,18 @@ func (a *App) pointIntoFigure(p *page, l *article.Link) {
 	}
 }
 
-// bookAddress matches the pages of the site that are not lessons. Its groups are the language, the
-// chapter or else the page, and the anchor.
-var bookAddress = regexp.MustCompile(`^[^#?]*?(?:/(en|ru))?/` +
-	`(?:(?:articles|routes)/([^/#?]+)|(glossary|procedures))` +
-	`(?:/(?:index\.html)?)?(?:\?[^#]*)?(?:#(.*))?$`)
+// bookPage matches the pages of the site that are not lessons. Its groups are the language, the
+// chapter, and the name of any other page.
+var bookPage = regexp.MustCompile(`^[^?]*?(?:/(en|ru))?/` +
+	`(?:(?:articles|routes)/([^/?]+)|(glossary|procedures))(?:/(?:index\.html)?)?(?:\?.*)?$`)
 
 // openBookLink opens a chapter, a term or a procedure, and reports whether the link is to one.
-func (a *App) openBookLink(link string) (isOwn bool, err error) {
-	m := bookAddress.FindStringSubmatch(link)
+func (a *App) openBookLink(l link.Link) (isOwn bool, err error) {
+	m := bookPage.FindStringSubmatch(l.Page)
 	if m == nil {
 		return false, nil
 	}
-	lang, route, anchor := m[1], course.Builtin().Find(m[2]), unescaped(m[4])
+	lang, route := m[1], course.Builtin().Find(m[2])
 	if m[3] == "" && route == nil {
 		return true, errors.New(a.say("desktop.unknown-chapter", "name", m[2]))
 	}
@@ -114,20 +104,21 @@ func (a *App) openBookLink(link string) (isOwn bool, err error) {
 	}
 	switch {
 	case m[3] == "glossary":
-		a.showTerm(anchor)
+		a.showTerm(l.Anchor())
 	case m[3] == "procedures":
-		a.showProcedure(anchor)
+		a.showProcedure(l.Anchor())
 	case !route.IsChapter:
 		return true, a.openLink(route.Link(route.Required()[0]))
 	default:
-		return true, a.openChapter(route, anchor)
+		return true, a.openChapter(route, l)
 	}
 	return true, nil
 }
 
 // openChapter goes to an anchor, which may have moved to another page. Like a browser, it shows the
 // top of the page for one that it does not know.
-func (a *App) openChapter(r *course.Route, anchor string) error {
+func (a *App) openChapter(r *course.Route, l link.Link) error {
+	anchor := l.Anchor()
 	for _, moved := range r.Moved {
 		if moved.Anchor == anchor {
 			return a.openLink(defaultSite + string(a.lang()) + "/" + moved.To)
@@ -137,7 +128,7 @@ func (a *App) openChapter(r *course.Route, anchor string) error {
 	if p == nil || p.chapter != r || p.lang != string(a.lang()) {
 		p = a.chapterPage(r)
 	}
-	p.sharedTries = ending.SharedTries(anchor)
+	p.sharedTries = ending.SharedTries(l)
 	if p.sharedTries != nil {
 		anchor = article.EndingID
 	}
@@ -162,17 +153,21 @@ func (a *App) firstUnread(outline article.Outline) string {
 }
 
 func (a *App) chapterOpener(r *course.Route, anchor string) func() {
-	return func() { a.reportOpenError(a.openChapter(r, anchor)) }
+	return func() { a.reportOpenError(a.openChapter(r, link.Link{}.WithAnchor(anchor))) }
 }
 
 // linkedTerm returns the entry of the glossary that an address names.
 func (a *App) linkedTerm(address string) (term app.Term, found bool) {
-	m := bookAddress.FindStringSubmatch(address)
-	if m == nil || m[3] != "glossary" {
+	l := readLink(address)
+	if m := bookPage.FindStringSubmatch(l.Page); m == nil || m[3] != "glossary" {
 		return term, false
 	}
+	return a.findTerm(l.Anchor())
+}
+
+func (a *App) findTerm(id string) (term app.Term, found bool) {
 	terms := a.session.Glossary()
-	at := slices.IndexFunc(terms, func(t app.Term) bool { return t.ID == m[4] })
+	at := slices.IndexFunc(terms, func(t app.Term) bool { return t.ID == id })
 	if at < 0 {
 		return term, false
 	}
@@ -181,7 +176,7 @@ func (a *App) linkedTerm(address string) (term app.Term, found bool) {
 
 // showTerm shows one definition, or the whole glossary if it has no such entry.
 func (a *App) showTerm(id string) {
-	term, found := a.linkedTerm("/glossary/#" + id)
+	term, found := a.findTerm(id)
 	if !found {
 		a.showGlossary()
 		return
@@ -220,8 +215,8 @@ func (a *App) showProcedure(name string) {
 }
 
 // linkedChapter returns the route whose page an address names, or nil.
-func linkedChapter(link string) *course.Route {
-	if m := bookAddress.FindStringSubmatch(link); m != nil {
+func linkedChapter(l link.Link) *course.Route {
+	if m := bookPage.FindStringSubmatch(l.Page); m != nil {
 		return course.Builtin().Find(m[2])
 	}
 	return nil

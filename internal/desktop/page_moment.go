@@ -1,8 +1,7 @@
 package desktop
 
 import (
-	"strings"
-
+	"highwater/internal/base/link"
 	"highwater/internal/desktop/figure"
 	"highwater/internal/ui/bare"
 )
@@ -25,9 +24,8 @@ func momentOf(player *figure.Player) moment {
 		return moment{}
 	}
 	if player.IsMachine {
-		keys := withoutKeys(player.Report.Link, "lesson", "lang", "theme", "motion", "ui")
-		return moment{isOwn: true, game: strings.TrimPrefix(keys, "#"),
-			playing: player.Report.Playing}
+		keys := withoutLook(link.MustParse(player.Report.Link)).Without("lesson", "lang")
+		return moment{isOwn: true, game: keys.Fragment(), playing: player.Report.Playing}
 	}
 	m := moment{isOwn: true, share: player.Share()}
 	if control := player.Report.Control; control != nil {
@@ -45,9 +43,13 @@ func (m moment) restore(player *figure.Player) error {
 		player.Scrub(m.share)
 		return nil
 	}
+	game, err := link.Parse(m.game)
+	if err != nil {
+		return err
+	}
 	start := player.Link
-	player.Link += "&" + m.game
-	err := player.Restart()
+	player.Link = link.MustParse(start).Merge(game).String()
+	err = player.Restart()
 	player.Link = start
 	if err != nil {
 		return err
@@ -68,7 +70,7 @@ func (p *page) gameName(player *figure.Player) string {
 	case p.chapter != nil:
 		return p.chapter.ID + "/" + player.Report.Lesson
 	case p.path != "":
-		return p.path + withoutKeys(player.Link, "lang")
+		return link.MustParse(player.Link).Without("lang", "v").On(p.path).String()
 	}
 	return ""
 }

@@ -1,7 +1,6 @@
 package desktop
 
 import (
-	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/base/link"
 	"highwater/internal/course"
 	"highwater/internal/publish/article"
 	"highwater/viz/app"
@@ -29,9 +29,7 @@ func (u *user) machine() *pageFigure {
 
 // moves are those in its link.
 func (u *user) moves() string {
-	keys, err := url.ParseQuery(u.machine().player.Report.Link)
-	require.NoError(u.t, err)
-	return keys.Get("moves")
+	return link.MustParse(u.machine().player.Report.Link).Get("moves")
 }
 
 // makeMove presses the first of its moves that acts on broker 2, and returns all moves so far.

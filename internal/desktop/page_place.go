@@ -3,6 +3,7 @@ package desktop
 import (
 	"slices"
 
+	"highwater/internal/base/link"
 	"highwater/internal/publish/article"
 	"highwater/internal/ui/scroll"
 )
@@ -121,6 +122,7 @@ func (p *page) sectionAt(block int) int {
 }
 
 // address leads to the section that is being read of a chapter, from a language's directory.
-func (p *page) address() string {
-	return "/articles/" + p.chapter.ID + "/#" + p.outline.Sections[max(p.section(), 0)].ID
+func (p *page) address() link.Link {
+	section := p.outline.Sections[max(p.section(), 0)]
+	return link.Link{Page: "/articles/" + p.chapter.ID + "/"}.WithAnchor(section.ID)
 }

@@ -2,7 +2,6 @@ package desktop
 
 import (
 	"fmt"
-	"net/url"
 	"slices"
 
 	"highwater/internal/base/markup"
@@ -27,7 +26,7 @@ func (a *App) shopTries(p *page) (tries []string) {
 		return p.sharedTries
 	}
 	for _, l := range p.chapter.Lessons {
-		keys, _ := url.ParseQuery(a.settings.Levels[l.ID]) // it skips what it cannot read
+		keys := readLink(a.settings.Levels[l.ID])
 		tries = append(tries, ending.Tries(l.ID, keys.Get("tries"))...)
 	}
 	return tries
@@ -136,8 +135,8 @@ func (c pageColumn) drawShop() {
 	c.blocks([]article.Block{{Kind: article.Rule}, paragraphOf(c.say("ending.configs"), nil)})
 	c.y += c.px * blockGap
 	share := func() {
-		c.copyAddress(c.page.lang + "/articles/" + c.page.chapter.ID + "/#" +
-			ending.ShareAnchor(s.summaries))
+		chapter := c.page.lang + "/articles/" + c.page.chapter.ID + "/"
+		c.copyAddress(ending.Share(s.summaries).On(chapter))
 	}
 	c.offerButtons(action{label: c.say("ending.share"), run: share})
 }

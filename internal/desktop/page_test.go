@@ -171,7 +171,7 @@ func TestBothWorldsOfAMachineByKeyboardAlone(t *testing.T) {
 	u.press("ArrowRight")
 	assert.Equal(t, second, machine.Game().Second)
 	u.tabToPage("Share my accident")
-	assert.Contains(t, machine.TourLink(), "tour=on")
+	assert.Contains(t, machine.TourLink().String(), "tour=on")
 }
 
 func TestPointingAtATermOrItsObjectLightsBoth(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course/published"
+	"highwater/internal/course/migrate"
 	"highwater/internal/ending"
 	"highwater/internal/testutil/released"
 )
@@ -49,11 +49,11 @@ func TestReleasedLevelAndShopAreKept(t *testing.T) {
 	saved := u.settings.Levels["level-orders"]
 	require.NotEmpty(t, saved)
 	assert.Contains(t, u.player(0).Level().Progress, saved)
-	assert.Contains(t, u.player(0).Level().Progress, fmt.Sprint("&v=", published.Version))
+	assert.Contains(t, u.player(0).Level().Progress, fmt.Sprint("&v=", migrate.Version))
 
 	u = launch(t, Options{Args: []string{defaultSite + shop}})
 	shown := u.book.page.shop
-	assert.Equal(t, shop, "en/articles/design/#"+ending.ShareAnchor(shown.summaries))
+	assert.Equal(t, shop, ending.Share(shown.summaries).On("en/articles/design/").String())
 	for _, part := range shown.parts {
 		assert.NotNil(t, part.Choose(shown.tries), "%s shows its example", part.Lesson.ID)
 	}
@@ -62,6 +62,14 @@ func TestReleasedLevelAndShopAreKept(t *testing.T) {
 func TestReleasedGameIsKept(t *testing.T) {
 	u := launchWithReleasedSettings(t, released.DirA8dde53f, defaultSite+deletedKeyMachine)
 	assert.Regexp(t, "off.*b2.*delete", u.moves())
+}
+
+func TestReleasedGameOfAnAuthorsMachineIsKept(t *testing.T) {
+	post := tempFile(t, "post.md", "```highwater\nlesson: machine-acks\n```\n")
+	saved := fmt.Sprintf(`{"games": {%q: "v=14&at=free&moves=2s_off~b2_12s"}}`,
+		post+"#ui=bare&lesson=machine-acks&v=14")
+	u := launch(t, Options{Args: []string{post}, SettingsFile: tempFile(t, "desktop.json", saved)})
+	assert.Contains(t, u.moves(), "off~b2")
 }
 
 func TestReleasedDraftsAreKept(t *testing.T) {

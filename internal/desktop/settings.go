@@ -14,6 +14,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/internal/course"
+	"highwater/internal/course/migrate"
 )
 
 // settings are what the app remembers between runs.
@@ -103,6 +104,7 @@ func parseSettings(data []byte) (s settings, err error) {
 	if data != nil {
 		err = json.Unmarshal([]byte(lesson.Normalize(data)), &s)
 	}
+	s.Games = migrate.DesktopGames(s.Games)
 	return s, err
 }
 

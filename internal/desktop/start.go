@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sync"
 
+	"highwater/internal/base/link"
 	"highwater/internal/course"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/desktop/art"
@@ -175,7 +176,7 @@ func (a *App) showMore() {
 		var symptoms []card
 		for _, id := range lessonsearch.Symptoms {
 			symptoms = append(symptoms, card{title: a.say("front.symptom-" + id),
-				open: a.sceneOpener("#lesson=" + id)})
+				open: a.sceneOpener(link.To(id).String())})
 		}
 		c.heading(a.say("front.symptoms"))
 		c.cards("symptom", cardWidth, symptoms)
@@ -187,10 +188,10 @@ func (a *App) learnCard() card {
 	entry := card{title: a.say("route.continue"), accent: true}
 	if p := a.settings.Place; p.Link != "" {
 		entry.detail, entry.open = p.Title, a.resume
-		if l, ok := a.findLesson(linkedLesson(p.Link)); ok && p.File == "" {
+		if l, ok := a.findLesson(linkedLesson(readLink(p.Link))); ok && p.File == "" {
 			entry.detail = l.Title // in the current language
 		}
-		if r := linkedChapter(p.Link); r != nil {
+		if r := linkedChapter(readLink(p.Link)); r != nil {
 			entry.detail = a.say(r.TitleKey())
 		}
 		return entry
@@ -209,7 +210,8 @@ func (a *App) learnCard() card {
 // resume returns to where the user left off, in this run or the previous one.
 func (a *App) resume() {
 	p := a.settings.Place
-	if r := linkedChapter(p.Link); r != nil && a.book.page != nil && a.book.page.chapter == r {
+	saved := readLink(p.Link)
+	if r := linkedChapter(saved); r != nil && a.book.page != nil && a.book.page.chapter == r {
 		a.showPage(a.book.page)
 		return
 	} else if r == nil && a.started {
@@ -220,8 +222,8 @@ func (a *App) resume() {
 	if p.File != "" {
 		lang := a.session.Status().Lang
 		err = a.openLessonFile(p.File)
-		a.do("lang " + lang)                    // a one-language lesson switches it
-		p.Link = withoutKeys(p.Link, "history") // the file may be newer
+		a.do("lang " + lang)                       // a one-language lesson switches it
+		p.Link = saved.Without("history").String() // the file may be newer
 	}
 	if err == nil && a.history.ahead == nil {
 		err = a.openLink(p.Link)

@@ -213,7 +213,7 @@ func TestTheToolbarOfATalkFollowsItsSlide(t *testing.T) {
 	u.press("F5")
 	u.turnTo(2, true)
 	assert.Contains(t, u.pageName(u.book.page), "3 of")
-	assert.Contains(t, u.book.page.address(), "#"+u.currentSlide().section)
+	assert.Contains(t, u.book.page.address().Readable(), "#"+u.currentSlide().section)
 }
 
 func TestStepsTakeTheWidthOfTheirSlide(t *testing.T) {

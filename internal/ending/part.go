@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 )
 
 // Part is the rounds of a level that have the same dials. It is not safe for concurrent use.
@@ -125,21 +126,21 @@ func (p *Part) Choose(tries []string) (chosen lesson.Design) {
 	return chosen
 }
 
-const sharePrefix = "shop="
+const shareKey = "shop"
 
-// ShareAnchor is the fragment of the chapter's address that shows some designs.
-func ShareAnchor(summaries []Summary) string {
+// Share returns the keys of the chapter's address that shows some designs.
+func Share(summaries []Summary) link.Link {
 	var tries []string
 	for _, s := range summaries {
 		tries = append(tries, s.Tries[0])
 	}
-	return sharePrefix + strings.Join(tries, itemSeparator)
+	return link.Link{}.With(shareKey, strings.Join(tries, itemSeparator))
 }
 
-// SharedTries reads such a fragment. It returns nil for any other.
-func SharedTries(anchor string) []string {
-	if tries, isShared := strings.CutPrefix(anchor, sharePrefix); isShared {
-		return strings.Split(tries, itemSeparator)
+// SharedTries reads such an address. It returns nil for any other.
+func SharedTries(l link.Link) []string {
+	if !l.Has(shareKey) {
+		return nil
 	}
-	return nil
+	return strings.Split(l.Get(shareKey), itemSeparator)
 }

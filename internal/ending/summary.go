@@ -2,11 +2,11 @@ package ending
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/gameplay"
 	"highwater/viz/i18n"
 )
@@ -138,8 +138,9 @@ func (w *writer) accident(r round, design lesson.Design, p *lesson.Promise) (Acc
 	if script == nil {
 		return Accident{}, false
 	}
-	address := fmt.Sprintf("../../%s/#round=%s&design=%s&by=ghost&accident=%s", w.Lesson.ID,
-		r.variant.ID, strings.Join(design, itemSeparator), p.Name)
+	address := link.Link{Page: "../../" + w.Lesson.ID + "/"}.With("round", r.variant.ID).
+		With("design", strings.Join(design, itemSeparator)).With("by", "ghost").
+		With("accident", p.Name).String()
 	key := w.lang + address
 	if w.causes[key] == "" {
 		run, err := w.Lesson.Play(r.variant.ID, r.Settings(design))

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/link"
 	"highwater/internal/base/subject"
 	"highwater/internal/ui/bare"
 )
@@ -383,22 +384,16 @@ func (p *Player) Type(text string) bool {
 }
 
 // LessonLink opens the figure's moment in its lesson.
-func (p *Player) LessonLink() string { return p.inLesson(p.Report.Link) }
+func (p *Player) LessonLink() link.Link { return p.inLesson(p.Report.Link) }
 
 // TourLink plays the reader's moves in the lesson of a machine with cards.
-func (p *Player) TourLink() string { return p.inLesson(p.Game().Tour) }
+func (p *Player) TourLink() link.Link { return p.inLesson(p.Game().Tour) }
 
-func (p *Player) inLesson(link string) string {
-	ofFigure := []string{"ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion"}
-	var last []string
+func (p *Player) inLesson(reported string) link.Link {
+	l := link.MustParse(reported).
+		Without("ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion")
 	if stops := p.Report.Stops; !p.Report.Own && !p.ShowsSteps() && len(stops) > 0 {
-		ofFigure = append(ofFigure, "at", "after", "step")
-		last = []string{"at=" + stops[int(p.Position())].ID}
+		return l.Without("at", "after", "step").With("at", stops[int(p.Position())].ID)
 	}
-	pairs := slices.DeleteFunc(strings.Split(strings.TrimPrefix(link, "#"), "&"),
-		func(pair string) bool {
-			key, _, _ := strings.Cut(pair, "=")
-			return slices.Contains(ofFigure, key)
-		})
-	return "#" + strings.Join(append(pairs, last...), "&")
+	return l
 }

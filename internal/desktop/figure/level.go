@@ -2,8 +2,8 @@ package figure
 
 import (
 	"slices"
-	"strings"
 
+	"highwater/internal/base/link"
 	"highwater/internal/ui/bare"
 )
 
@@ -16,12 +16,10 @@ func (p *Player) Level() *bare.Level {
 }
 
 // progressIn returns the keys of a link that are saved, as web/embed/level.js does.
-func progressIn(link string) string {
-	items := strings.FieldsFunc(link, func(r rune) bool { return r == '#' || r == '&' })
-	return strings.Join(slices.DeleteFunc(items, func(item string) bool {
-		key, _, _ := strings.Cut(item, "=")
-		return !slices.Contains([]string{"round", "design", "tries", "won"}, key)
-	}), "&")
+func progressIn(l link.Link) link.Link {
+	return l.Filter(func(key string) bool {
+		return slices.Contains([]string{"round", "design", "tries", "won"}, key)
+	})
 }
 
 // Progress is what a level saves. It has nothing to save until the reader has used it.
@@ -29,13 +27,14 @@ func (p *Player) Progress() (keys string, isOwn bool) {
 	if p.Level() == nil || !p.touched {
 		return "", false
 	}
-	return progressIn(p.Level().Progress), true
+	return progressIn(link.MustParse(p.Level().Progress)).Fragment(), true
 }
 
 // Resume opens as much of a level's saved progress as still fits it.
 func (p *Player) Resume(saved string) {
-	if keys := progressIn(saved); keys != "" && p.Level() != nil {
-		_ = p.session.OpenLink(p.Link + "&" + keys) // the reader cannot mend a save
+	keys, _ := link.Parse(saved) // the reader cannot mend a save
+	if keys = progressIn(keys); keys.Fragment() != "" && p.Level() != nil {
+		_ = p.session.OpenLink(link.MustParse(p.Link).Merge(keys).String())
 		p.run(append(p.lookCommands(), "pause")...)
 	}
 }

@@ -1,6 +1,6 @@
 package form
 
-import "strings"
+import "highwater/internal/base/link"
 
 // Answer is what the page and the desktop app show for a reader's own problem. Its sentences
 // may have `code` and *emphasis*.
@@ -70,8 +70,8 @@ type Scene struct {
 
 // Page is the scene's address on the site, below the directory of a language.
 func (s Scene) Page() string {
-	lesson, _, _ := strings.Cut(strings.TrimPrefix(s.Link, "#lesson="), "&")
-	return lesson + "/" + s.Link
+	l := link.MustParse(s.Link)
+	return l.On(l.Get("lesson") + "/").Readable()
 }
 
 // Chart has ranges on one scale from 0 to 1, and may mark a setting's value on it.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/amount"
+	"highwater/internal/base/link"
 	"highwater/internal/model/drill"
 	"highwater/internal/model/forecast"
 )
@@ -44,11 +45,12 @@ func (v MirrorValues) Answer(lang amount.Lang) *Answer {
 		return Part{Title: say(title), Value: say(value), Lines: []string{say(value + "-why")}}
 	}
 	groups := "sync-" + w.Text(drill.SyncGroups)
+	scene := link.To("sandbox").With("variant", "drill").With("set.workload", w.String())
 	a := &Answer{Title: say("title"), Headline: say(groups), Explanation: say(groups + "-why"),
 		Conditions: say("conditions"), Decides: drill.SyncGroups,
 		Basis: forecast.Say("box.basis.mirror").In(lang),
 		Scene: &Scene{Label: forecast.Say("box.see").In(lang), Note: say("scene"),
-			Link: "#lesson=sandbox&variant=drill&set.workload=" + w.String()},
+			Link: scene.Readable()},
 		Parts: []Part{part("missing", "lag"), part("crash", "duplicates"),
 			part("name", strings.ToLower(w.Text(drill.Policy)))}}
 	ofWorkload := func(f drill.Field) bool { return !f.OfMaker && f.Name != drill.OffsetReset }

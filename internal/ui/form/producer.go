@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"highwater/core/amount"
+	"highwater/internal/base/link"
 	"highwater/internal/model/delivery"
 	"highwater/internal/model/forecast"
 )
@@ -99,9 +100,9 @@ func (p Producer) fields(decides string, lang amount.Lang) (list []Field) {
 }
 
 func producerScene(scene delivery.Scene, lang amount.Lang) *Scene {
-	link := "#lesson=" + delivery.Lesson + "&at=" + scene.Stop
+	l := link.To(delivery.Lesson).With("at", scene.Stop)
 	for _, p := range scene.Params {
-		link += "&set." + p.Name + "=" + p.Text
+		l = l.With("set."+p.Name, p.Text)
 	}
-	return &Scene{Label: forecast.Say("box.see").In(lang), Link: link}
+	return &Scene{Label: forecast.Say("box.see").In(lang), Link: l.Readable()}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"highwater/core/amount"
+	"highwater/internal/base/link"
 	"highwater/internal/model/forecast"
 	"highwater/internal/model/quantity"
 )
@@ -43,9 +44,9 @@ func OutageScene(t forecast.Topic, lang amount.Lang) *Scene {
 	s := sceneWriter{topic: t, lang: lang}
 	retain := s.within(forecast.DeleteRetention, retainLeast, retainMost)
 	outage := max(2*retain, retain+2*hourMs) // the first pass comes after an hour
-	return s.scene("box.scene.outage", fmt.Sprintf(
-		"#lesson=deleted-comes-back&set.outage=%s&set.retain=%d&at=setting",
-		quantity.Time.Text(outage), retain))
+	return s.scene("box.scene.outage", link.To("deleted-comes-back").
+		With("set.outage", quantity.Time.Text(outage)).With("set.retain", fmt.Sprint(retain)).
+		With("at", "setting"))
 }
 
 // RetentionScene shows how long a record stays, with the topic's retention.ms and segment.ms.
@@ -53,13 +54,13 @@ func RetentionScene(t forecast.Topic, lang amount.Lang) *Scene {
 	s := sceneWriter{topic: t, lang: lang}
 	keep := s.within(forecast.RetentionMs, keepLeast, keepMost)
 	roll := s.within(forecast.SegmentMs, rollLeast, rollMost)
-	return s.scene("box.scene.retention",
-		fmt.Sprintf("#lesson=retention&set.keep=%d&set.roll=%d&at=placed", keep, roll))
+	return s.scene("box.scene.retention", link.To("retention").
+		With("set.keep", fmt.Sprint(keep)).With("set.roll", fmt.Sprint(roll)).With("at", "placed"))
 }
 
 // Example is a scene that takes none of the reader's values, and says so.
-func Example(link string, lang amount.Lang) *Scene {
-	return &Scene{Label: forecast.Say("box.see-example").In(lang), Link: link,
+func Example(address string, lang amount.Lang) *Scene {
+	return &Scene{Label: forecast.Say("box.see-example").In(lang), Link: address,
 		Note: forecast.Say("box.scene.example").In(lang)}
 }
 
@@ -84,7 +85,7 @@ func (s *sceneWriter) within(name string, least, most int64) int64 {
 	return value
 }
 
-func (s *sceneWriter) scene(noteKey, link string) *Scene {
-	return &Scene{Label: forecast.Say("box.see").In(s.lang), Link: link,
+func (s *sceneWriter) scene(noteKey string, l link.Link) *Scene {
+	return &Scene{Label: forecast.Say("box.see").In(s.lang), Link: l.Readable(),
 		Note: forecast.Say(noteKey).In(s.lang) + s.changes}
 }
