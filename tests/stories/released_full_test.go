@@ -45,8 +45,8 @@ func readRows(t *testing.T) map[string][]row {
 	return rows
 }
 
-// disputed are the scenes that versions 7 and 8 tell differently, as the manual's page on upgrading
-// says. Without a version, a link gets the later story. The list is final.
+// disputed are the scenes that versions 7 and 8 tell differently. Without a version, a link gets
+// the later story. The list is final.
 var disputed = []string{"beyond-idempotence/stranger", "codecs/batch-size", "failover/outage",
 	"high-watermark/task", "price-of-safety/pile", "price-of-safety/replacement",
 	"price-of-safety/task", "take-a-rule-away/no-exceptions", "unclean-source/divergence"}

@@ -45,11 +45,10 @@ var mentions = map[string]string{
 	"docs/on-call/":             "rm (kafka|scratch)/",
 
 	// What a reader may paste.
-	"core/pasted/catalog/":                "--execute",
-	"internal/ops/kafkaconfig/":           "--",
-	"internal/ops/box/classify.go":        "--delete",
-	"docs/reference/files.md":             "--create|--alter|--delete|--add-config",
-	"docs/reference/upgrading-earlier.md": "--alter",
+	"core/pasted/catalog/":         "--execute",
+	"internal/ops/kafkaconfig/":    "--",
+	"internal/ops/box/classify.go": "--delete",
+	"docs/reference/files.md":      "--create|--alter|--delete|--add-config",
 }
 
 var (

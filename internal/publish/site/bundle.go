@@ -23,7 +23,8 @@ const NoticesFile = "THIRD-PARTY-NOTICES.txt"
 // bundled are the files of a checkout that readSources needs.
 var bundled = []string{"web/*.html", "web/*.js", "web/*/*.*", "docs/*.md", "docs/article.*",
 	"assets/fonts/*.ttf", "assets/lessons/*.*", "assets/texts/*.txt",
-	keptDir + "/" + published.Archives, referenceDir + "/*.md", searchSource, mirroringSource}
+	keptDir + "/" + published.Archives, referenceDir + "/*.md", searchSource, mirroringSource,
+	changelogSource}
 
 // MakeBundle compiles the web modules of the current checkout and returns a reproducible zip file
 // with everything needed to build the site without Go.

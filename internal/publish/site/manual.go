@@ -14,6 +14,7 @@ import (
 const (
 	guidesDir       = "docs"
 	referenceDir    = "docs/reference"
+	changelogSource = "CHANGELOG.md"
 	searchSource    = "docs/search/README.md"
 	mirroringSource = "core/mirror/README.md" // follows the section of the known differences
 )
@@ -34,6 +35,9 @@ var movedPages = map[string]string{
 	"menus":           "sandbox-reference.html#menus",
 	"settings":        "files.html#topic-and-broker-settings",
 	"speed":           "measurements.html",
+
+	"upgrading":         "changelog.html",
+	"upgrading-earlier": "changelog.html",
 }
 
 const redirectPage = `<!DOCTYPE html>
@@ -93,6 +97,9 @@ func readManualPage(files fs.FS, name string) (string, error) {
 	switch {
 	case name == "mirroring":
 		return readMirroring(files)
+	case name == "changelog":
+		text, err := readDocument(files, changelogSource)
+		return strings.ReplaceAll(text, "]("+guidesDir+"/", "]("), err
 	case name == "search":
 		source = searchSource
 	case err != nil:
@@ -160,6 +167,9 @@ func siteLinks(html string, published []string, source repository) string {
 		match := relativeLink.FindStringSubmatch(a)
 		target, fragment, text := match[1], match[2], match[3]
 		name := strings.TrimPrefix(strings.TrimSuffix(target, ".md"), "reference/")
+		if target == "../"+changelogSource {
+			name = "changelog"
+		}
 		switch {
 		case slices.Contains(published, name):
 			return `<a href="` + name + ".html" + fragment + `">` + text + "</a>"

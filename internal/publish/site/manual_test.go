@@ -14,7 +14,7 @@ import (
 
 func TestFormerPagesOfTheManualLeadToTheirText(t *testing.T) {
 	const former = "articles console consumer-groups directories embedding evidence explain " +
-		"failures json links menus mirroring screens search settings speed"
+		"failures json links menus mirroring screens search settings speed upgrading"
 	redirect := regexp.MustCompile(`content="0; url=([^"#]+)#?([^"]*)"`)
 	v, _ := serving(t, bundledBuilder(t, Content{}))
 	for name := range strings.FieldsSeq(former) {
