@@ -10,6 +10,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 	"highwater/internal/ops/box"
 	"highwater/viz/theme"
 )
@@ -91,7 +92,8 @@ func (a *App) goTo(l link.Link) error {
 
 func (a *App) canOpenLesson(id string) bool {
 	_, isListed := a.findLesson(id)
-	return isListed || id == lesson.LinesID
+	_, hasSuccessor := a.findLesson(migrate.Successor(id))
+	return isListed || hasSuccessor || id == lesson.LinesID
 }
 
 func (a *App) siteAddress() string {

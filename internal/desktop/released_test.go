@@ -72,6 +72,14 @@ func TestReleasedGameOfAnAuthorsMachineIsKept(t *testing.T) {
 	assert.Contains(t, u.moves(), "off~b2")
 }
 
+func TestASavedPlaceInARetiredLessonOpens(t *testing.T) {
+	const saved = `{"lang": "en", "place": {"title": "A", "link": "#lesson=machine-tombstone"}}`
+	u := launch(t, Options{SettingsFile: tempFile(t, "desktop.json", saved)})
+	u.click("Continue")
+	assert.Nil(t, u.dialog)
+	assert.Equal(t, "machine-deleted-key", migrate.Successor(u.session.Status().Lesson))
+}
+
 func TestReleasedDraftsAreKept(t *testing.T) {
 	u := launchWithReleasedSettings(t, released.Dir3ed2c29a)
 	u.click("Open the sandbox", "Back to your draft")
