@@ -17,7 +17,6 @@ var proofs string
 // Proof is what vouches for a reason.
 type Proof struct {
 	Cases     int
-	Case      string // one of them
 	Histories []string
 	Clients   []string
 }
@@ -34,7 +33,7 @@ func ProofOf(reason string) Proof {
 		return Proof{}
 	}
 	n, _ := strconv.Atoi(words[0]) // the file is generated
-	p := Proof{Cases: n, Case: words[1]}
+	p := Proof{Cases: n}
 	for _, name := range words[2:] {
 		if strings.Contains(name, "/") {
 			p.Clients = append(p.Clients, name)

@@ -15,8 +15,8 @@ import (
 // askedReasons are the reasons that stand as questions under the sentences of a lesson's stops.
 type askedReasons map[[2]string]bool
 
-func (asked askedReasons) add(stop string, questions []app.WhyItem) {
-	for _, w := range questions {
+func (asked askedReasons) add(stop string, status *app.Status) {
+	for _, w := range status.Why {
 		asked[[2]string{stop, w.Key}] = true
 		for _, cause := range w.Chain {
 			asked[[2]string{stop, cause.Reason}] = true

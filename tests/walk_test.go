@@ -62,7 +62,7 @@ func (golden goldenFiles) checkLayout(t *testing.T, l lessonSessions) {
 			light.in(lang).apply(t, window)
 			status := window.Status()
 			mirror(&words, m, status)
-			asked.add(m.stop, status.Why)
+			asked.add(m.stop, &status)
 			checkShots(t, window, m.String(), lang, windowShots,
 				func(view shot, frame *draw.Frame) { pictures.add(m, view, frame) })
 

@@ -161,8 +161,7 @@ func (s *snapshot) questionCard() *view.Question {
 	if q == nil || s.menu.problem != "" { // an error needs the caption's place
 		return nil
 	}
-	c := &view.Question{Text: q.Text, Answered: q.Answered, Because: q.Reveal,
-		Skip: view.Button{Label: s.say("ui.skip"), Line: q.Skip}}
+	c := &view.Question{Text: q.Text, Answered: q.Answered, Because: q.Reveal}
 	for _, a := range q.Answers {
 		c.Answers = append(c.Answers, view.Button{Label: plain(a.Text), Line: a.Line, On: a.Chosen})
 		c.Right = append(c.Right, a.Right)

@@ -17,19 +17,3 @@ func (s *snapshot) whyAnswers() []reasons.Answer {
 	}
 	return append(s.answerWhy(), answers...)
 }
-
-// whys are those answers in the released types. An empty chain stays empty, and a nil one nil.
-func (s *snapshot) whys() (items []WhyItem) {
-	for _, a := range s.whyAnswers() {
-		item := WhyItem{Key: a.Key, Title: a.Title, Text: a.Text, Source: a.Source, Line: a.Line,
-			Open: a.Open, ChainLabel: a.ChainLabel}
-		if a.Chain != nil {
-			item.Chain = []Because{}
-		}
-		for _, link := range a.Chain {
-			item.Chain = append(item.Chain, Because(link))
-		}
-		items = append(items, item)
-	}
-	return items
-}

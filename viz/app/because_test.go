@@ -12,6 +12,7 @@ import (
 
 	"highwater/core/event"
 	"highwater/core/line"
+	"highwater/viz/internal/reasons"
 	"highwater/viz/story"
 )
 
@@ -40,7 +41,7 @@ func TestChainsLeadBack(t *testing.T) {
 			do(t, s, "lang "+lang, "lesson "+l.ID)
 			for n := 1; n <= s.run().Timeline.Len(); n++ {
 				do(t, s, "seek "+itoa(n))
-				for _, w := range s.whys() {
+				for _, w := range s.whyAnswers() {
 					chains[lang] += len(w.Chain)
 					checkChain(t, n, &w)
 				}
@@ -50,7 +51,7 @@ func TestChainsLeadBack(t *testing.T) {
 	assert.Greater(t, min(chains["en"], chains["ru"]), 40)
 }
 
-func checkChain(t *testing.T, now int, w *WhyItem) {
+func checkChain(t *testing.T, now int, w *reasons.Answer) {
 	assert.Equal(t, len(w.Chain) > 0, w.ChainLabel != "", w.Key)
 	ends := ""
 	for _, b := range w.Chain {
@@ -131,7 +132,7 @@ en: Written.
 `}))
 	require.True(t, slices.ContainsFunc(s.run().Timeline.Step(s.run().Timeline.Len()).Events,
 		func(e event.Event) bool { return e.Kind == event.Refused }))
-	for _, why := range s.whys() {
+	for _, why := range s.whyAnswers() {
 		assert.NotContains(t, why.Title, "rejected")
 	}
 }

@@ -13,7 +13,7 @@ type output struct {
 	size   draw.Pt
 	built  bool // the front frame is up to date
 	// handle and moves are where a bare figure can be operated, and handleShare where it stands.
-	handle      *Handle
+	handle      *bare.Handle
 	handleShare float32
 	moves       []bare.Move
 	board       bare.Board

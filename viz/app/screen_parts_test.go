@@ -30,18 +30,18 @@ func TestDeclaredPartsLastUntilTheyAreHidden(t *testing.T) {
 	cues := cuesOf(t, "say at=a subject=all\nen: The leader epoch changes.",
 		"say at=b show=(epochs)\nru: Эпоха.",
 		"say at=c\nru: Дальше.", "say at=d hide=(epochs, table)\nru: Конец.")
-	assert.False(t, cues[0].Shows(view.EpochBars), "the caption's words do not count")
-	assert.True(t, cues[1].Shows(view.EpochBars) && cues[1].Wants(view.EpochBars))
-	assert.True(t, cues[2].Shows(view.EpochBars) && !cues[2].Wants(view.EpochBars))
-	assert.False(t, cues[3].Shows(view.EpochBars))
+	assert.False(t, cues[0].Parts.Shows("epochs"), "the caption's words do not count")
+	assert.True(t, cues[1].Parts.Shows("epochs") && cues[1].Parts.Wants("epochs"))
+	assert.True(t, cues[2].Parts.Shows("epochs") && !cues[2].Parts.Wants("epochs"))
+	assert.False(t, cues[3].Parts.Shows("epochs"))
 }
 
 func TestALessonWithoutSubjectsHasEveryPartThatItDoesNotHide(t *testing.T) {
 	cues := cuesOf(t, "say at=a\nen: An election.", "say at=b hide=(epochs, table)\nen: Another.")
 	assert.True(t, cues[0].Subject.All)
-	assert.True(t, cues[0].Shows(view.EpochBars) && !cues[0].Wants(view.EpochBars))
-	assert.False(t, cues[1].Shows(view.EpochBars|view.ConsumerTable))
-	assert.True(t, cues[1].Shows(view.Watermarks))
+	assert.True(t, cues[0].Parts.Shows("epochs") && !cues[0].Parts.Wants("epochs"))
+	assert.False(t, cues[1].Parts.Shows("epochs") || cues[1].Parts.Shows("table"))
+	assert.True(t, cues[1].Parts.Shows("watermarks"))
 }
 
 func TestTheFullPictureHasEveryRecordAndKeepsTheOutcome(t *testing.T) {
@@ -55,8 +55,8 @@ func TestTheFullPictureHasEveryRecordAndKeepsTheOutcome(t *testing.T) {
 
 func TestALessonThatDeclaresNothingKeepsTheWordSearch(t *testing.T) {
 	cues := cuesOf(t, "say at=a\nen: An election.", "say at=b\nen: The leader epoch; a tombstone.")
-	assert.False(t, cues[0].Wants(view.EpochBars))
-	assert.True(t, cues[1].Wants(view.EpochBars))
+	assert.False(t, cues[0].Parts.Wants("epochs"))
+	assert.True(t, cues[1].Parts.Wants("epochs"))
 	assert.True(t, cues[1].Parts.Wants("tombstones"))
 }
 

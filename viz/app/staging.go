@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/internal/base/subject"
+	"highwater/internal/ui/bare"
 	"highwater/viz/draw"
 	"highwater/viz/internal/morph"
 	"highwater/viz/internal/player"
@@ -73,7 +74,7 @@ func (s *Session) noteHandle(in *view.Input, f *draw.Frame) {
 		s.output.handle = nil
 		return
 	}
-	handle := &Handle{Rail: [4]float32{rail.X / size.X, rail.Y / size.Y, rail.W / size.X,
+	handle := &bare.Handle{Rail: bare.Box{rail.X / size.X, rail.Y / size.Y, rail.W / size.X,
 		rail.H / size.Y}}
 	if strip.Slider.Cards != nil {
 		handle.Form = string(subject.Buttons)

@@ -6,6 +6,8 @@ import (
 	"highwater/internal/ui/bare"
 	"highwater/internal/ui/form"
 	"highwater/viz/internal/incident"
+	"highwater/viz/internal/reasons"
+	"highwater/viz/internal/screens"
 	"highwater/viz/internal/stepview"
 )
 
@@ -56,11 +58,13 @@ type Status struct {
 	Lanes     []Lane     `json:"lanes"`     // what lasts, under the timeline; only at rest
 	Chosen    []float64  `json:"chosen"`    // when something happens to the selected thing
 
-	Caption    string    `json:"caption"`
-	Named      []string  `json:"named"`  // words of the caption that name something in the picture
-	Caused     string    `json:"caused"` // the line or event that made the step
-	Why        []WhyItem `json:"why"`
-	Question   *Question `json:"question,omitempty"`
+	Caption string   `json:"caption"`
+	Named   []string `json:"named"`  // words of the caption that name something in the picture
+	Caused  string   `json:"caused"` // the line or event that made the step
+
+	Why      []reasons.Answer `json:"why"`
+	Question *Question        `json:"question,omitempty"`
+
 	TryTitle   string    `json:"tryTitle"`   // the lesson's one thing to change
 	Try        []Control `json:"try"`        // its values
 	QuestTitle string    `json:"questTitle"` // what a search may find, is doing, or has found
@@ -70,9 +74,10 @@ type Status struct {
 	Speeds     []Control `json:"speeds"`          // 1/4 to 8
 	Settings   []Control `json:"settings"`        // language, theme, motion
 	Verbs      []Control `json:"verbs"`           // what can be done to the selected thing now
-	Selected   *Selected `json:"selected"`        // nil if nothing is selected
-	Tables     []Table   `json:"tables"`          // one a replica; rebuilt only at rest
-	Invariants []Check   `json:"invariants"`      // broken ones first
+
+	Selected   *screens.Selected `json:"selected"`   // nil if nothing is selected
+	Tables     []Table           `json:"tables"`     // one a replica; rebuilt only at rest
+	Invariants []Check           `json:"invariants"` // broken ones first
 
 	Navigation []Control `json:"navigation"` // Back and Next
 	Scenario   string    `json:"scenario"`   // the lesson's setting
@@ -201,33 +206,6 @@ type LaneMark struct {
 	Tone string  `json:"tone"`
 }
 
-// WhyItem answers one "why?" with the numbers of the moment.
-type WhyItem struct {
-	Key    string `json:"key"`
-	Title  string `json:"title"`  // the question
-	Text   string `json:"text"`   // the answer
-	Source string `json:"source"` // config, class or KIP that the rule comes from
-	Line   string `json:"line"`   // opens or closes the chain
-	Open   bool   `json:"open"`
-	// Chain is what the answer rests on, the nearest first, down to a setting or a command, and
-	// ChainLabel what opens it is called; both are empty if nothing is behind it.
-	Chain      []Because `json:"chain"`
-	ChainLabel string    `json:"chainLabel"`
-}
-
-// Because is one link of the chain behind a "why?". A link has a text, a setting, a command, or
-// several of them.
-type Because struct {
-	Step      int    `json:"step"`
-	Text      string `json:"text"`             // the reason of an earlier event
-	Line      string `json:"line"`             // goes to that event
-	Setting   string `json:"setting"`          // what the reason compares with, "key = value"
-	Given     string `json:"given"`            // where the setting comes from, in words
-	GivenLine string `json:"givenLine"`        // goes to the line that gave it, "" if none
-	Command   string `json:"command"`          // the line that did it
-	Reason    string `json:"reason,omitempty"` // key of the reason
-}
-
 // Question is the lesson's prediction.
 type Question struct {
 	ID       string   `json:"id"`
@@ -259,40 +237,11 @@ type Control struct {
 	Reason string `json:"reason"` // why it is off
 }
 
-// Selected is the thing that the learner points at.
-type Selected struct {
-	Kind  string      `json:"kind"` // "record", "segment", "message", "event", "broker"
-	Title string      `json:"title"`
-	Facts [][2]string `json:"facts"` // name and value, in reading order
-	Line  string      `json:"line"`  // selects it
-}
+// Table is screens.Table, for the front ends, which cannot import that package.
+type Table = screens.Table
 
-// Table is the state of one replica: its records, its watermarks, its files.
-type Table struct {
-	Title      string      `json:"title"`
-	Watermarks [][2]string `json:"watermarks"` // name and offset
-	Columns    []string    `json:"columns"`
-	Rows       []Row       `json:"rows"`
-	More       string      `json:"more"` // said when rows are left out
-	Files      []FileRow   `json:"files"`
-}
-
-// Row is one record, or one run of records of the same kind.
-type Row struct {
-	Cells []string `json:"cells"`
-	Line  string   `json:"line"` // selects it
-	On    bool     `json:"on"`
-}
-
-// FileRow is one file of the partition directory.
-type FileRow struct {
-	Name  string `json:"name"`
-	Size  string `json:"size"`
-	State string `json:"state"` // "active", "closed", "deleted", "cleaned", "swap"
-	Label string `json:"label"` // the state in words
-	Line  string `json:"line"`
-	On    bool   `json:"on"` // selected
-}
+// Row is one of a Table.
+type Row = screens.Row
 
 // Check is one invariant and whether it holds.
 type Check struct {

@@ -43,7 +43,7 @@ func (s *Session) studyPress(pieces int) bool {
 // buildTurn draws a turn, at rest or on the way from a neighbouring one.
 func (st *staging) buildTurn(f *draw.Frame, now *snapshot, size draw.Pt) {
 	if !now.steps.IsMoving() {
-		st.menu = stepview.Menu(now.build(f, shot{size: size}).Steps)
+		st.menu = now.build(f, shot{size: size}).Steps.Menu()
 		return
 	}
 	if key := (stagedMoment{run: now.run(), size: size}); st.endsFor != key {
@@ -78,6 +78,6 @@ func (st *staging) stagePress(now *snapshot, size draw.Pt) stagedPress {
 		scene.Build(frame, in)
 		stills[order[i]] = stepview.Still{Frame: frame, View: in.Steps}
 	}
-	return stagedPress{menu: stepview.Menu(stills[order[0]].View),
+	return stagedPress{menu: stills[order[0]].View.Menu(),
 		Motion: stepview.NewMotion(stills[way.From], stills[way.Middle], stills[way.To], way.Pace)}
 }

@@ -166,14 +166,6 @@ func PartitionOf(w *world.World, topic, part int32) *Partition {
 	return PartitionIn(w, 0, topic, part)
 }
 
-// Partitions is the number of partitions of a topic.
-func Partitions(w *world.World, topic int32) int {
-	if t := Topic(w, topic); t != nil {
-		return len(t.Parts)
-	}
-	return 0
-}
-
 // LeaderOf is the leader of a partition, or the replica that would be it.
 func LeaderOf(w *world.World, topic, part int32) api.NodeID {
 	p := PartitionOf(w, topic, part)
@@ -239,16 +231,6 @@ func hasTried(w *world.World, client, node api.NodeID) bool {
 	return known && n.TriedAt > 0
 }
 
-// Connected tells that the client has not closed a connection.
-func Connected(w *world.World, conn int64) bool {
-	for i := range w.Net.Conns {
-		if w.Net.Conns[i].ID == conn {
-			return !w.Net.Conns[i].Gone
-		}
-	}
-	return false
-}
-
 // Busy tells that a broker is at work on a request.
 func Busy(w *world.World, message int64) bool {
 	for i := range w.Net.Conns {
@@ -291,18 +273,6 @@ func ActsAsLeader(w *world.World, node api.NodeID, topic, part int32) bool {
 	return r != nil && r.Role == broker.Leader
 }
 
-// MemberPosition is the next offset that a running group member fetches from a partition.
-func MemberPosition(w *world.World, id api.NodeID, topic, part int32) (offset int64, ok bool) {
-	if m := w.MemberByID(id); m != nil {
-		for _, p := range w.Pointers(m.Cluster, api.TP{Topic: topic, Partition: part}) {
-			if p.Client == id {
-				return p.Offset, true
-			}
-		}
-	}
-	return 0, false
-}
-
 // StoreFails tells that the cluster has an object store, and that it refuses every request.
 func StoreFails(w *world.World) bool {
 	list := w.Brokers()
@@ -317,9 +287,6 @@ type Message = network.Message
 
 // World is a simulated world.
 type World = world.World
-
-// Conn is a connection.
-type Conn = network.Conn
 
 // Waits are the high watermarks that a request in a broker's hand waits for, by its parts.
 func Waits(w *world.World, m *Message) []broker.Need { return w.Needs(m) }

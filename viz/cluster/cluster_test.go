@@ -33,7 +33,6 @@ func TestWhatAWorldHolds(t *testing.T) {
 	topic, ok := TopicNamed(w, "t")
 	require.True(t, ok)
 	require.Equal(t, "t", TopicName(w, topic))
-	require.Equal(t, 2, Partitions(w, topic))
 	require.Nil(t, Topic(w, 1))
 	require.Nil(t, PartitionOf(w, topic, 2))
 	part := PartitionOf(w, topic, 0)

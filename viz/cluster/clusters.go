@@ -116,39 +116,15 @@ func (m *Mirror) Backoff(w *world.World, attempt int16) int64 {
 	return mirror.Backoff(attempt, &w.Clusters[m.To].Config.Mirror)
 }
 
-// Near tells that the leader epoch of a copy is raised when its source has that one, and to what.
-func Near(source, own int32) (to int32, near bool) {
-	return mirror.Raised(source, own), mirror.Near(source, own)
-}
-
-// Position is what a group has committed for a partition.
-type Position struct {
-	Group  string
-	Offset int64
-}
-
-// Positions are those of all groups that have committed anything for a partition in a cluster.
-func Positions(w *world.World, in int, topic, part int32) []Position {
-	var out []Position
-	for _, p := range w.Pointers(in, api.TP{Topic: topic, Partition: part}) {
-		if p.Committed() {
-			out = append(out, Position{Group: p.Group, Offset: p.Offset})
-		}
-	}
-	return out
-}
-
 // Relay is a MirrorMaker 2 that copies a topic under another name.
 type Relay struct {
 	Name     string
 	From, To int
 	Up       bool
-	// Source and Copy are the numbers of both topics; Copy is -1 until it is made.
-	Source, Copy int32
+	// Copy is the number of the topic in To, or -1 until it is made.
+	Copy int32
 	// Groups are where groups would go on in the copy.
 	Groups []world.Translation
-	// Syncs are the source offsets whose destination offset MirrorMaker 2 knows.
-	Syncs []int64
 }
 
 // RelayOf finds the MirrorMaker that copies a partition, nil if none does.
@@ -156,13 +132,11 @@ func RelayOf(w *world.World, topic, part int32) *Relay {
 	for _, m := range w.Makers {
 		from, to := m.Ends[mirrormaker.Source], m.Ends[mirrormaker.Target]
 		name := m.Worker.Config.Remote(TopicName(w, topic))
-		r := &Relay{Name: m.Name, From: from, To: to, Up: m.Up, Source: topic,
+		r := &Relay{Name: m.Name, From: from, To: to, Up: m.Up,
 			Copy: w.Clusters[to].Image().TopicIndex(name)}
 		if TopicIn(w, from, topic) == nil || r.Copy < 0 {
 			continue
 		}
-		r.Syncs = m.Worker.SyncedOffsets(
-			mirrormaker.Partition{Topic: TopicName(w, topic), Number: part})
 		for _, t := range w.Translations(m) {
 			if t.Topic == name && t.Number == part {
 				r.Groups = append(r.Groups, t)

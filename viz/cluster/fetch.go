@@ -19,8 +19,7 @@ type Fetch struct {
 	Offset, Last int64
 	HW           int64 // of the leader, in an answer
 	// Error is the code of an answer that brings nothing, "" if that is no error.
-	Error     string
-	Sent, Due api.Time
+	Error string
 }
 
 // Travels tells whether a message is among those on their way.
@@ -35,8 +34,7 @@ func Fetches(w *world.World, topic, part int32) []Fetch {
 		if m.Arrived || m.Lost != why.None || m.Request.Kind != api.Fetch || !m.Internal() {
 			continue
 		}
-		f := Fetch{ID: m.ID, Follower: m.From, Leader: m.To, Answer: m.Answer, Offset: -1, Last: -1,
-			Sent: m.Sent, Due: m.Due}
+		f := Fetch{ID: m.ID, Follower: m.From, Leader: m.To, Answer: m.Answer, Offset: -1, Last: -1}
 		if m.Answer {
 			f.Follower, f.Leader = m.To, m.From
 		}

@@ -63,14 +63,14 @@ func (s *shot) ages(b draw.Box, c *log.Config) {
 	title := draw.B(b.X, head.Y, b.W-12, head.H-6)
 	var width float32
 	logview.Part(s.Kit, "retention", title, func() {
-		width = view.Whole(s.Kit, title, w.At(draw.Middle),
+		width = logview.Whole(s.Kit, title, w.At(draw.Middle),
 			s.in.Say("disk.keep-for", "ms", c.RetentionMs), text)
 	})
 	title.W = (title.W-width)/2 - 24
 	if a.cell > 0 && b.H >= agesHeight-labelHeight { // cells leave room in the field itself
 		title = draw.B(b.X+lineGap, rows.Y+cellInset, line-b.X-2*lineGap, labelHeight)
 	}
-	view.Whole(s.Kit, title, t.Words(s.px).In(t.Gone.Edge), s.in.Say("disk.too-old"))
+	logview.Whole(s.Kit, title, t.Words(s.px).In(t.Gone.Edge), s.in.Say("disk.too-old"))
 	s.agingRow(rows, line, &a)
 }
 
@@ -144,7 +144,7 @@ func segmentAt(base int64, logs ...*log.Log) *log.Segment {
 func (s *shot) leftFile(b draw.Box, text string) {
 	logview.Log{ID: "deleted", Say: text, Expired: true}.Draw(s.Kit, b, func() {
 		if b.H >= s.px+8 {
-			view.Whole(s.Kit, b.Pad(6, 0), s.T.Words(s.px).Bold().At(draw.Middle), text)
+			logview.Whole(s.Kit, b.Pad(6, 0), s.T.Words(s.px).Bold().At(draw.Middle), text)
 		}
 	})
 }

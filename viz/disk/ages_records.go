@@ -162,5 +162,5 @@ func (s *shot) agingCell(f *file, offset int64, column draw.Box, age int64) {
 
 // axisLabel writes the first text that fits a box, in its middle.
 func (s *shot) axisLabel(b draw.Box, words draw.Words, texts ...string) {
-	view.Whole(s.Kit, b.Pad(-1, 0), words.At(draw.Middle), texts...)
+	logview.Whole(s.Kit, b.Pad(-1, 0), words.At(draw.Middle), texts...)
 }

@@ -195,7 +195,7 @@ func (s *shot) cardTitle(b draw.Box, name, status string) {
 	b = nodeview.Client.Before(s.Kit, b, nodeview.NameSize)
 	s.write(b, name, fitting(name, b.W, s.nameWords()))
 	if _, decided := s.in.OutcomeTone(name); !decided || second.Y > b.Y {
-		view.Whole(s.Kit, second, s.T.Words(theme.Body).In(s.T.Mute), status)
+		logview.Whole(s.Kit, second, s.T.Words(theme.Body).In(s.T.Mute), status)
 	}
 }
 
@@ -214,7 +214,10 @@ func (s *shot) drawHeld(r *view.Reading, room draw.Box) (omitted int) {
 			s.heldCell(&earlier[i], place.W).Draw(s.Kit, place)
 		}
 		if from, inLog := s.spots[rows[i].Offset]; inLog && way > 0 && way < 1 && !s.in.Reduced {
-			view.InFlight(s.Kit, func() { cell.Draw(s.Kit, from.Lerp(place, theme.InOut(way))) })
+			nodeview.InFlight(s.Kit, func() {
+				cell.Draw(s.Kit, from.Lerp(place,
+					theme.InOut(way)))
+			})
 		} else {
 			s.shown(way, func() { cell.Draw(s.Kit, place) })
 		}

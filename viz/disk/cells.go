@@ -8,6 +8,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -67,7 +68,7 @@ func (s *shot) rollingBatch(rows *shelf) {
 		waiting := to
 		waiting.X = min(max(to.X+s.length(old, refusing), row.Mid().X), row.Right()-to.W)
 		waiting.X = draw.Lerp(row.Right()-to.W, waiting.X, theme.Out(offered))
-		view.InFlight(s.Kit, func() {
+		nodeview.InFlight(s.Kit, func() {
 			if x := waiting.Mid().X; offered >= 1 && s.rolled(next.BaseOffset) < closesAt {
 				logview.Refusal(s.Kit, draw.P(x, waiting.Y),
 					draw.P(x, refusing.Bottom()+tapePadding), s.T.Wait.Edge)
@@ -191,7 +192,7 @@ func (s *shot) paintOffset(offset int64, b draw.Box, alone bool) {
 		b = badge
 		s.At(draw.Labels, func() { s.Rect(b, fill.Round(6)) })
 	}
-	view.Whole(s.Kit, b.Pad(3, 0), words, s.in.Say("disk.offset", "n", offset), number)
+	logview.Whole(s.Kit, b.Pad(3, 0), words, s.in.Say("disk.offset", "n", offset), number)
 }
 
 // markNamedBatches draws the subject's batches in a bar whose batches are too short to be seen.

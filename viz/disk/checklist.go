@@ -172,7 +172,7 @@ func (s *shot) check(row draw.Box, c *cleaner.Check) {
 			width := w.Width(title) + 1
 			s.TextIn(draw.B(in.X, in.Y, width, in.H), title, w)
 			if short, _, _ := strings.Cut(number, ", "); number != "" {
-				view.Whole(s.Kit, draw.B(in.X+width+8, in.Y, in.W-width-8, in.H),
+				logview.Whole(s.Kit, draw.B(in.X+width+8, in.Y, in.W-width-8, in.H),
 					t.Words(w.Px).In(ink).At(draw.End), number, short)
 			}
 		})
@@ -189,7 +189,7 @@ func (s *shot) number(key string, c *cleaner.Check) string {
 // advise writes all remedies, or else the first, behind an arrow.
 func (s *shot) advise(b draw.Box, remedies []string) {
 	arrow, room := b.CutLeft(s.px+12, 0)
-	if view.Whole(s.Kit, room, s.T.Words(s.px), s.anyOf(remedies), remedies[0]) > 0 {
+	if logview.Whole(s.Kit, room, s.T.Words(s.px), s.anyOf(remedies), remedies[0]) > 0 {
 		s.At(draw.Labels, func() { s.Icon(ui.Right, arrow.Mid(), s.px*0.6, s.T.Mute) })
 	}
 }

@@ -56,11 +56,11 @@ func (s *shot) drawGauge(g gauge, b draw.Box) {
 	limit := draw.B(bar.X+float32(float32(g.limit)*scale), bar.Y-2, limitWidth, bar.H+4)
 	s.At(draw.Boxes, func() { s.Rect(limit, draw.Fill(s.T.Ink)) })
 	words := s.T.Words(s.px)
-	_, text = text.CutLeft(view.Whole(s.Kit, text, words, g.labels...), 8)
+	_, text = text.CutLeft(logview.Whole(s.Kit, text, words, g.labels...), 8)
 	if label := fittingWord(text.W, words.Bold(), g.limitLabels...); label.text != "" {
 		width := label.w.Width(label.text) + 1
 		_, text = text.CutLeft(max(min(limit.X-width/2-text.X, text.W-width), 0), 0)
-		view.Whole(s.Kit, text, label.w, label.text)
+		logview.Whole(s.Kit, text, label.w, label.text)
 	}
 }
 

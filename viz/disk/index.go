@@ -324,7 +324,7 @@ func (s *shot) trail() {
 				s.nameIndexMarks(draw.B(tape.X, at.Y, at.X-tape.X, indexMarks))
 			}
 			if s.marksFit {
-				view.Whole(s.Kit, draw.B(at.X+6, at.Y, end-at.X-6, indexMarks),
+				logview.Whole(s.Kit, draw.B(at.X+6, at.Y, end-at.X-6, indexMarks),
 					t.Data(theme.Tiny), strconv.FormatInt(seg.Index[j].Offset, 10))
 			}
 		}
@@ -345,6 +345,6 @@ func (s *shot) trail() {
 // nameIndexMarks says what the marks under a file are, in the room before the first.
 func (s *shot) nameIndexMarks(room draw.Box) {
 	const margin = 7 // on the left for the arrow to the file's start, on the right for the mark
-	view.Whole(s.Kit, room.Pad(margin, 0), s.T.Words(theme.Tiny).In(s.T.Mute).At(draw.End),
+	logview.Whole(s.Kit, room.Pad(margin, 0), s.T.Words(theme.Tiny).In(s.T.Mute).At(draw.End),
 		s.in.Say("index.marks"), ".index")
 }

@@ -225,7 +225,7 @@ func (s *shot) glass(v *lens, b draw.Box, landed float32) {
 			over, v.nextAt = s.tooLong(v, at, x(v.limit), b), at.Pad(2, 3)
 		}
 		sayOver := func(text string) {
-			view.Whole(s.Kit, draw.B(under.X-20, foot.Y+5, b.Right()-under.X+14, foot.H-5),
+			logview.Whole(s.Kit, draw.B(under.X-20, foot.Y+5, b.Right()-under.X+14, foot.H-5),
 				t.Words(s.px).Bold().In(t.Gone.Edge).At(draw.End), text)
 		}
 		if v.coming > 0 && s.overflows() {
@@ -233,7 +233,7 @@ func (s *shot) glass(v *lens, b draw.Box, landed float32) {
 		} else if over != "" {
 			sayOver(over)
 		} else if v.limit < v.to && v.limit > size && size >= v.from {
-			view.Whole(s.Kit, under, t.Words(s.px).At(draw.Middle),
+			logview.Whole(s.Kit, under, t.Words(s.px).At(draw.Middle),
 				s.in.Say("disk.free", "n", v.limit-size))
 		}
 		if v.coming > 0 {
@@ -276,7 +276,7 @@ func (s *shot) glassLabels(v *lens, head, foot draw.Box, x, zoom float32) {
 	}
 	if head.Empty() {
 		_, free := foot.CutLeft(x-foot.X, 4)
-		view.Whole(s.Kit, free, codec.w, codec.text)
+		logview.Whole(s.Kit, free, codec.w, codec.text)
 		return
 	}
 	_, head = head.CutRight(80, 0) // the zoom buttons

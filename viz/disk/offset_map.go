@@ -83,10 +83,11 @@ func (s *shot) drawOffsetMap(b draw.Box) {
 		s.At(draw.Labels, func() {
 			logview.Broom(s.Kit, sign.Pad(0, (sign.H-broom)/2), s.T.State.Edge)
 		})
-		_, rest = rest.CutLeft(view.Whole(s.Kit, rest, words.In(s.T.State.Edge), title), gap)
+		_, rest = rest.CutLeft(logview.Whole(s.Kit, rest, words.In(s.T.State.Edge), title), gap)
 		entries := s.mapEntries()
 		if len(entries) == 0 && s.sweep == nil {
-			view.Whole(s.Kit, rest, s.T.Words(theme.Body).In(s.T.Mute), s.in.Say("disk.map-empty"))
+			logview.Whole(s.Kit, rest, s.T.Words(theme.Body).In(s.T.Mute),
+				s.in.Say("disk.map-empty"))
 		}
 		for _, r := range entries {
 			text := fmt.Sprint(r.Key, " → ", r.Offset)

@@ -143,7 +143,7 @@ func (s *shot) packedRecords(batch *record.Batch, shares []share, b draw.Box) (i
 		if len(records) == 1 {
 			texts = []string{records[0].Key}
 		}
-		view.Whole(s.Kit, title, words, texts...)
+		logview.Whole(s.Kit, title, words, texts...)
 	} else if isPlain { // it has no other place for its name
 		sign = records[0].Key
 	}
@@ -175,7 +175,7 @@ func (s *shot) ownPart(r *view.Record, b draw.Box) {
 		return
 	}
 	s.Group(draw.Group{ID: fmt.Sprint("initial ", r.Offset), Role: draw.RoleNote, Box: b}, func() {
-		view.Whole(s.Kit, b, s.T.Words(s.px).At(draw.Middle).Bold(), fmt.Sprintf("%.1s", r.Key))
+		logview.Whole(s.Kit, b, s.T.Words(s.px).At(draw.Middle).Bold(), fmt.Sprintf("%.1s", r.Key))
 	})
 }
 
@@ -202,12 +202,12 @@ func (s *shot) commonPart(b draw.Box, text string) (isNamed bool) {
 	first, second, _ := strings.Cut(s.in.Say("disk.common"), " ")
 	if b.H >= 2*line && max(words.Width(first), words.Width(second))+commonRadius <= b.W {
 		upper := draw.B(b.X, b.Mid().Y-line, b.W, line)
-		view.Whole(s.Kit, upper, words, first)
-		view.Whole(s.Kit, upper.Shift(0, line), words, second)
+		logview.Whole(s.Kit, upper, words, first)
+		logview.Whole(s.Kit, upper.Shift(0, line), words, second)
 		return true
 	}
 	if b.H > theme.Body+2 {
-		view.Whole(s.Kit, b, words, text, commonSign)
+		logview.Whole(s.Kit, b, words, text, commonSign)
 	}
 	return false
 }
@@ -223,6 +223,6 @@ func (s *shot) explainCommon(label draw.Box) {
 	logview.Note(s.Kit, "common", b, func() {
 		sign, rest := b.CutLeft(signWidth, lineGap)
 		s.commonPart(sign.Pad(0, max(sign.H-offsetsHeight, 0)/2), commonSign)
-		view.Whole(s.Kit, rest, s.T.Words(s.px), s.in.Say("disk.common"))
+		logview.Whole(s.Kit, rest, s.T.Words(s.px), s.in.Say("disk.common"))
 	})
 }

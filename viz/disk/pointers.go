@@ -6,6 +6,7 @@ import (
 	"highwater/core/event"
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -101,7 +102,7 @@ func (s *shot) drawPointers(g *grid) {
 
 // cursor is a line that moves along a track.
 func (s *shot) cursor(track draw.Box, x float32, ink draw.RGBA) {
-	view.InFlight(s.Kit, func() {
+	nodeview.InFlight(s.Kit, func() {
 		s.Rect(draw.B(x-1.5, track.Y-4, 3, track.H+8), draw.Fill(ink).MayCross())
 	})
 }

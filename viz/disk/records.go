@@ -200,7 +200,7 @@ func (s *shot) expired(g *grid, files []file, cells func([]slot)) {
 	}
 	label := g.labelOf(gone[0])
 	label.W = labelReach(gone) - label.X
-	view.Whole(s.Kit, label, s.T.Words(s.px).Bold().In(s.T.Wait.Edge), texts...)
+	logview.Whole(s.Kit, label, s.T.Words(s.px).Bold().In(s.T.Wait.Edge), texts...)
 }
 
 // expiredLabels also count the deleted records that a group has not read. The fullest is first.
@@ -338,7 +338,7 @@ func (s *shot) gap(x *slot, b draw.Box) {
 		s.At(draw.Boxes, func() { s.Rect(tile, style.Dashed(2, 3).Round(min(5, tile.W/4))) })
 		compacted := s.now().LogStart <= x.From && x.To <= s.before.EndOffset
 		if count := x.To - x.From; count > 1 && compacted {
-			view.Whole(s.Kit, tile, s.T.Words(theme.Body).In(s.T.Mute).At(draw.Middle),
+			logview.Whole(s.Kit, tile, s.T.Words(theme.Body).In(s.T.Mute).At(draw.Middle),
 				fmt.Sprint("−", count))
 		}
 		return

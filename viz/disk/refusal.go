@@ -8,7 +8,6 @@ import (
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
-	"highwater/viz/view"
 )
 
 // refused is the error with which a setting was refused, None if none was.
@@ -53,7 +52,8 @@ func (s *shot) refusal(b draw.Box) {
 	words := draw.RichHeight(s.in.Step.Words, data, b.W-48, lead)
 	if b.H < 28+line+s.px+16 {
 		logview.Part(s.Kit, "refusal", b, func() {
-			view.Whole(s.Kit, b, data.Bold().In(t.Gone.Edge).At(draw.Middle), s.refused().String())
+			logview.Whole(s.Kit, b, data.Bold().In(t.Gone.Edge).At(draw.Middle),
+				s.refused().String())
 		})
 		return
 	}

@@ -139,7 +139,7 @@ func (s *shot) drawLoss(g *grid, x *slot, names []string) {
 	s.Group(draw.Group{ID: fmt.Sprint("dropped ", x.From), Role: draw.RoleMarker,
 		Box: g.cellBox(x), Names: strings.Join(names, " ")}, func() {})
 	if row := g.lines[x.line].offsets; !row.Empty() {
-		view.Whole(s.Kit, draw.B(x.box.X, row.Y, x.box.W, row.H),
+		logview.Whole(s.Kit, draw.B(x.box.X, row.Y, x.box.W, row.H),
 			s.T.Words(theme.Body).Bold().In(s.T.Gone.Edge).At(draw.Middle),
 			fmt.Sprint("−", len(names)))
 	}

@@ -147,7 +147,7 @@ func (s *shot) ladder(b draw.Box, title string, list []place, over map[int]strin
 		if text := over[i]; text != "" {
 			row, rest = rest.CutTop(line, 0)
 			_, short, _ := strings.Cut(text, " · ")
-			view.Whole(s.Kit, row, t.Words(theme.Body).In(t.Mute), text, short)
+			logview.Whole(s.Kit, row, t.Words(theme.Body).In(t.Mute), text, short)
 		}
 		row, rest = rest.CutTop(pitch, 0)
 		row.H -= min(5, pitch/6)
@@ -190,7 +190,7 @@ func (s *shot) place(row draw.Box, p *place) {
 	}
 	data = fitting(text, right.W, data).At(draw.End)
 	s.write(in, p.name, name)
-	view.Whole(s.Kit, right, data, text)
+	logview.Whole(s.Kit, right, data, text)
 	if p.beaten {
 		width := data.Width(text)
 		y := row.Mid().Y

@@ -183,7 +183,7 @@ func (s *shot) recoveryPoint() {
 		s.At(draw.Fx, func() { s.Rect(pole, draw.Fill(ink).MayCross()) })
 		if len(seg.Tail) == 0 && s.lost() == 0 {
 			_, free := tape.CutLeft(end-tape.X, lineGap)
-			view.Whole(s.Kit, free, s.T.Words(s.px).Bold().In(ink), text)
+			logview.Whole(s.Kit, free, s.T.Words(s.px).Bold().In(ink), text)
 		}
 	})
 }
@@ -202,6 +202,6 @@ func (s *shot) lost() (n int64) {
 func (s *shot) warn(row draw.Box, x float32, text string) {
 	b := draw.B(x+8, row.Y, row.Right()-x-16, row.H)
 	logview.Note(s.Kit, "warning", b, func() {
-		view.Whole(s.Kit, b, s.T.Words(s.px).Bold().In(s.T.Gone.Edge), text)
+		logview.Whole(s.Kit, b, s.T.Words(s.px).Bold().In(s.T.Gone.Edge), text)
 	})
 }

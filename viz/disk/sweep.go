@@ -8,6 +8,7 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -193,7 +194,7 @@ func (s *shot) cleaner(track draw.Box, x float32, offset int64) {
 	box := draw.B(x-half, y-logview.MarkerHeight/2, 2*half, logview.MarkerHeight)
 	group := draw.Group{ID: "sweep", Role: draw.RoleMarker, Say: say, Box: box,
 		Names: subject.NameCleaner}
-	view.InFlight(s.Kit, func() {
+	nodeview.InFlight(s.Kit, func() {
 		s.Group(group, func() { logview.CleanerSaying(s.Kit, box, say) })
 	})
 }

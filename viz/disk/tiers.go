@@ -93,7 +93,7 @@ func (s *shot) remoteTier(b draw.Box) {
 		store.Say = s.withSize(store.Say, stored(s.now()))
 	}
 	store.Draw(s.Kit, box, draw.Box{}, func(onStore ui.Kit) {
-		view.Whole(onStore, title, onStore.T.Words(nodeview.NameSize).Bold(), store.Say,
+		logview.Whole(onStore, title, onStore.T.Words(nodeview.NameSize).Bold(), store.Say,
 			s.in.Say("tiers.store"))
 		s.tierGround(logview.Log{ID: s.dir()}, ground, func() {
 			for _, c := range list {

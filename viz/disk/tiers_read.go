@@ -81,7 +81,7 @@ func (s *shot) drawResponse(reader string, room draw.Box) {
 	room.W = min(room.W, words.Width(text)+2*margin)
 	logview.Note(s.Kit, "response", room, func() {
 		s.At(draw.Boxes, func() { s.Rect(room, draw.Edge(ink, 1.4).Round(radius).Dashed(5, 4)) })
-		view.Whole(s.Kit, room, words, text)
+		logview.Whole(s.Kit, room, words, text)
 	})
 }
 

@@ -30,7 +30,7 @@ func (s *shot) tierCells(c *column, records []*view.Record, b draw.Box) {
 		if b.H >= trackLeast+labelHeight {
 			var title draw.Box
 			title, row = row.CutTop(labelHeight, 0)
-			view.Whole(s.Kit, title, s.T.Words(s.px).At(draw.Middle), labels...)
+			logview.Whole(s.Kit, title, s.T.Words(s.px).At(draw.Middle), labels...)
 		}
 		if c.active {
 			limit := max(s.now().Config.SegmentSize(), c.size)

@@ -11,7 +11,6 @@ import (
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 const minuteMS, hourMS, dayMS = 60_000, 3_600_000, 86_400_000
@@ -88,7 +87,7 @@ func (s *shot) sharedLabels() {
 	row := draw.B(s.box.X, s.box.Y-labelHeight-2, s.box.W, labelHeight)
 	words := s.T.Words(s.px).In(s.T.Mute)
 	if s.layout.inColumns() && s.layout.byPolicy() {
-		view.Whole(s.Kit, draw.B(row.X+s.layout.padding, row.Y, s.layout.left, row.H), words,
+		logview.Whole(s.Kit, draw.B(row.X+s.layout.padding, row.Y, s.layout.left, row.H), words,
 			"cleanup.policy")
 	}
 	for _, slots := range segmentsOf(g.span(0, s.now().EndOffset, false)) {
@@ -99,7 +98,7 @@ func (s *shot) sharedLabels() {
 		}
 		b := draw.B(track.X, row.Y, track.W, row.H)
 		logview.Note(s.Kit, name(&file{base: slots[0].From}), b, func() {
-			view.Whole(s.Kit, b, style, s.ageLabels(slots[0].From)...)
+			logview.Whole(s.Kit, b, style, s.ageLabels(slots[0].From)...)
 		})
 	}
 }

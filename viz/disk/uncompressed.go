@@ -163,7 +163,7 @@ func (s *shot) drawUncompressed(area draw.Box, files *shelf) {
 	tint := s.T.Wait
 	words := s.T.Words(s.px).Bold().In(tint.Edge)
 	logview.Note(s.Kit, "uncompressed", title, func() {
-		view.Whole(s.Kit, title, words, s.in.Say("disk.records-without-codec", "n", size),
+		logview.Whole(s.Kit, title, words, s.in.Say("disk.records-without-codec", "n", size),
 			s.in.Say("disk.without-codec", "n", size))
 	})
 	for line := range lines {
@@ -175,7 +175,7 @@ func (s *shot) drawUncompressed(area draw.Box, files *shelf) {
 				style = style.Filled(tint.Fill)
 				wall := draw.B(bar.X+float32(float32(files.limit)*files.scale), bar.Y, 3, bar.H)
 				s.At(draw.Boxes, func() { s.Rect(wall, draw.Fill(s.T.Ink)) })
-				view.Whole(s.Kit, bar, s.T.Words(s.px).At(draw.Middle),
+				logview.Whole(s.Kit, bar, s.T.Words(s.px).At(draw.Middle),
 					s.in.Say("disk.would-fill", "n", line+1))
 			} else {
 				style = style.Filled(s.T.Panel.Mix(tint.Fill, 0.5))

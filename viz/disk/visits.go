@@ -60,6 +60,6 @@ func (s *shot) paintVisit(tip draw.Pt, number int) {
 			logview.Broom(s.Kit, draw.B(b.X+margin, b.Mid().Y-broom/2, broom, broom), s.T.Pale)
 		})
 		_, label := b.CutLeft(margin+broom, margin)
-		view.Whole(s.Kit, label, words, text)
+		logview.Whole(s.Kit, label, words, text)
 	})
 }

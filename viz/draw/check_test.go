@@ -218,7 +218,7 @@ func TestCheckFindsPaleAndSmallText(t *testing.T) {
 			p.Text(50, 50, "offset", ink)
 		}},
 		{"half transparent", one(draw.Pale), func(p *draw.Pen) {
-			p.Dimmed(0.4, func() { p.Text(50, 50, "offset", ink) })
+			p.Text(50, 50, "offset", ink.In(draw.RGBA{A: 102}))
 		}},
 		{"on its way out", nil, func(p *draw.Pen) {
 			p.Faded(0.4, func() { p.Text(50, 50, "offset", ink) })

@@ -69,7 +69,7 @@ func TestThePenNests(t *testing.T) {
 	p.Faded(0.5, func() {
 		p.Clipped(draw.B(10, 10, 50, 50), func() {
 			p.Clipped(draw.B(40, 0, 90, 90), func() {
-				p.Dimmed(0.5, func() { p.Rect(draw.B(0, 0, 99, 99), draw.Fill(black).Round(500)) })
+				p.Faded(0.5, func() { p.Rect(draw.B(0, 0, 99, 99), draw.Fill(black).Round(500)) })
 			})
 		})
 	})
@@ -202,8 +202,8 @@ func TestBoxes(t *testing.T) {
 }
 
 func TestWordsAreRefinedStepByStep(t *testing.T) {
-	w := ink.Mono().Bold().Size(15).In(grey).Struck()
-	assert.Equal(t, draw.Words{Face: font.MonoBold, Px: 15, Colour: grey, Strike: true}, w)
+	w := ink.Bold().Size(15).In(grey).Struck()
+	assert.Equal(t, draw.Words{Face: font.SansBold, Px: 15, Colour: grey, Strike: true}, w)
 }
 
 func BenchmarkBuild(b *testing.B) {

@@ -64,15 +64,6 @@ func (p *Pen) Faded(t float32, do func()) {
 	p.alpha, p.flags = alpha, flags
 }
 
-// Dimmed multiplies the opacity of all that do writes and stays under the rules of Check: for
-// things that are shown pale at rest.
-func (p *Pen) Dimmed(t float32, do func()) {
-	alpha := p.alpha
-	p.alpha *= min(max(t, 0), 1)
-	do()
-	p.alpha = alpha
-}
-
 func (p *Pen) arena(b Box) uint16 {
 	for i := len(p.Boxes) - 1; i >= 0 && i >= len(p.Boxes)-4; i-- {
 		if p.Boxes[i] == b {

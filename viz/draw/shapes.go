@@ -41,49 +41,6 @@ func (p *Pen) OpenBox(b Box, s Style) {
 	})
 }
 
-// PennantSize returns the size of a pennant that holds the label.
-func PennantSize(label string, w Words) (width, height float32) {
-	return w.Width(label) + 16, w.Px + 6
-}
-
-// Pennant paints a flag with a label; its pole stands on foot and is pole long. The flag flies to
-// the right of the pole, or to the left of it.
-func (p *Pen) Pennant(foot Pt, pole float32, to Side, label string, s Style, w Words) Box {
-	width, height := PennantSize(label, w)
-	top := foot.Y - pole
-	x, k := foot.X, float32(1)
-	box := Box{x, top, width, height}
-	if to == Left {
-		k, box.X = -1, x-width
-	}
-	notch := float32(5)
-	p.Line(Edge(s.Fill, 1.6), foot, Pt{x, top})
-	p.Poly(s, Pt{x, top}, Pt{x + k*width, top}, Pt{x + k*(width-notch), top + height/2},
-		Pt{x + k*width, top + height}, Pt{x, top + height})
-	text := box
-	text.W -= notch
-	if to == Left {
-		text.X += notch
-	}
-	p.TextIn(text.Pad(3, 0), label, w.At(Middle))
-	return box
-}
-
-// Tag paints a label on a rounded ground as wide as it needs, and returns its box.
-func (p *Pen) Tag(x, y float32, label string, s Style, w Words) Box {
-	width := w.Width(label)
-	b := Box{x, y, width + 12, w.Px + 7}
-	switch w.Anchor {
-	case Middle:
-		b.X -= b.W / 2
-	case End:
-		b.X -= b.W
-	}
-	p.Rect(b, s)
-	p.TextIn(b.Pad(5.5, 0), label, w.At(Middle))
-	return b
-}
-
 // Ring paints the ring around what has the keyboard.
 func (p *Pen) Ring(b Box, r float32, c RGBA) {
 	p.Rect(b.Inset(-2.5), Edge(c, 2).Round(r+2.5))

@@ -98,12 +98,6 @@ func (w Words) Bold() Words {
 	return w
 }
 
-// Mono takes the face of data, as bold as before.
-func (w Words) Mono() Words {
-	w.Face = w.Face.Mono()
-	return w
-}
-
 // Struck strikes the text through.
 func (w Words) Struck() Words {
 	w.Strike = true

@@ -21,10 +21,9 @@ func Stage(t *theme.Theme) *draw.Frame {
 	})
 	lane(p, t)
 	p.At(draw.Fx, func() {
-		p.Pennant(draw.P(574, 104), 34, draw.Right, "LEO 14", draw.Fill(t.Wood),
-			t.Words(theme.Tiny).Bold().In(t.Pale))
-		p.Pennant(draw.P(270, 104), 34, draw.Left, "LSO", draw.Fill(t.Gone.Edge),
-			t.Words(theme.Tiny).Bold().In(t.Pale))
+		w := t.Words(theme.Tiny).Bold().In(t.Pale)
+		pennant(p, draw.P(574, 104), draw.Right, "LEO 14", t.Wood, w)
+		pennant(p, draw.P(270, 104), draw.Left, "LSO", t.Gone.Edge, w)
 		message(p, t)
 	})
 	p.At(draw.Over, func() { callout(p, t) })
@@ -163,4 +162,20 @@ func Crowd(t *theme.Theme, w, h float32, boxes, lines int) *draw.Frame {
 	})
 	p.Done()
 	return f
+}
+
+// pennant paints a flag that flies to the right or to the left of its pole.
+func pennant(p *draw.Pen, foot draw.Pt, to draw.Side, label string, ink draw.RGBA, w draw.Words) {
+	const pole, notch = 34, 5
+	width, height := w.Width(label)+16, w.Px+6
+	x, top, direction := foot.X, foot.Y-pole, float32(1)
+	text := draw.B(x, top, width-notch, height)
+	if to == draw.Left {
+		direction, text.X = -1, x-width+notch
+	}
+	p.Line(draw.Edge(ink, 1.6), foot, draw.P(x, top))
+	p.Poly(draw.Fill(ink), draw.P(x, top), draw.P(x+direction*width, top),
+		draw.P(x+direction*(width-notch), top+height/2), draw.P(x+direction*width, top+height),
+		draw.P(x, top+height))
+	p.TextIn(text.Pad(3, 0), label, w.At(draw.Middle))
 }

@@ -3,17 +3,15 @@
 package ebit
 
 import (
-	"bytes"
 	"image"
-	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/inspect"
 	"highwater/internal/desktop"
+	"highwater/internal/ops/logdir"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/inspector"
@@ -23,18 +21,11 @@ import (
 func TestDesktopFiles(t *testing.T) {
 	dir, err := filepath.Abs("../../tests/testdata/segments/transactional-0")
 	require.NoError(t, err)
-	entries, err := os.ReadDir(dir)
+	source, err := logdir.Find(dir)
 	require.NoError(t, err)
-	var files []inspect.File
-	for _, e := range entries {
-		data, err := os.ReadFile(filepath.Join(dir, e.Name()))
-		require.NoError(t, err)
-		files = append(files, inspect.File{Name: e.Name(), Size: int64(len(data)),
-			Data: bytes.NewReader(data)})
-	}
-	d, err := inspector.Open(inspector.Options{
-		Directory: inspector.Directory{Name: filepath.Base(dir), Files: files},
-		Texts:     assets.Files(), Lang: "ru", Theme: "dark"})
+	t.Cleanup(func() { source.Close() })
+	d, err := inspector.Browse(inspector.Options{Texts: assets.Files(), Lang: "ru", Theme: "dark"},
+		source.Dirs)
 	require.NoError(t, err)
 	d.Wait()
 	ui, err := desktop.New(deskSystem{desk: d},

@@ -48,8 +48,7 @@ func TestMeasuresAreFixed(t *testing.T) {
 		for _, s := range []string{"Broker 1", "Пачка 1\u202F044\u202F420 байт", "0123456789"} {
 			got += fmt.Sprintf("%v %v; ", f, font.Measure(f, 13, s))
 		}
-		got += fmt.Sprintf("%v %v %v %v\n", font.Ascent(f, 20), font.Descent(f, 20),
-			font.CapHeight(f, 20), font.XHeight(f, 20))
+		got += fmt.Sprintf("%v\n", font.CapHeight(f, 20))
 	}
 	assert.Equal(t, measured, got)
 }

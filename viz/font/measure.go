@@ -27,10 +27,7 @@ type face struct {
 	font     *sfnt.Font
 	units    float32 // units of one em
 	upem     int32
-	ascent   float32 // in ems
-	descent  float32
-	capital  float32
-	small    float32
+	capital  float32 // in ems
 	glyphs   []glyph // [0] is the sign for a control character
 	slots    [len(blocks)][]uint16
 	outlines [][]segment // by place, filled when first rasterised
@@ -60,8 +57,7 @@ func parse(name string) *face {
 	if err != nil {
 		panic(fmt.Sprintf("font %s: %v", name, err))
 	}
-	t.ascent, t.descent = float32(m.Ascent)/t.units, float32(m.Descent)/t.units
-	t.capital, t.small = float32(m.CapHeight)/t.units, float32(m.XHeight)/t.units
+	t.capital = float32(m.CapHeight) / t.units
 	t.glyphs = append(t.glyphs, t.read(&b, 0))
 	for i, block := range blocks {
 		t.slots[i] = make([]uint16, block.hi-block.lo+1)
@@ -148,14 +144,5 @@ func Ink(f Face, px float32, s string) (x0, y0, x1, y1 float32) {
 	return t.scale(l, px), t.scale(-u, px), t.scale(r, px), t.scale(-d, px)
 }
 
-// Ascent returns how far the face reaches above the baseline.
-func Ascent(f Face, px float32) float32 { return load(f).ascent * px }
-
-// Descent returns how far the face reaches below the baseline.
-func Descent(f Face, px float32) float32 { return load(f).descent * px }
-
 // CapHeight returns the height of capitals and digits.
 func CapHeight(f Face, px float32) float32 { return load(f).capital * px }
-
-// XHeight returns the height of small letters.
-func XHeight(f Face, px float32) float32 { return load(f).small * px }

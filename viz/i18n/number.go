@@ -2,9 +2,6 @@ package i18n
 
 import "highwater/core/amount"
 
-// Thin is the narrow no-break space between groups of digits and before units.
-const Thin = amount.Thin
-
 // NBSP is the ordinary no-break space.
 const NBSP = amount.NBSP
 

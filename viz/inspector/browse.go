@@ -30,7 +30,7 @@ type overview struct {
 }
 
 // Browse opens one partition with all its replicas, or lists the directories if there are several
-// partitions. o.Directory is not used.
+// partitions.
 func Browse(o Options, dirs []logdir.Dir) (*Desk, error) {
 	d, err := newDesk(o)
 	if err != nil {

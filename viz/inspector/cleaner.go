@@ -34,8 +34,6 @@ const (
 type Care struct {
 	Tab  Tab
 	Pass survey.Pass
-	// Given are the settings that the reader has given.
-	Given []log.Setting
 	// Cleaning is nil while nobody has asked, Fault says why there is none.
 	Cleaning *survey.Cleaning
 	Fault    string

@@ -1,7 +1,6 @@
 package inspector
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 
@@ -64,16 +63,6 @@ type Match struct {
 	sides [2]int
 }
 
-// lay puts another directory on the desk.
-func (d *Desk) lay(x *Directory) error {
-	c, err := newCopy(x)
-	if err != nil {
-		return errors.New(d.describe(err))
-	}
-	d.addCopy(c)
-	return nil
-}
-
 func newCopy(x *Directory) (*Copy, error) {
 	c := &Copy{Name: x.Name, Path: x.Path, Files: logdir.WithoutSettings(x.Files),
 		Map: survey.New(x.Files)}
@@ -114,21 +103,6 @@ func (d *Desk) addCopy(c *Copy) {
 		s.Note = d.describe(c.readErr)
 	}
 	s.Copies = append(s.Copies, c)
-}
-
-// Beside lays the same partition of another broker beside the one that is open.
-func (d *Desk) Beside(x Directory) error {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.version++
-	if err := d.lay(&x); err != nil {
-		d.scene.Note = plain(err.Error())
-		return err
-	}
-	d.turn(0)
-	d.scene.Care.Tab, d.scene.Match = Copies, Match{Chosen: -1}
-	d.refresh()
-	return nil
 }
 
 // turn looks into one of the copies.

@@ -62,8 +62,8 @@ func beside(t *testing.T, r *lesson.Run, stop, lang, theme string) *inspector.De
 		}
 	}
 	require.GreaterOrEqual(t, step, 0, stop)
-	d, err := inspector.Open(inspector.Options{Directory: left(t, r, step, 1),
-		Texts: assets.Files(), Lang: lang, Theme: theme, Now: now})
+	d, err := inspector.Open(left(t, r, step, 1),
+		inspector.Options{Texts: assets.Files(), Lang: lang, Theme: theme, Now: now})
 	require.NoError(t, err)
 	require.NoError(t, d.Beside(left(t, r, step, 3)))
 	d.Wait()
@@ -117,17 +117,17 @@ func TestReplicasBesideEachOther(t *testing.T) {
 	}
 }
 
-// TestSameReplicas: a copy is equal to itself, and what is no partition changes nothing.
+// TestSameReplicas: a copy is equal to itself.
 func TestSameReplicas(t *testing.T) {
 	r := play(t, "deleted-comes-back")
 	one := left(t, r, r.Timeline.Len(), 1)
-	d, err := inspector.Open(inspector.Options{Directory: one, Texts: assets.Files(), Lang: "en",
-		Theme: "light", Now: now})
+	d, err := inspector.Open(one,
+		inspector.Options{Texts: assets.Files(), Lang: "en",
+			Theme: "light", Now: now})
 	require.NoError(t, err)
 	d.Wait()
 	require.NoError(t, d.Do("tab copies"))
 	assert.Contains(t, d.Frame(1440, 900).Say, "from another broker")
-	require.Error(t, d.Beside(inspector.Directory{Name: "empty"}))
 	require.NoError(t, d.Beside(one))
 	d.Wait()
 	assert.Contains(t, d.Frame(1440, 900).Say, "The replicas agree on")
@@ -157,8 +157,9 @@ func recorded(t *testing.T, name, lang, theme string) *inspector.Desk {
 		t.Cleanup(func() { snapshot.Close() })
 		dirs = append(dirs, inspector.Directory{Name: dir.Name, Files: snapshot.Files})
 	}
-	d, err := inspector.Open(inspector.Options{Directory: dirs[0], Texts: assets.Files(),
-		Lang: lang, Theme: theme, Now: now})
+	d, err := inspector.Open(dirs[0],
+		inspector.Options{Texts: assets.Files(),
+			Lang: lang, Theme: theme, Now: now})
 	require.NoError(t, err)
 	require.NoError(t, d.Beside(dirs[1]))
 	d.Wait()

@@ -19,9 +19,8 @@ import (
 	"highwater/viz/theme"
 )
 
-// Options say whose files are opened, and how they are shown.
+// Options say how files are shown.
 type Options struct {
-	Directory
 	Texts       string
 	Lang, Theme string
 	// Now is the clock by which the cleaner would go, in ms.
@@ -29,9 +28,7 @@ type Options struct {
 	// Save keeps files that a pass of the cleaner would leave; each hands them over. Without it
 	// nothing can be saved.
 	Save func(name string, each func(log.FileVisitor) error) error
-	// Copy takes text for the clipboard. Without it nothing can be copied.
-	Copy func(text string)
-	// Clipboard replaces Copy where copying can fail.
+	// Clipboard takes text for the clipboard. Without it nothing can be copied.
 	Clipboard func(text string) error
 	// Pause runs between two pieces of a long reading, so that others have their turn. It may be
 	// nil.
@@ -73,7 +70,7 @@ func newDesk(o Options) (*Desk, error) {
 	if err != nil {
 		return nil, err
 	}
-	d := &Desk{pause: o.Pause, sleep: time.Sleep, save: o.Save, copy: o.clipboard(), shown: -1}
+	d := &Desk{pause: o.Pause, sleep: time.Sleep, save: o.Save, copy: o.Clipboard, shown: -1}
 	d.scene = Scene{Texts: texts, Lang: i18n.Lang(o.Lang), Over: nothing(),
 		Look: Look{Segment: -1, Light: nothing()}}
 	d.scene.Care.Saves, d.scene.Copying = o.Save != nil, d.copy != nil
@@ -82,23 +79,6 @@ func newDesk(o Options) (*Desk, error) {
 		return nil, err
 	}
 	return d, d.dress("theme", o.Theme)
-}
-
-// Open lays files on the desk and begins to read them.
-func Open(o Options) (*Desk, error) {
-	d, err := newDesk(o)
-	if err != nil {
-		return nil, err
-	}
-	if err := d.lay(&o.Directory); err != nil {
-		return nil, err
-	}
-	d.turn(0)
-	if len(d.scene.Map.Segments) == 1 {
-		d.open(0, 0)
-	}
-	d.refresh()
-	return d, nil
 }
 
 // begin runs a reading beside the desk. It gets files that end when the job is stopped.

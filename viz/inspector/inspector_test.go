@@ -53,9 +53,10 @@ func open(t *testing.T, dir, lang, theme string, beside ...string) *inspector.De
 				Data: bytes.NewReader(data)})
 		}
 	}
-	d, err := inspector.Open(inspector.Options{Texts: assets.Files(), Lang: lang, Theme: theme,
-		Now: now, Directory: inspector.Directory{Name: filepath.Base(dir), Files: files,
-			Beside: map[string]string{survey.CleanerCheckpoint: append(beside, "0\n0\n")[0]}}})
+	d, err := inspector.Open(inspector.Directory{Name: filepath.Base(dir), Files: files,
+		Beside: map[string]string{survey.CleanerCheckpoint: append(beside, "0\n0\n")[0]}},
+		inspector.Options{Texts: assets.Files(), Lang: lang, Theme: theme,
+			Now: now})
 	require.NoError(t, err)
 	d.Wait()
 	return d
@@ -215,9 +216,9 @@ func TestWhateverTheBytes(t *testing.T) {
 				files = append(files, inspect.File{Name: e.Name(), Size: int64(len(data)),
 					Data: bytes.NewReader(data)})
 			}
-			d, err := inspector.Open(inspector.Options{Texts: assets.Files(), Lang: "en",
-				Theme: "light", Now: now,
-				Directory: inspector.Directory{Name: dir, Files: files}})
+			d, err := inspector.Open(inspector.Directory{Name: dir, Files: files},
+				inspector.Options{Texts: assets.Files(), Lang: "en",
+					Theme: "light", Now: now})
 			require.NoError(t, err)
 			d.Wait()
 			for _, line := range append(tour, "segment 0", "batch 0", "rows 1", "find key=a") {

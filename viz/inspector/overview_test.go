@@ -162,8 +162,8 @@ func TestALargeBatchSaysWhatIsLeftOut(t *testing.T) {
 	}
 	file := memoryFile("00000000000000000000.log",
 		record.Build(record.NewSpec(record.None), records).Bytes)
-	d, err := inspector.Open(inspector.Options{Texts: assets.Files(), Lang: "en", Theme: "light",
-		Directory: inspector.Directory{Name: "t-0", Files: []inspect.File{file}}})
+	d, err := inspector.Open(inspector.Directory{Name: "t-0", Files: []inspect.File{file}},
+		inspector.Options{Texts: assets.Files(), Lang: "en", Theme: "light"})
 	require.NoError(t, err)
 	d.Wait()
 	require.NoError(t, d.Do("batch 0"))

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
-	"highwater/core/log"
 	"highwater/internal/ops/kafkaconfig"
 )
 
@@ -90,13 +89,8 @@ func (c *Care) resolve(text, policy string) error {
 	if err != nil {
 		return err
 	}
-	c.pasted, c.resolved, c.Given = text, r, nil
+	c.pasted, c.resolved = text, r
 	c.Pass.Config, c.Pass.MapBytes = r.Config, r.MapBytes
-	for _, key := range log.Keys() {
-		if s := r.Get(key); !s.Assumed {
-			c.Given = append(c.Given, log.Setting{Key: key, Value: s.Value})
-		}
-	}
 	return nil
 }
 

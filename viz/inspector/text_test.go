@@ -30,8 +30,9 @@ func secretBatch() inspector.Directory {
 // the reader asks for them; equal keys can still be told from others.
 func TestTextKeepsSecrets(t *testing.T) {
 	var text string
-	d, err := inspector.Open(inspector.Options{Directory: secretBatch(), Texts: assets.Files(),
-		Lang: "en", Theme: "light", Now: now, Copy: func(s string) { text = s }})
+	d, err := inspector.Open(secretBatch(),
+		inspector.Options{Texts: assets.Files(),
+			Lang: "en", Theme: "light", Now: now, Clipboard: copyTo(&text)})
 	require.NoError(t, err)
 	d.Wait()
 	look := []string{"partition", "segment 0", "batch 0", "record 0", "tab clean"}
@@ -58,8 +59,8 @@ func TestTextKeepsSecrets(t *testing.T) {
 
 	r := play(t, "deleted-comes-back")
 	diverged := r.Stops[len(r.Stops)-2].Step // the closing task begins by rewriting the key
-	d, err = inspector.Open(inspector.Options{Directory: left(t, r, diverged, 1),
-		Texts: assets.Files(), Lang: "en", Theme: "light", Copy: func(s string) { text = s }})
+	d, err = inspector.Open(left(t, r, diverged, 1),
+		inspector.Options{Texts: assets.Files(), Lang: "en", Theme: "light", Clipboard: copyTo(&text)})
 	require.NoError(t, err)
 	require.NoError(t, d.Beside(left(t, r, diverged, 3)))
 	d.Wait()
@@ -79,5 +80,12 @@ func TestTextOfEveryBatch(t *testing.T) {
 			d.Wait()
 			assert.Contains(t, d.Text(true), filepath.Base(dir))
 		}
+	}
+}
+
+func copyTo(text *string) func(string) error {
+	return func(copied string) error {
+		*text = copied
+		return nil
 	}
 }

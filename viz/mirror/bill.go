@@ -3,6 +3,7 @@ package mirror
 import (
 	"highwater/core/outage"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -65,16 +66,16 @@ func (s *scene) costTable(b draw.Box) {
 		return draw.B(b.X+(kind+1)*b.W/4, b.Y+cost*b.H/5, b.W/4, b.H/5)
 	}
 	w := s.T.Words(min(theme.Body, cell(0, 0).H-4))
-	view.Whole(s.Kit, cell(0, 1), w.Bold(), s.in.Say("mirror.bill-mirror"))
-	view.Whole(s.Kit, cell(0, 2), w.Bold(), "MirrorMaker 2", "MM2")
+	logview.Whole(s.Kit, cell(0, 1), w.Bold(), s.in.Say("mirror.bill-mirror"))
+	logview.Whole(s.Kit, cell(0, 2), w.Bold(), "MirrorMaker 2", "MM2")
 	for i, c := range list {
-		view.Whole(s.Kit, cell(float32(i+1), 0), w.In(s.T.Mute), s.in.Say(c.heading))
+		logview.Whole(s.Kit, cell(float32(i+1), 0), w.In(s.T.Mute), s.in.Say(c.heading))
 		for j, n := range [2]int64{c.mirror, c.maker} {
 			ink := c.pair.Edge
 			if n == 0 {
 				ink = s.T.Live.Edge
 			}
-			view.Whole(s.Kit, cell(float32(i+1), float32(j+1)), w.Bold().In(ink),
+			logview.Whole(s.Kit, cell(float32(i+1), float32(j+1)), w.Bold().In(ink),
 				s.in.Say(c.format, "n", n))
 		}
 	}

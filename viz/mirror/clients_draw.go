@@ -38,7 +38,7 @@ func (s *scene) drawVacancies(k ui.Kit, site int) {
 			}
 			if kept.count == 1 && !s.hidesClients() {
 				words := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
-				view.Whole(k, b.Pad(1, 0), words, s.in.Say(key))
+				logview.Whole(k, b.Pad(1, 0), words, s.in.Say(key))
 			}
 		}
 	}
@@ -101,7 +101,7 @@ func (s *scene) drawClients() {
 			moving := client{name: c.name, site: c.site, status: []string{s.in.Say("sites.moves")},
 				actor: actor.Bystander(s.in, c.name, c.name)}
 			card := len(s.Groups)
-			view.InFlight(s.Kit, func() { s.drawCard(&moving, b, 0) })
+			nodeview.InFlight(s.Kit, func() { s.drawCard(&moving, b, 0) })
 			s.Groups[card].Role = draw.RoleMessage // it has no place of its own now
 		case sharing[0] == c:
 			s.drawTrail(c, b)

@@ -11,8 +11,8 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // The sizes in the diagram of a destination broker, in points.
@@ -221,7 +221,7 @@ func (s *scene) threads(p *brokerPlan, card float32, free, peers draw.Box) {
 	if p.others > 0 {
 		var row draw.Box
 		row, free = free.CutTop(labelRow, 0)
-		view.Whole(s.Kit, row, s.T.Words(theme.Body).At(draw.Middle),
+		logview.Whole(s.Kit, row, s.T.Words(theme.Body).At(draw.Middle),
 			s.in.Say("mirror.more-threads", "n", p.others))
 	}
 	if p.control {
@@ -267,7 +267,7 @@ func (s *scene) poolFrame(b draw.Box, heading float32, name string) draw.Box {
 	name, credentials := s.in.Say("mirror.named", "name", name), s.in.Say("mirror.credentials")
 	if heading > titleRow {
 		s.frame(subject.NameMirror, b, title, s.T.Flight, name)
-		view.Whole(s.Kit, draw.B(b.X, title.Bottom()-3, b.W, cardLine),
+		logview.Whole(s.Kit, draw.B(b.X, title.Bottom()-3, b.W, cardLine),
 			s.T.Words(theme.Body).At(draw.Middle), credentials)
 	} else {
 		s.frame(subject.NameMirror, b, title, s.T.Flight, name+" · "+credentials, name)
@@ -315,7 +315,7 @@ func (s *scene) control(manager, fetcher, peers draw.Box) {
 func (s *scene) drawCommand(controller, manager, fetcher, coordinator, topic draw.Box) {
 	token := func(label string, b draw.Box) {
 		tag := logview.Marker{ID: "command", Label: label, Tint: s.T.Wait}
-		view.InFlight(s.Kit, func() { tag.Badge(s.Kit, draw.P(b.X+tag.Width(s.T)/2, b.Y-2)) })
+		nodeview.InFlight(s.Kit, func() { tag.Badge(s.Kit, draw.P(b.X+tag.Width(s.T)/2, b.Y-2)) })
 	}
 	wish := map[mirror.Desired]string{mirror.Started: "--start", mirror.Held: "--pause",
 		mirror.Ended: "--stop"}[s.link.Desired]

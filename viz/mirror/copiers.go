@@ -11,7 +11,6 @@ import (
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
-	"highwater/viz/view"
 )
 
 // copiers is the layout of a scene that follows one record through both tools. Their copies stand
@@ -177,7 +176,7 @@ func (s *scene) drawMirrorWay(originals []parcel) {
 // What comes back is its cargo.
 func (s *scene) carriesRequest(way draw.Box) bool {
 	x := way.Right() - wireLength
-	return stepview.TakesOnly(s.in.Steps, s.Kit, stepview.Wire{From: clusterObject(0),
+	return s.in.Steps.TakesOnly(s.Kit, stepview.Wire{From: clusterObject(0),
 		To: clusterObject(1), Way: []draw.Pt{{X: x, Y: way.Y}, {X: x, Y: way.Bottom()}}},
 		func(m stepview.Message) bool { return !m.IsResponse && m.Stage != stepview.Unsent })
 }
@@ -216,8 +215,8 @@ func (s *scene) drawRepacker(cargo []parcel) {
 	s.copierGroup(f, nameMaker, box, func() {
 		_, ink := s.copierGround(f, box, s.T.Wait)
 		words := s.T.Words(theme.Body).In(ink).At(draw.Middle)
-		view.Whole(s.Kit, title, words.Bold(), f.title, "MM2")
-		view.Whole(s.Kit, status, words, doing...)
+		logview.Whole(s.Kit, title, words.Bold(), f.title, "MM2")
+		logview.Whole(s.Kit, status, words, doing...)
 		if f.idle || f.broken {
 			return
 		}
@@ -272,5 +271,5 @@ func (s *scene) drawCopyName(k ui.Kit, l *lane) {
 		return
 	}
 	logview.Note(k, "name "+l.id, name,
-		func() { view.Whole(k, name, k.T.Words(theme.Body).Bold(), l.id) })
+		func() { logview.Whole(k, name, k.T.Words(theme.Body).Bold(), l.id) })
 }

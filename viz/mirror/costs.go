@@ -117,15 +117,15 @@ func (s *scene) drawSwitchover(b draw.Box, over world.Switchover) {
 	gone := words.In(s.T.Gone.Edge).At(draw.End)
 	switch {
 	case n > 0 && isBrief(over.MissingFor):
-		view.Whole(s.Kit, left, gone, say("sites.missing-brief", "n", n),
+		logview.Whole(s.Kit, left, gone, say("sites.missing-brief", "n", n),
 			say("sites.missing-short", "time", i18n.Number(n)))
 	case n > 0:
-		view.Whole(s.Kit, left, gone, say("sites.missing-then", "n", n, "time", span),
+		logview.Whole(s.Kit, left, gone, say("sites.missing-then", "n", n, "time", span),
 			say("sites.missing", "n", n, "time", span), say("sites.missing-short", "time", span))
 	default:
-		view.Whole(s.Kit, left, words.In(s.T.Live.Edge).At(draw.End), say("sites.all-copied"))
+		logview.Whole(s.Kit, left, words.In(s.T.Live.Edge).At(draw.End), say("sites.all-copied"))
 	}
-	view.Whole(s.Kit, right, words.In(s.T.Wait.Edge),
+	logview.Whole(s.Kit, right, words.In(s.T.Wait.Edge),
 		say("sites.downtime", "time", s.seconds(over.Downtime)))
 	s.At(draw.Fx, func() {
 		s.Line(draw.Edge(s.T.Ink, 2.5), draw.P(after.X, heads.Y+2), draw.P(after.X, feet.Y))
@@ -136,7 +136,7 @@ func (s *scene) drawSwitchover(b draw.Box, over world.Switchover) {
 			event = say("sites.last-write", "site", from)
 		}
 		feet.W = 2 * before.W
-		view.Whole(s.Kit, feet, s.T.Words(theme.Body).At(draw.Middle), event)
+		logview.Whole(s.Kit, feet, s.T.Words(theme.Body).At(draw.Middle), event)
 	}
 }
 

@@ -11,7 +11,6 @@ import (
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
-	"highwater/viz/view"
 )
 
 // deletedFrom lists the lost records that a machine's log once had, and that no site has now.
@@ -97,7 +96,7 @@ func (s *scene) drawDeleted(k ui.Kit, records []world.DamagedRecord, line draw.B
 		records, text = records[len(records)-most:], text+" …"
 	}
 	title, line := line.CutLeft(words.Width(text)+1, partsApart)
-	logview.Note(k, "deleted", title, func() { view.Whole(k, title, words, text) })
+	logview.Note(k, "deleted", title, func() { logview.Whole(k, title, words, text) })
 	for _, r := range records {
 		var place draw.Box
 		place, line = line.CutLeft(width, partsApart)

@@ -10,7 +10,6 @@ import (
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
-	"highwater/viz/view"
 )
 
 // diagramLeast is the height below which no diagram is legible.
@@ -98,7 +97,7 @@ func (s *scene) lines(b draw.Box, lines ...string) {
 		if i == 0 {
 			w = w.Bold()
 		}
-		view.Whole(s.Kit, at.Shift(0, float32(i)*pitch), w, text)
+		logview.Whole(s.Kit, at.Shift(0, float32(i)*pitch), w, text)
 	}
 }
 
@@ -106,7 +105,7 @@ func (s *scene) lines(b draw.Box, lines ...string) {
 func (s *scene) frame(object string, b, row draw.Box, pair theme.Pair, names ...string) {
 	s.At(draw.Back, func() { s.Rect(b, pair.Style(1.4, 10)) })
 	w := s.T.Words(theme.Body).Bold().In(pair.Edge).At(draw.Middle)
-	s.describe(object, b, names[:1], func() { view.Whole(s.Kit, row.Pad(4, 0), w, names...) })
+	s.describe(object, b, names[:1], func() { logview.Whole(s.Kit, row.Pad(4, 0), w, names...) })
 }
 
 // white is the look of a card that stands inside a frame.
@@ -117,7 +116,7 @@ func (s *scene) white(pair theme.Pair) theme.Pair {
 // wrapped writes a text in a box. One that is too long is broken after a space, a dot or an
 // underscore, if two lines hold it.
 func (s *scene) wrapped(b draw.Box, w draw.Words, text string) {
-	if view.Whole(s.Kit, b, w, text) > 0 || b.H < 2*w.Px+6 {
+	if logview.Whole(s.Kit, b, w, text) > 0 || b.H < 2*w.Px+6 {
 		return
 	}
 	upper, lower := b.Pad(0, max(b.H/2-w.Px-4, 0)).CutTop(min(b.H/2, w.Px+4), 0)
@@ -127,8 +126,8 @@ func (s *scene) wrapped(b draw.Box, w draw.Words, text string) {
 		}
 		first, second := strings.TrimSpace(text[:i+1]), text[i+1:]
 		if max(w.Width(first), w.Width(second)) <= b.W {
-			view.Whole(s.Kit, upper, w, first)
-			view.Whole(s.Kit, lower, w, second)
+			logview.Whole(s.Kit, upper, w, first)
+			logview.Whole(s.Kit, lower, w, second)
 			return
 		}
 	}

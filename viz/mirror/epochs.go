@@ -10,7 +10,6 @@ import (
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // scale is the ruler of leader epochs from its first to its last one.
@@ -201,6 +200,6 @@ func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
 		logview.Flash(s.Kit, b.Inset(-logMargin), s.play.T)
 	}
 	if l.up && len(l.followers) > 0 && epoch == l.epoch {
-		view.Whole(s.Kit, rest, s.T.Words(theme.Body).In(s.T.Pale), s.leads(l))
+		logview.Whole(s.Kit, rest, s.T.Words(theme.Body).In(s.T.Pale), s.leads(l))
 	}
 }

@@ -115,7 +115,7 @@ func hasDeadMember(w *world.World, m *world.Member) bool {
 func (s *scene) relaysOf() (list []cluster.Relay) {
 	w := s.in.After
 	for _, m := range w.Makers {
-		r := cluster.Relay{Name: m.Name, Up: m.Up, Source: s.topic,
+		r := cluster.Relay{Name: m.Name, Up: m.Up,
 			From: m.Ends[mirrormaker.Source], To: m.Ends[mirrormaker.Target]}
 		name := m.Worker.Config.Remote(cluster.TopicName(w, s.topic))
 		r.Copy = w.Clusters[r.To].Image().TopicIndex(name)

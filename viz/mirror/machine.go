@@ -314,7 +314,7 @@ func (s *scene) drawTransition(t transition, from, to draw.Pt, height float32) {
 		}
 		s.Rect(b.Pad(0, 2), style.Round(radius))
 	})
-	view.Whole(s.Kit, b, words, label)
+	logview.Whole(s.Kit, b, words, label)
 	if offered && !s.in.Cue.Question && s.in.Name == "" {
 		s.Hit(draw.Hit{Box: b, Line: s.command(t), Say: label})
 	}

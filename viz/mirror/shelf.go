@@ -9,6 +9,7 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
@@ -370,7 +371,7 @@ func (s *scene) drawMarks(k ui.Kit, l *lane) {
 			}
 			if under := s.room.logRow(l, rowMarkDetail); m.detail != "" && !under.Empty() {
 				under.X, under.Y, under.W = labels[i].box.X, under.Y-1, labels[i].box.W
-				view.Whole(k, under, words.In(ink).At(draw.Middle), m.detail)
+				logview.Whole(k, under, words.In(ink).At(draw.Middle), m.detail)
 			}
 		})
 	}
@@ -438,7 +439,7 @@ func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.R
 // writeOn writes the first text that fits on a patch of its ground, so that ties pass behind it.
 func (s *scene) writeOn(k ui.Kit, ground draw.RGBA, b draw.Box, words draw.Words, texts ...string) {
 	crossed := s.marksEnd() || s.showsSyncs() || s.in.Cue.Parts.Names(partTranslation)
-	if view.Whole(k, b, words, texts...) > 0 && crossed {
+	if logview.Whole(k, b, words, texts...) > 0 && crossed {
 		patch := k.Ops[len(k.Ops)-1].Box().Inset(-2)
 		k.At(draw.Boxes, func() { k.Rect(patch, draw.Fill(ground)) })
 	}

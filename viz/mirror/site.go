@@ -12,7 +12,6 @@ import (
 	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
-	"highwater/viz/view"
 )
 
 func (s *scene) clusterName(index int) string {
@@ -102,7 +101,7 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 		topic := s.T.Words(theme.Body).Width(s.in.After.PartName(s.topic, s.part))
 		title.W = max(row.W-racks-topic-apart, textLeast)
 	}
-	title, row = row.CutLeft(view.Whole(s.Kit, title, words, name, cluster.Letter(site)), apart)
+	title, row = row.CutLeft(logview.Whole(s.Kit, title, words, name, cluster.Letter(site)), apart)
 	target.Mark(s.Kit, title)
 	if s.in.Cue.Parts.Names(partSiteEpochs) && l.made {
 		s.drawSiteEpoch(l, row)
@@ -112,7 +111,7 @@ func (s *scene) drawRoof(site int, row draw.Box, target nodeview.Target) {
 		return
 	}
 	row = s.drawBrokers(site, row)
-	view.Whole(s.Kit, row, s.T.Words(theme.Body).In(ink), s.roofNotes(site)...)
+	logview.Whole(s.Kit, row, s.T.Words(theme.Body).In(ink), s.roofNotes(site)...)
 }
 
 // drawSiteMoves draws a site's buttons at the right of its roof, and returns the rest of the row.

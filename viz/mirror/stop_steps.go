@@ -99,8 +99,8 @@ func (s *scene) drawStopSteps(b draw.Box) {
 			style, words := s.progressLook(s.T.State, step.result != "", i == latest)
 			s.At(draw.Boxes, func() { s.Rect(row, style) })
 			result, title := row.Pad(sitePadding, 0).CutRight(words.Bold().Width(step.result)+1, 0)
-			view.Whole(s.Kit, title, words, fmt.Sprint(i+1, ". ", step.title))
-			view.Whole(s.Kit, result, words.Bold(), step.result)
+			logview.Whole(s.Kit, title, words, fmt.Sprint(i+1, ". ", step.title))
+			logview.Whole(s.Kit, result, words.Bold(), step.result)
 		}
 	})
 }

@@ -8,8 +8,8 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // drawThreadRecords draws the newest records of a topic in its source, and their copies under the
@@ -35,7 +35,7 @@ func (s *scene) drawThreadRecords(topic int32, source, destination draw.Box) {
 		case copied >= 1:
 			cell.Draw(s.Kit, end)
 		case copied > 0:
-			view.InFlight(s.Kit, func() { cell.Draw(s.Kit, start.Lerp(end, copied)) })
+			nodeview.InFlight(s.Kit, func() { cell.Draw(s.Kit, start.Lerp(end, copied)) })
 		default:
 			logview.Cell{ID: cell.ID, Marks: logview.Removed}.Draw(s.Kit, end)
 			s.labelEmptyPlace(end)
@@ -54,7 +54,7 @@ func (s *scene) labelEmptyPlace(b draw.Box) {
 	}
 	row := draw.B(b.X, b.Mid().Y-height/2, b.W, cardLine)
 	for _, word := range words {
-		view.Whole(s.Kit, row, style, word)
+		logview.Whole(s.Kit, row, style, word)
 		row.Y += cardLine
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -94,7 +95,7 @@ func (s *scene) arrivingTile(row *logrow.Row, l *lane, r run, c strip.Column, ke
 		t = inTurn(t, c.From-kept, l.After.EndOffset-kept)
 	}
 	if t > 0 {
-		view.InFlight(s.Kit, func() { s.tile(l, l.After, r, c, along(way, t)) })
+		nodeview.InFlight(s.Kit, func() { s.tile(l, l.After, r, c, along(way, t)) })
 	}
 }
 
@@ -194,7 +195,7 @@ func (s *scene) length(r run, c strip.Column, b draw.Box) {
 		Say: s.in.Say(key, "n", (r.To-r.From)*s.scale(), "site", site)}.Draw(s.Kit, b)
 	if b.H >= textLeast {
 		words := s.T.Words(theme.Body).Bold().In(tint.Edge).At(draw.Middle)
-		view.Whole(s.Kit, b.Pad(logMargin, 0), words, labels...)
+		logview.Whole(s.Kit, b.Pad(logMargin, 0), words, labels...)
 	}
 }
 
@@ -304,7 +305,8 @@ func (s *scene) diamond(marker *view.Record, b draw.Box) {
 			s.Rect(b, draw.Fill(s.T.Card).Edged(s.T.State.Edge, 1).Round(logview.Radius(b)))
 			var label draw.Box
 			label, b = b.CutBottom(textLeast+1, 0)
-			view.Whole(s.Kit, label, s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.Middle), word)
+			logview.Whole(s.Kit, label, s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.Middle),
+				word)
 			b = b.Pad(0, logMargin)
 		}
 		s.Diamond(b.Mid(), min(b.W/2, b.H/2, radiusMost), tint.Style(1.4, 0))
@@ -342,10 +344,10 @@ func (s *scene) drawTileOffsets(k ui.Kit, l *lane, row draw.Box) {
 		s.writeOn(k, s.floor(l.at), b, words, text)
 	}
 	if s.room.names > 0 && l.made {
-		view.Whole(k, draw.B(row.X-s.room.names, row.Y, s.room.names, row.H),
+		logview.Whole(k, draw.B(row.X-s.room.names, row.Y, s.room.names, row.H),
 			k.T.Words(theme.Body).In(k.T.Mute), s.in.Say("replicas.offset"))
 	} else if s.room.copiers != nil && l.at == 0 {
-		view.Whole(k, draw.B(row.Right()+partsApart, row.Y, s.room.copiers.side.W, row.H),
+		logview.Whole(k, draw.B(row.Right()+partsApart, row.Y, s.room.copiers.side.W, row.H),
 			k.T.Words(theme.Body).In(k.T.Mute), s.in.Say("replicas.offset"))
 	}
 }

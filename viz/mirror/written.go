@@ -9,6 +9,7 @@ import (
 	"highwater/core/why"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -71,7 +72,7 @@ func (s *scene) state(b draw.Box) {
 	if s.room.wide {
 		var side draw.Box
 		side, b = b.CutLeft(w.Width(s.in.Say("mirror.state"))+1, sitePadding)
-		view.Whole(s.Kit, side, w, s.in.Say("mirror.state"))
+		logview.Whole(s.Kit, side, w, s.in.Say("mirror.state"))
 	}
 	chips := b
 	if s.in.Cue.Subject.HasAll() {
@@ -83,7 +84,7 @@ func (s *scene) state(b draw.Box) {
 		(s.in.Phase < 1 || leader.State == mirror.Failed) {
 		return // the leader has not read the new state yet
 	}
-	view.Whole(s.Kit, b, w, s.does(), firstSentence(s.does()))
+	logview.Whole(s.Kit, b, w, s.does(), firstSentence(s.does()))
 }
 
 func firstSentence(text string) string {

@@ -99,7 +99,7 @@ func (s *scene) drawAcks(row draw.Box) {
 	if s.Name == 0 {
 		heading.W = max(s.ax.Left(s.ax.End())-heading.X, words.Width(name))
 	}
-	view.Whole(s.Kit, heading, words, name)
+	logview.Whole(s.Kit, heading, words, name)
 	for _, c := range s.ax.Cols {
 		if p, ok := promiseIn(list, c); ok {
 			s.drawPromise(p, draw.B(s.ax.Left(c.From), badges.Y, s.ax.Width(c.From), badges.H))

@@ -10,8 +10,8 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // hasMessages reports whether the picture shows how the replicas learn the limit.
@@ -112,7 +112,7 @@ func (s *scene) drawLateAnnouncement(l *lane, r round, seat *seat) {
 	end := s.underName(seat, badge.Width(s.T))
 	at = draw.P(draw.Lerp(seat.Box.X+besideName, end.X, theme.Phase(way, turn, 1)),
 		draw.Lerp(at.Y, end.Y, theme.Phase(way, 0, turn)))
-	view.InFlight(s.Kit, func() { badge.Badge(s.Kit, at) })
+	nodeview.InFlight(s.Kit, func() { badge.Badge(s.Kit, at) })
 }
 
 // deliveryProgress is 0 unless a late announcement reaches a replica on the way to the stop.

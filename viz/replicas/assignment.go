@@ -37,7 +37,7 @@ func (u usage) formerReplicas(in *view.Input) []api.NodeID {
 
 // drawAssignment lists the replicas by broker. A new one stands out, and a former one is struck.
 func (u usage) drawAssignment(k ui.Kit, in *view.Input, row draw.Box, former []api.NodeID) {
-	title := view.Whole(k, row, k.T.Words(theme.Body).In(k.T.Mute), in.Say("replicas.assigned"))
+	title := logview.Whole(k, row, k.T.Words(theme.Body).In(k.T.Mute), in.Say("replicas.assigned"))
 	_, row = row.CutLeft(title, narrowEdge)
 	all := slices.Concat(former, u.replicas)
 	slices.Sort(all)

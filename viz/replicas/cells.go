@@ -207,9 +207,9 @@ func (s *scene) drawUnaware(r *view.Record, cell draw.Box) {
 	}
 	first, second := cell.Pad(0, cell.H/2-line).CutTop(line, 0)
 	logview.Note(s.Kit, fmt.Sprint(r.Offset), cell, func() {
-		view.Whole(s.Kit, first, words.At(draw.Middle), s.in.Say("cell.missed"),
+		logview.Whole(s.Kit, first, words.At(draw.Middle), s.in.Say("cell.missed"),
 			s.in.Say("cell.missed-short"))
-		view.Whole(s.Kit, second, words.At(draw.Middle), what)
+		logview.Whole(s.Kit, second, words.At(draw.Middle), what)
 	})
 }
 

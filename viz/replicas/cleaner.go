@@ -177,7 +177,7 @@ func (b *broker) drawRefusal(a *view.Attempt, beyond draw.Box) {
 		forms = slices.Insert(forms, 0, b.in.Say(long, "n", n), b.in.Say(short, "n", n))
 	}
 	_, beyond = beyond.CutLeft(indent, 0)
-	view.Whole(b.Kit, beyond, b.T.Words(theme.Lead).Bold().In(b.T.Wait.Edge), forms...)
+	logview.Whole(b.Kit, beyond, b.T.Words(theme.Lead).Bold().In(b.T.Wait.Edge), forms...)
 }
 
 // writeRefusalAside writes it large after the log, while the outcome's column is free and holds it.

@@ -8,7 +8,6 @@ import (
 	"highwater/viz/i18n"
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // configs lists what decides the fate of a record: the rules of compaction in a compacted topic,
@@ -60,7 +59,7 @@ func (s *scene) configsHeight(width float32) float32 {
 func (s *scene) drawConfigs(row draw.Box) {
 	logview.Part(s.Kit, partConfigs, row, func() {
 		s.setConfigs(row, func(b draw.Box, text string, words draw.Words) {
-			view.Whole(s.Kit, b, words, text)
+			logview.Whole(s.Kit, b, words, text)
 		})
 	})
 }

@@ -49,7 +49,7 @@ func (s *scene) cuts() {
 		group := draw.Group{ID: "cut " + l.Node.String(), Role: draw.RoleNote, Box: gap,
 			Names: subject.PartPrefix + "cut"}
 		s.Group(group, func() {
-			width = view.Whole(s.Kit, gap, s.T.Words(theme.Body).Bold().In(s.T.Gone.Edge),
+			width = logview.Whole(s.Kit, gap, s.T.Words(theme.Body).Bold().In(s.T.Gone.Edge),
 				s.in.Say("link.cut")+": "+ends, ends)
 		})
 		used[gap.Y] += width + 36

@@ -188,9 +188,10 @@ func (u usage) draw(k ui.Kit, in *view.Input, row draw.Box, capacity float32) {
 		}
 		title, disk := rest.CutTop(min(diskTitle, rest.H/2), 0)
 		words := k.T.Words(theme.Body).In(k.T.Mute)
-		_, title = title.CutLeft(view.Whole(k, title, k.T.Words(theme.Lead).Bold(), name), sideGap)
-		_, title = title.CutRight(view.Whole(k, title, words.At(draw.End), count), sideGap)
-		view.Whole(k, title, words, in.Say("replicas.disk"), in.Say("replicas.disk-short"))
+		_, title = title.CutLeft(logview.Whole(k, title, k.T.Words(theme.Lead).Bold(), name),
+			sideGap)
+		_, title = title.CutRight(logview.Whole(k, title, words.At(draw.End), count), sideGap)
+		logview.Whole(k, title, words, in.Say("replicas.disk"), in.Say("replicas.disk-short"))
 		k.At(draw.Back, func() {
 			k.Rect(disk, draw.Fill(k.T.Card).Edged(k.T.Ink, 1.6).Round(diskRadius))
 		})
@@ -221,7 +222,7 @@ func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity flo
 		labelled = fill(u.overdue, last)
 	}
 	words := k.T.Words(theme.Body).Bold().In(k.T.Wait.Edge)
-	if labelled || view.Whole(k, free.Pad(diskPadding, 0), words, last.Labels...) > 0 {
+	if labelled || logview.Whole(k, free.Pad(diskPadding, 0), words, last.Labels...) > 0 {
 		return
 	}
 	if last.Solid {
@@ -235,7 +236,7 @@ func writeInTwoLines(k ui.Kit, b draw.Box, words draw.Words, text string) {
 	first, rest, _ := strings.Cut(text, " ")
 	words = logview.Fitting(rest, b.W, words)
 	upper, lower := b.CutTop(b.H/2, 0)
-	if lower.H >= words.Px && view.Whole(k, lower, words, rest) > 0 {
-		view.Whole(k, upper, words, first)
+	if lower.H >= words.Px && logview.Whole(k, lower, words, rest) > 0 {
+		logview.Whole(k, upper, words, first)
 	}
 }

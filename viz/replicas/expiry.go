@@ -118,7 +118,7 @@ func (s *scene) nameTimer(l *lane, r *view.Record, tag draw.Box) bool {
 	left := max(s.ax.X, s.seatOf(l.Node).Box.X+cleanerWidth) + sideGap
 	box := draw.B(left, tag.Y-tag.H, tag.Right()-left, tag.H)
 	logview.Note(s.Kit, "timer-name", box, func() {
-		view.Whole(s.Kit, box, s.T.Data(theme.Body).In(s.T.Wait.Edge).At(draw.End),
+		logview.Whole(s.Kit, box, s.T.Data(theme.Body).In(s.T.Wait.Edge).At(draw.End),
 			"delete.retention.ms")
 	})
 	return true

@@ -12,7 +12,6 @@ import (
 	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
-	"highwater/viz/view"
 )
 
 // drawRail draws how far a replica has come in a round. It is dashed if it was only told so.
@@ -61,7 +60,7 @@ func (r round) drawRail(b *broker, row draw.Box) {
 		b.drawUntold(r, after)
 	} else if holds && offset >= int64(r.limit(b.lead().agreed)) {
 		logview.Note(b.words, "holds "+r.limitName, after, func() {
-			view.Whole(b.words, after, b.T.Words(theme.Body).Bold().In(b.words.T.Wait.Edge),
+			logview.Whole(b.words, after, b.T.Words(theme.Body).Bold().In(b.words.T.Wait.Edge),
 				b.in.Say("replicas.holds", "name", r.limitName))
 		})
 	}
@@ -161,9 +160,9 @@ func (s *scene) explainLimit(flagLeft, flagRight float32, row draw.Box) {
 	}
 	box := draw.B(s.Body.X, row.Y, flagLeft-sideGap-s.Body.X, logview.MarkerHeight)
 	words := s.T.Words(theme.Body).In(s.T.State.Edge).At(draw.End)
-	if view.Whole(s.Kit, box, words, s.in.Say("replicas.removable")) == 0 {
+	if logview.Whole(s.Kit, box, words, s.in.Say("replicas.removable")) == 0 {
 		box.X, box.W = flagRight+sideGap, s.Body.Right()-flagRight-sideGap
-		view.Whole(s.Kit, box, words.At(draw.Start), s.in.Say("replicas.kept-after"))
+		logview.Whole(s.Kit, box, words.At(draw.Start), s.in.Say("replicas.kept-after"))
 	}
 }
 

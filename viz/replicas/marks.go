@@ -2,8 +2,8 @@ package replicas
 
 import (
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // drawRuler writes the heading of every column: the partition, the offsets and the table.
@@ -12,9 +12,9 @@ func (s *scene) drawRuler(row draw.Box) {
 	s.ax.Ruler(s.Kit, row, theme.Body)
 	side, _ := row.CutLeft(s.Name, 0)
 	if name := s.in.After.PartName(s.topic, s.part); s.in.Cue.Subject.HasAll() {
-		view.Whole(s.Kit, side, words, name+" · "+offset, name)
+		logview.Whole(s.Kit, side, words, name+" · "+offset, name)
 	} else if len(s.ax.Cols) > 0 {
-		view.Whole(s.Kit, side, words, offset)
+		logview.Whole(s.Kit, side, words, offset)
 	}
 	if s.reads > 0 && s.hasTable() {
 		s.heading(s.tableBox(row))

@@ -12,6 +12,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -91,7 +92,7 @@ func (s *scene) roundTokens(lead, l *lane, r round, place int) {
 			Label: name + " " + boundText(bound)}
 		from, to := s.messageEnds(s.seatOf(l.Node), s.seatOf(lead.Node), chip.Width(s.T), place)
 		at := draw.P(draw.Lerp(from.X, to.X, toLeader), draw.Lerp(from.Y, to.Y, toLeader))
-		view.InFlight(s.Kit, func() { chip.Badge(s.Kit, at) })
+		nodeview.InFlight(s.Kit, func() { chip.Badge(s.Kit, at) })
 	}
 	heard, _ := s.reportOf(lead, l.Node)
 	next, _ := lead.agreed.ReportOf(l.Node)

@@ -8,6 +8,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/view"
 )
@@ -80,7 +81,7 @@ func (b *broker) drawVisit(log draw.Box) {
 	tip := b.sweepFrom(b.ax.Left(swept[0])+width/2, swept)
 	box := draw.B(max(tip-width, b.seat.Box.X), log.Y+expiryOverlap-expiryHeight, width,
 		expiryHeight)
-	view.InFlight(b.Kit, func() { b.drawCleanerIn(box) })
+	nodeview.InFlight(b.Kit, func() { b.drawCleanerIn(box) })
 }
 
 func (b *broker) drawCleanerIn(box draw.Box) {

@@ -157,9 +157,9 @@ func (s *scene) columns(row draw.Box) (key draw.Box, values []draw.Box) {
 func (s *scene) heading(row draw.Box) {
 	w := s.T.Words(theme.Tiny).In(s.T.Mute)
 	key, values := s.columns(row)
-	view.Whole(s.Kit, key, w, s.in.Say("replicas.key"))
+	logview.Whole(s.Kit, key, w, s.in.Say("replicas.key"))
 	for i, text := range s.headings() {
-		view.Whole(s.Kit, values[i], w.At(draw.Middle), text)
+		logview.Whole(s.Kit, values[i], w.At(draw.Middle), text)
 	}
 }
 
@@ -200,19 +200,19 @@ func (s *scene) table(l *lane, b draw.Box) {
 	for _, key := range keys {
 		name, values := s.columns(row)
 		kw, vw := s.entry(l, key, row)
-		view.Whole(s.Kit, name, kw, key, s.keyLabel(key, kw, name.W))
+		logview.Whole(s.Kit, name, kw, key, s.keyLabel(key, kw, name.W))
 		for i, cell := range values {
 			text := [2]table{l.reads, l.dirty}[i].value(key)
 			if len(values) == 1 && vw.Width(text) > cell.W { // borrow what the key leaves
 				_, cell = row.Pad(3, 0).CutLeft(min(kw.Width(key), name.W), 4)
 			}
-			w := view.Fitting(text, cell.W, vw).At(draw.Middle)
+			w := logview.Fitting(text, cell.W, vw).At(draw.Middle)
 			s.At(draw.Labels, func() { s.TextIn(cell, text, w) })
 		}
 		row.Y += row.H
 	}
 	if n := l.dirty.omitted(keys); n > 0 && rows > len(keys) && row.Bottom() <= b.Bottom()+1 {
-		view.Whole(s.Kit, row.Pad(4, 0), s.T.Words(theme.Tiny).In(s.T.Mute),
+		logview.Whole(s.Kit, row.Pad(4, 0), s.T.Words(theme.Tiny).In(s.T.Mute),
 			s.in.Say("replicas.more", "n", n))
 	}
 }
@@ -232,7 +232,7 @@ func (s *scene) tableRows(l *lane, b draw.Box) {
 		values := [2]table{l.reads, l.dirty}[i]
 		head, rest := draw.B(b.X, b.Y+2+float32(i)*rowHeight, b.W, rowHeight).
 			CutLeft(mute.Width(headings[len(headings)-1])+1, 4)
-		view.Whole(s.Kit, head, mute, heading)
+		logview.Whole(s.Kit, head, mute, heading)
 		shown := 0
 		for room := rest.W - 26; shown < len(s.keys) && width(s.keys[shown]) <= room; shown++ {
 			room -= width(s.keys[shown]) + 2
@@ -245,18 +245,18 @@ func (s *scene) tableRows(l *lane, b draw.Box) {
 			cell, rest = rest.CutLeft(width(key), 2)
 			kw, vw := s.entry(l, key, cell)
 			left, right := cell.Pad(3, 0).CutLeft(name, 3)
-			view.Whole(s.Kit, left, kw, label(key))
-			view.Whole(s.Kit, right, vw, values.value(key))
+			logview.Whole(s.Kit, left, kw, label(key))
+			logview.Whole(s.Kit, right, vw, values.value(key))
 		}
 		if n := values.omitted(keys); n > 0 {
-			view.Whole(s.Kit, rest, mute, s.in.Say("replicas.more", "n", n), fmt.Sprint("+", n))
+			logview.Whole(s.Kit, rest, mute, s.in.Say("replicas.more", "n", n), fmt.Sprint("+", n))
 		}
 	}
 }
 
 // keyLabel shortens a key as its cell does, so that keys which begin alike stay apart.
 func (s *scene) keyLabel(key string, w draw.Words, room float32) string {
-	label, _ := view.FitText(w, key, s.in.Overview.Prefix[s.topic][0], room)
+	label, _ := logview.Shorten(w, key, s.in.Overview.Prefix[s.topic][0], room)
 	return label
 }
 

@@ -79,7 +79,7 @@ func (b *broker) drawWriters(pid int64, row draw.Box) {
 		if b.in.Cue.Parts.Shows(partProducerEpochs) {
 			name = b.in.Say("replicas.writer", "name", name, "epoch", int(id.Epoch))
 		}
-		_, row = row.CutLeft(view.Whole(b.words, row, words, name), sideGap)
+		_, row = row.CutLeft(logview.Whole(b.words, row, words, name), sideGap)
 	}
 }
 
@@ -156,7 +156,7 @@ func (b *broker) drawBatchEpochs(row draw.Box) {
 			box := draw.B(b.ax.Left(r.Offset), row.Y, b.ax.Width(r.Offset), row.H)
 			label := b.in.Say("cell.epoch", "n", int(batch.ProducerEpoch))
 			logview.Note(b.words, fmt.Sprint("epoch of ", r.Offset), box,
-				func() { view.Whole(b.words, box, words, label) })
+				func() { logview.Whole(b.words, box, words, label) })
 		}
 	}
 }

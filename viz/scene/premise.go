@@ -5,6 +5,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/font"
+	"highwater/viz/internal/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -40,7 +41,7 @@ func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
 		if in.Badge != "" {
 			k.At(draw.Boxes,
 				func() { k.Rect(line.badge, draw.Edge(k.T.Mute, 1).Round(line.badge.H/2)) })
-			view.Whole(k, line.badge, words.At(draw.Middle), in.Badge)
+			logview.Whole(k, line.badge, words.At(draw.Middle), in.Badge)
 			paragraph(k, line.beside, line.opening, words)
 		}
 		paragraph(k, line.box, line.text, words)

@@ -2,7 +2,6 @@ package scene
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/stepview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -25,7 +24,7 @@ func stepByStep(k ui.Kit, in *view.Input) {
 	}
 	picture := func(b draw.Box) { onStage(k, in, premise(k, in, b), view.FormFigure) }
 	if in.Steps.Figure.IsImage {
-		stepview.DrawImage(in.Steps, k, area, picture)
+		in.Steps.DrawImage(k, area, picture)
 	} else {
 		in.Steps.Draw(k, area, picture)
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
+	"highwater/viz/internal/logview"
 	"highwater/viz/internal/timestrip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -41,7 +42,7 @@ func twins(k ui.Kit, in *view.Input, area draw.Box, form view.Form) {
 		}
 		k.Group(draw.Group{ID: twinIDs[i], Role: draw.RoleNote, Say: name, Box: halves[i]}, func() {
 			k.At(draw.Labels, func() {
-				k.TextIn(heading, title, view.Fitting(title, heading.W, words))
+				k.TextIn(heading, title, logview.Fitting(title, heading.W, words))
 			})
 			alone(k, &run, box, form)
 		})

@@ -191,27 +191,22 @@ func (c panel) offered() {
 	}
 	c.prose(p.Takeaway, c.Body)
 	c.buttons(p.Links...)
-	c.buttons(p.Next)
 	c.section(p.QuestTitle, "", p.Quests)
 }
 
-// selection writes the facts of what is selected, what can be done to it, and the invariants.
+// selection writes the facts of what is selected, and the invariants.
 func (c panel) selection() {
 	p := c.in.Panel
 	var facts []string
 	for _, f := range p.Facts {
 		facts = append(facts, f.Name+" `"+strings.ReplaceAll(f.Value, "`", "")+"`")
 	}
-	c.section(p.FactsTitle, strings.Join(facts, " · "), p.Verbs)
+	c.section(p.FactsTitle, strings.Join(facts, " · "), nil)
 	if len(p.Alerts) > 0 {
 		c.Paragraph(c.in.Say("side.invariants"), c.Note().Bold())
 	}
 	for _, a := range p.Alerts {
-		ink := c.T.Gone.Edge
-		if a.OK {
-			ink = c.T.Live.Edge
-		}
-		c.Paragraph(a.Text, c.Body.In(ink))
+		c.Paragraph(a.Text, c.Body.In(c.T.Gone.Edge))
 	}
 }
 

@@ -65,19 +65,9 @@ func Palette(t *theme.Theme) color.Palette {
 	return list
 }
 
-// GIF writes an animation of fps frames a second with the theme's palette. Next is called until it
-// returns nil; all frames have the size of the first. Of each frame only what changed is written.
-func GIF(w io.Writer, t *theme.Theme, scale float32, fps int, next func() *draw.Frame) error {
-	if fps < 1 || fps > 50 {
-		return errors.New("a GIF has 1 to 50 frames a second")
-	}
-	return Animation(w, t, scale, func(n int) (*draw.Frame, int, error) {
-		return next(), 100*(n+1)/fps - 100*n/fps, nil
-	})
-}
-
-// Animation is like GIF, but each frame has its own delay, in hundredths of a second. It asks for
-// frames 0, 1, 2 and so on, until it gets nil or an error.
+// Animation writes a GIF with the theme's palette. It asks for frames 0, 1, 2 and so on, each with
+// its delay in hundredths of a second, until it gets nil or an error. All frames have the size of
+// the first, and only what has changed is written.
 func Animation(w io.Writer, t *theme.Theme, scale float32,
 	frame func(n int) (f *draw.Frame, delay int, err error)) error {
 	f, delay, err := frame(0)

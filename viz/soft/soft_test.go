@@ -180,18 +180,17 @@ func TestPNG(t *testing.T) {
 }
 
 // film moves a cell over the stage; the last frame stands still.
-func film(t *theme.Theme, n int) func() *draw.Frame {
-	i := 0
-	return func() *draw.Frame {
-		if i++; i > n {
-			return nil
+func film(t *theme.Theme, n int) func(int) (*draw.Frame, int, error) {
+	return func(i int) (*draw.Frame, int, error) {
+		if i >= n {
+			return nil, 0, nil
 		}
 		f := drawtest.Stage(t)
-		x := 20 + 12*float32(min(i, n-1))
+		x := 20 + 12*float32(min(i+1, n-1))
 		p := draw.On(f)
 		p.At(draw.Over, func() { p.Rect(draw.B(x, 280, 44, 44), t.Key(2).Style(1.5, 7)) })
 		p.Done()
-		return f
+		return f, 7, nil
 	}
 }
 
@@ -199,7 +198,7 @@ func TestGIF(t *testing.T) {
 	for _, name := range []string{"light", "dark"} {
 		th, _ := theme.Named(name)
 		var b bytes.Buffer
-		require.NoError(t, soft.GIF(&b, th, 1, 15, film(th, 12)))
+		require.NoError(t, soft.Animation(&b, th, 1, film(th, 12)))
 		keep(t, name+".gif", b.Bytes())
 		g, err := gif.DecodeAll(&b)
 		require.NoError(t, err)
@@ -208,14 +207,13 @@ func TestGIF(t *testing.T) {
 		for _, d := range g.Delay {
 			total += d
 		}
-		assert.Equal(t, 100*12/15, total)
+		assert.Equal(t, 12*7, total)
 		assert.Less(t, g.Image[5].Rect.Dx(), 70, "only what changed")
 		palette := g.Config.ColorModel.(color.Palette)
 		assert.LessOrEqual(t, len(palette), 256)
 		assert.Less(t, far(soft.Image(drawtest.Stage(th), 1), palette), 20.0)
 	}
-	assert.Error(t, soft.GIF(new(bytes.Buffer), theme.Light(), 1, 0, film(theme.Light(), 1)))
-	assert.Error(t, soft.GIF(new(bytes.Buffer), theme.Light(), 1, 15, film(theme.Light(), 0)))
+	assert.Error(t, soft.Animation(new(bytes.Buffer), theme.Light(), 1, film(theme.Light(), 0)))
 }
 
 // far returns how far the worst hundredth of the pixels is from the palette, as a distance in RGB.
@@ -285,7 +283,7 @@ func BenchmarkPaintStage(b *testing.B) {
 func BenchmarkGIF(b *testing.B) {
 	for b.Loop() {
 		frames := film(theme.Light(), 30)
-		if err := soft.GIF(new(bytes.Buffer), theme.Light(), 1, 15, frames); err != nil {
+		if err := soft.Animation(new(bytes.Buffer), theme.Light(), 1, frames); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -42,71 +42,9 @@ func (a *Axis) pitches(i int) float32 {
 const (
 	pitchMost  = 200
 	pitchLeast = 30
-	// pitchFine is the width in which a record has room for its name. A long log folds further
-	// before its cells get narrower, where a caller says how.
-	pitchFine = 64
-	// roomFor is how many columns there is room for at least: a short log does not jump with every
-	// record.
-	roomFor = 7
 	// tailKept is how many offsets at the end are not folded while there is room.
 	tailKept = 5
 )
-
-// Fit lays the offsets [lo, hi) out in a width. Where they are too many, stretches in which equal
-// says that nothing differs share a column, then those that each of the looser rules allows, and if
-// that is not enough, the oldest ones. A bound is an offset at which a column begins in any case,
-// since something ends there.
-func Fit(lo, hi int64, x, width float32, equal, bound func(o int64) bool,
-	looser ...func(o int64) bool) Axis {
-	room := width - tail(width)
-	most := max(int(room/pitchLeast), 3)
-	a := Axis{X: x}
-	if hi-lo <= int64(most) {
-		for o := lo; o < hi; o++ {
-			a.Cols = append(a.Cols, Column{o, o + 1})
-		}
-	} else {
-		a.Cols = fold(lo, hi, most, equal, bound)
-		for _, rule := range looser {
-			if room/float32(len(a.Cols)) < min(pitchFine, room/roomFor) {
-				a.Cols = folded(lo, hi, 0, rule, bound)
-			}
-		}
-	}
-	if over := len(a.Cols) - most; over > 0 {
-		a.Cols[over].From = lo
-		a.Cols = a.Cols[over:]
-	}
-	a.Pitch = min(room/float32(max(len(a.Cols), roomFor)), pitchMost)
-	return a
-}
-
-// tail is the room behind the last column, where requests arrive.
-func tail(width float32) float32 { return min(max(width*0.05, 24), 60) }
-
-func fold(lo, hi int64, most int, equal, bound func(o int64) bool) []Column {
-	for tail := int64(tailKept); ; tail -= 2 {
-		if out := folded(lo, hi, tail, equal, bound); len(out) <= most || tail <= 2 {
-			return out
-		}
-	}
-}
-
-// folded gives every offset a column of its own that is not equal on all replicas, or among the
-// last ones.
-func folded(lo, hi, tail int64, equal, bound func(o int64) bool) []Column {
-	var out []Column
-	for o := lo; o < hi; o++ {
-		last := len(out) - 1
-		if o < hi-tail && last >= 0 && out[last].To == o && equal(o) && equal(o-1) &&
-			!bound(o) {
-			out[last].To++
-			continue
-		}
-		out = append(out, Column{o, o + 1})
-	}
-	return out
-}
 
 func (a *Axis) column(o int64) int {
 	return sort.Search(len(a.Cols), func(i int) bool { return a.Cols[i].To > o })

@@ -5,6 +5,7 @@ import (
 	"highwater/core/event"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -19,11 +20,6 @@ func (a *Axis) Ruler(k ui.Kit, row draw.Box, px float32) {
 		}
 		logview.Offset(k, draw.B(a.Left(c.From), row.Y, a.Width(c.From), row.H), c.From, c.To, px)
 	}
-}
-
-// Slot is the place after the last column, in a log's row, where requests arrive.
-func (a *Axis) Slot(row draw.Box) draw.Box {
-	return draw.B(a.Left(a.End())+6, row.Y, 18, row.H)
 }
 
 // Source is the broker from which a log fetches in the step that plays; 0 if it does not fetch.
@@ -44,9 +40,9 @@ func Arrive(k ui.Kit, b draw.Box, dy, t float32, cell func(draw.Box)) {
 		cell(b)
 	case t <= 0:
 	case dy == 0:
-		view.InFlight(k, func() { k.Faded(t, func() { cell(b.Shift(0, (t-1)*30)) }) })
+		nodeview.InFlight(k, func() { k.Faded(t, func() { cell(b.Shift(0, (t-1)*30)) }) })
 	default:
-		view.InFlight(k, func() { cell(b.Shift(0, (1-t)*dy)) })
+		nodeview.InFlight(k, func() { cell(b.Shift(0, (1-t)*dy)) })
 	}
 }
 
@@ -60,7 +56,7 @@ func (p *Play) Pile(k ui.Kit, l *Log, c Column, b draw.Box, dy float32, style dr
 	if t >= 1 {
 		had = has
 	}
-	stack := view.Stack
+	stack := logview.Pile
 	if p.in.Machine != nil {
 		stack = logview.MorePile
 	}
@@ -72,27 +68,4 @@ func (p *Play) Pile(k ui.Kit, l *Log, c Column, b draw.Box, dy float32, style dr
 	}
 	tip := p.in.Say("replicas.folded", "n", has, "from", c.From, "to", c.To-1)
 	k.Hit(draw.Hit{Box: ui.Target(b), Tip: tip, Say: tip})
-}
-
-// Explain adds the symbols of a record to the legend.
-func (p *Play) Explain(l *Log, r *view.Record) {
-	p.in.ExplainKind(r.Kind)
-	switch {
-	case l.Aborted(r):
-		p.in.Explain(view.SymbolAborted)
-	case r.Kind != view.KindValue:
-	case l.Undecided(r):
-		p.in.Explain(view.SymbolOpen)
-	case r.Offset >= l.After.HW:
-		p.in.Explain(view.SymbolUncommitted)
-	}
-}
-
-// ExplainWatermarks adds the pennants of a log to the legend.
-func (p *Play) ExplainWatermarks(l *Log) {
-	p.in.Explain(view.SymbolHW)
-	p.in.Explain(view.SymbolLEO)
-	if l.Now.LastStableOffset() < l.Now.HW {
-		p.in.Explain(view.SymbolLSO)
-	}
 }

@@ -65,9 +65,6 @@ type Layout struct {
 	CloseUp bool
 }
 
-// Axis is that of a scene with this stop alone.
-func (y *Layout) Axis(x, width float32) Axis { return Scene{*y}.Axis(x, width) }
-
 // Scene is the stops that share an axis. It has at least one.
 type Scene []Layout
 

@@ -207,11 +207,6 @@ func (p *Play) End(l *Log, ax *Axis) Mark {
 	return Mark{pos, off}
 }
 
-// High is the high watermark that the log's broker knows.
-func (p *Play) High(l *Log, ax *Axis) Mark {
-	return ax.Way(l.Before.HW, l.After.HW, p.Settled(l))
-}
-
 // Undecided tells that a record belongs to a transaction that is still open on this replica.
 func (l *Log) Undecided(r *view.Record) bool {
 	ongoing := l.Now.Producers.Ongoing

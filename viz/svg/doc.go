@@ -4,7 +4,7 @@
 //
 // Numbers are rounded to a tenth of a point. Text is text, in the families Inter and JetBrains
 // Mono, with its measured width, so that it takes the same room if the reader's machine has other
-// fonts; with Options.Fonts the small fonts themselves are put into the file.
+// fonts. With Options.Glyphs it is painted from outlines, and needs no font.
 //
 // It writes no scripts and refers to nothing outside the file.
 package svg

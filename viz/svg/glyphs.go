@@ -25,7 +25,7 @@ func (p *printer) defineGlyphs() {
 			}
 			p.glyphs[g] = ""
 			if path, _ := font.Outline(o.Face, char); path != "" {
-				p.glyphs[g] = p.id + "g" + strconv.Itoa(len(p.glyphs))
+				p.glyphs[g] = "g" + strconv.Itoa(len(p.glyphs))
 				p.say(`<path id="`, p.glyphs[g], `" d="`, path, "\"/>\n")
 			}
 		}

@@ -2,13 +2,11 @@ package svg
 
 import (
 	"bytes"
-	"encoding/base64"
 	"fmt"
 	"io"
 	"strconv"
 	"strings"
 
-	"highwater/assets"
 	"highwater/internal/ui/vector"
 	"highwater/viz/draw"
 	"highwater/viz/font"
@@ -16,10 +14,8 @@ import (
 
 // Options say what is written beside the picture.
 type Options struct {
-	Fonts bool   // put the fonts into the file
-	Lang  string // language of the texts: ru, en
-	Bare  bool   // leave out the styles: the document around it has them
-	ID    string // goes before every id, so that several pictures can share a document
+	Lang string // language of the texts: ru, en
+	Bare bool   // leave out the styles: the document around it has them
 	// Glyphs paints text from the outlines of the characters in use, so that the file needs no
 	// font. The text itself stays in the file, unpainted, for search and selection.
 	Glyphs bool
@@ -27,7 +23,7 @@ type Options struct {
 
 // Write writes the frame.
 func Write(w io.Writer, f *draw.Frame, o Options) error {
-	p := &printer{f: f, id: escape(o.ID)}
+	p := &printer{f: f}
 	if buffer, ok := w.(*bytes.Buffer); ok {
 		p.out = buffer.AvailableBuffer() // a reused buffer saves an allocation per frame
 	}
@@ -42,7 +38,7 @@ func Write(w io.Writer, f *draw.Frame, o Options) error {
 	return err
 }
 
-// String returns the frame as SVG without fonts in it.
+// String returns the frame as SVG.
 func String(f *draw.Frame) string {
 	var b strings.Builder
 	if err := Write(&b, f, Options{}); err != nil {
@@ -53,7 +49,6 @@ func String(f *draw.Frame) string {
 
 type printer struct {
 	out  []byte
-	id   string // goes before every id
 	f    *draw.Frame
 	open uint16 // the clip that what is written now is in
 
@@ -88,17 +83,17 @@ func (p *printer) head(o Options) {
 	}
 	p.say(` xml:space="preserve" role="img"`)
 	if f.Title != "" {
-		p.say(` aria-labelledby="`, p.id, `title"`)
+		p.say(` aria-labelledby="title"`)
 	}
 	p.say(">\n")
 	if f.Title != "" {
-		p.say(`<title id="`, p.id, `title">`, escape(f.Title), "</title>\n")
+		p.say(`<title id="title">`, escape(f.Title), "</title>\n")
 	}
 	if f.Say != "" {
 		p.say("<desc>", escape(f.Say), "</desc>\n")
 	}
 	if !o.Bare {
-		p.style(o.Fonts)
+		p.style()
 	}
 	if o.Glyphs {
 		p.defineGlyphs()
@@ -113,8 +108,8 @@ func (p *printer) head(o Options) {
 	p.say("/>\n")
 }
 
-// style gives the four faces short names, and the fonts if they are wanted.
-func (p *printer) style(fonts bool) {
+// style gives the four faces short names.
+func (p *printer) style() {
 	used := map[font.Face]bool{}
 	for i := range p.f.Ops {
 		if p.f.Ops[i].Kind == draw.KindText {
@@ -125,13 +120,6 @@ func (p *printer) style(fonts bool) {
 		return
 	}
 	p.say("<style>\n")
-	for face := font.Sans; face <= font.MonoBold; face++ {
-		if used[face] && fonts {
-			data := base64.StdEncoding.EncodeToString(assets.Font(face.File()))
-			p.say(fmt.Sprintf("@font-face{font-family:%q;font-weight:%d;"+
-				"src:url(data:font/ttf;base64,%s)}\n", face.Family(), face.Weight(), data))
-		}
-	}
 	p.say("text{font-kerning:none;font-variant-ligatures:none;" +
 		"font-feature-settings:\"tnum\",\"calt\" 0}\n")
 	for face := font.Sans; face <= font.MonoBold; face++ {
@@ -157,7 +145,7 @@ func (p *printer) clips() {
 		}
 		done[c] = true
 		b := p.f.Boxes[c]
-		p.say(`<clipPath id="`, p.id, `c`, strconv.Itoa(int(c)), `"><rect`)
+		p.say(`<clipPath id="c`, strconv.Itoa(int(c)), `"><rect`)
 		p.box(vector.Box(vector.Clip, b))
 		p.say("/></clipPath>\n")
 	}
@@ -171,7 +159,7 @@ func (p *printer) clip(c uint16) {
 		p.say("</g>\n")
 	}
 	if c != 0 {
-		p.say(`<g clip-path="url(#`, p.id, `c`, strconv.Itoa(int(c)), ")\">\n")
+		p.say(`<g clip-path="url(#c`, strconv.Itoa(int(c)), ")\">\n")
 	}
 	p.open = c
 }

@@ -77,25 +77,23 @@ func TestAnyTextIsWellFormed(t *testing.T) {
 	})
 }
 
-func TestFontsComeWithTheFileIfWanted(t *testing.T) {
+func TestTheFileNamesItsLanguageAndItsFaces(t *testing.T) {
 	f := draw.New(100, 100, draw.Hex(0xFFFFFF))
 	p := draw.On(f)
 	p.Text(1, 50, "x", draw.Words{Face: font.Mono, Px: 13, Colour: draw.Hex(0)})
 	p.Done()
 	var b strings.Builder
-	require.NoError(t, svg.Write(&b, f, svg.Options{Fonts: true, Lang: "ru"}))
-	assert.Equal(t, 1, strings.Count(b.String(), "@font-face"), "only the faces in use")
+	require.NoError(t, svg.Write(&b, f, svg.Options{Lang: "ru"}))
+	assert.Equal(t, 1, strings.Count(b.String(), "font-family"), "only the faces in use")
 	assert.Contains(t, b.String(), `xml:lang="ru"`)
-	assert.NotContains(t, svg.String(f), "@font-face")
 }
 
-func TestPicturesCanShareADocument(t *testing.T) {
+func TestABarePictureHasNoStyles(t *testing.T) {
 	var b strings.Builder
 	f := drawtest.Stage(theme.Light())
-	require.NoError(t, svg.Write(&b, f, svg.Options{Bare: true, ID: "fig2-"}))
+	require.NoError(t, svg.Write(&b, f, svg.Options{Bare: true}))
 	assert.NotContains(t, b.String(), "<style>")
-	assert.Contains(t, b.String(), `clip-path="url(#fig2-c1)"`)
-	assert.Equal(t, strings.Count(b.String(), ` id="`), strings.Count(b.String(), ` id="fig2-`))
+	assert.Contains(t, b.String(), `clip-path="url(#c1)"`)
 }
 
 func TestNumbersAreRounded(t *testing.T) {

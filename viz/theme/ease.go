@@ -1,13 +1,5 @@
 package theme
 
-// How long things take at speed 1, in milliseconds.
-const (
-	Change  = 200  // a change of state
-	Flight  = 750  // a message on its way
-	Sweep   = 2000 // the cleaner goes through a segment
-	Passage = 1200 // hours or days pass
-)
-
 // Phase returns how far t is on its way from a to b, between 0 and 1.
 func Phase(t, a, b float32) float32 {
 	if b <= a {
@@ -42,10 +34,4 @@ func InOut(t float32) float32 {
 	}
 	u := 2 - 2*t
 	return 1 - float32(u*u*u)/2
-}
-
-// Pulse rises from 0 to 1 and falls back to 0.
-func Pulse(t float32) float32 {
-	t = Clamp(t)
-	return 4 * t * (1 - t)
 }

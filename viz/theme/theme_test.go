@@ -162,7 +162,6 @@ func TestEasing(t *testing.T) {
 	assert.Greater(t, theme.Out(0.3), float32(0.3))
 	assert.Less(t, theme.In(0.3), float32(0.3))
 	assert.Equal(t, float32(0.5), theme.InOut(0.5))
-	assert.Equal(t, float32(1), theme.Pulse(0.5))
 	assert.Equal(t, float32(0.5), theme.Phase(3, 2, 4))
 	assert.Equal(t, float32(0), theme.Phase(1, 2, 2))
 	assert.Equal(t, float32(1), theme.Phase(2, 2, 2))

@@ -68,17 +68,6 @@ func (k Kit) Tool(b draw.Box, icon Icon, label string, s Say) {
 	k.hit(Target(b), s)
 }
 
-// Pill draws one of several exclusive choices, or a chip that acts.
-func (k Kit) Pill(b draw.Box, label string, s Say) {
-	style, w := draw.Edge(k.T.Line, 1.2), k.T.Words(theme.Body).In(k.T.Mute)
-	if s.On {
-		style, w = draw.Fill(k.T.Card).Edged(k.T.Wood, 1.4), k.T.Words(theme.Body).Bold()
-	}
-	k.Rect(b, style.Round(b.H/2))
-	k.TextIn(b.Pad(10, 0), label, w.At(draw.Middle))
-	k.hit(Target(b), s)
-}
-
 // Chip draws a choice that is an action of its own: an answer, a verb, a value to try.
 func (k Kit) Chip(b draw.Box, label string, s Say) {
 	edge, w := k.T.Wood, k.T.Words(theme.Small).In(k.T.Ink)

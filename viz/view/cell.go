@@ -1,13 +1,10 @@
 package view
 
 import (
-	"fmt"
 	"strconv"
-	"strings"
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
-	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
 
@@ -85,74 +82,4 @@ var markSymbols = []struct {
 	{logview.Unreadable, SymbolUncommitted, ""},
 	{logview.Open, SymbolOpen, ""},
 	{logview.Aborted, SymbolAborted, ""},
-}
-
-// Fitting is the largest size up to that of w in which a text fits.
-func Fitting(text string, room float32, w draw.Words) draw.Words {
-	return logview.Fitting(text, room, w)
-}
-
-// Rounding is the radius of a cell's corners: in a narrow one they would run into its words.
-func Rounding(b draw.Box) float32 {
-	return logview.Radius(b)
-}
-
-// Label writes key and value of a record into its cell as large as both fit, without what all have
-// in common if they must. px is the size of the words around it.
-func Label(k ui.Kit, r *Record, prefix [2]string, b draw.Box, ink draw.RGBA, px float32) {
-	c := logview.Cell{Key: r.Key, Value: r.Value, Kind: logview.Kind(r.Kind), Prefix: prefix,
-		Px: px + 2}
-	c.Label(k, b, ink)
-}
-
-// Sign is the word and the tint of a record that Kafka writes for itself.
-func Sign(t *theme.Theme, r *Record) (string, theme.Pair) {
-	if r.Kind == KindAbort || r.Kind == KindReset {
-		return logview.Sign(t, logview.Kind(r.Kind))
-	}
-	return logview.Sign(t, logview.Commit)
-}
-
-// Diamond is the sign of a record that Kafka writes for itself: a letter, and a word under it where
-// there is room.
-func Diamond(k ui.Kit, letter, word string, b draw.Box, style draw.Style, ink draw.RGBA) {
-	logview.Diamond(k, letter, word, b, style, ink)
-}
-
-// Pennant draws a watermark where there is room between what stands at its left and the edge, and
-// returns where it ends. The last one of a log flies to the right, the others over what they close,
-// if there is anything.
-func Pennant(k ui.Kit, name string, offset int64, ink draw.RGBA, x, from float32, b draw.Box,
-	px float32, last bool) float32 {
-	if b.H < 16 {
-		return x
-	}
-	w := k.T.Words(min(px, b.H-7)).Bold().In(k.T.Pale)
-	number := fmt.Sprint(offset)
-	for _, label := range []string{name + " " + number, "LEO " + number, name} {
-		if !strings.Contains(label, name) && !strings.HasSuffix(name, "LEO") {
-			continue
-		}
-		for px := w.Px; px >= theme.Tiny; px-- {
-			w := w.Size(px)
-			width, height := draw.PennantSize(label, w)
-			side := draw.Right
-			switch {
-			case last && x+width <= b.Right():
-			case x-width >= from:
-				side = draw.Left
-			case x+width <= b.Right():
-			default:
-				continue
-			}
-			k.At(draw.Fx, func() {
-				k.Pennant(draw.P(x, b.Bottom()), min(b.H, height+3), side, label, draw.Fill(ink), w)
-			})
-			if side == draw.Right {
-				return x + width
-			}
-			return x + 2
-		}
-	}
-	return x
 }

@@ -44,7 +44,7 @@ func (c *Clients) drawNotice(k ui.Kit) {
 	badge.Badge(k, place.Mid())
 	logview.Part(k, "rules", c.notice, func() {
 		for _, line := range c.in.noticeLines(c.weakened, c.notice.W) {
-			Whole(k, row, k.T.Words(theme.Body).In(k.T.Wait.Edge), line)
+			logview.Whole(k, row, k.T.Words(theme.Body).In(k.T.Wait.Edge), line)
 			row.Y += noticeLine
 		}
 	})

@@ -9,9 +9,9 @@ import (
 
 // ClientPlan is the places of the clients for a whole scene, around logs that the caller places.
 type ClientPlan struct {
-	// Left, Right, Above and Below are the room that the cards take around the logs, and Notice is
-	// that of the weakened rules, at the very top. A screen drops a row by setting it to 0.
-	Left, Right, Above, Below, Notice float32
+	// Above and Below are the room that the cards take around the logs, and Notice is that of the
+	// weakened rules, at the very top. A screen drops a row by setting it to 0.
+	Above, Below, Notice float32
 	// AboveNamed and BelowNamed are set if that row has a client that the story needs.
 	AboveNamed, BelowNamed bool
 
@@ -31,7 +31,6 @@ func PlanClients(in *Input, area draw.Box, logsWidth float32, weakened []string,
 			Width: planner.Width{Least: logsWidth, Usual: logsWidth, Most: area.W},
 			Rows:  func(planner.Columns) planner.Rows { return planner.Rows{} }})
 	logs := p.layout.Body
-	p.Left, p.Right = logs.X-area.X, area.Right()-logs.Right()
 	for _, card := range slices.Concat(p.layout.Producers, p.layout.Consumers) {
 		switch card.Side {
 		case draw.Up:
@@ -54,29 +53,4 @@ func (p ClientPlan) Around(in *Input, logs draw.Box, weakened []string) *Clients
 	c := ClientsIn(in, &layout, p.filter)
 	c.weakened, c.notice = weakened, draw.B(p.area.X, logs.Y-p.Above-p.Notice, p.area.W, p.Notice)
 	return c
-}
-
-// LayClients places the cards of the clients that pass the filter above and below the logs, after
-// a notice for each weakened rule, and returns the rest of the area.
-func LayClients(in *Input, area draw.Box, weakened []string,
-	filter func(*Action) bool) (*Clients, draw.Box) {
-	return PlanClients(in, area, area.W, weakened, filter).within(in, area, weakened)
-}
-
-// LayClientsBeside is like LayClients, but a wide picture has its cards beside the logs.
-func LayClientsBeside(in *Input, area draw.Box, weakened []string,
-	filter func(*Action) bool) (*Clients, draw.Box) {
-	const logsWidth = 480
-	return PlanClients(in, area, logsWidth, weakened, filter).within(in, area, weakened)
-}
-
-// within gives the logs all that the cards leave of an area.
-func (p ClientPlan) within(in *Input, area draw.Box, weakened []string) (*Clients, draw.Box) {
-	const logsLeast = 130
-	if area.H-p.Above-p.Below < logsLeast && !in.Bare {
-		p.Above, p.Below = 0, 0
-	}
-	top := p.Notice + p.Above
-	logs := draw.B(area.X+p.Left, area.Y+top, area.W-p.Left-p.Right, area.H-top-p.Below)
-	return p.Around(in, logs, weakened), logs
 }

@@ -8,6 +8,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
@@ -170,7 +171,10 @@ func (c *Clients) drawHeld(k ui.Kit, held []arrival, b draw.Box) {
 		if h.from.Empty() {
 			k.Faded(h.progress, func() { h.cell.Draw(k, place) })
 		} else {
-			InFlight(k, func() { h.cell.Draw(k, h.from.Lerp(place, theme.InOut(h.progress))) })
+			nodeview.InFlight(k, func() {
+				h.cell.Draw(k, h.from.Lerp(place,
+					theme.InOut(h.progress)))
+			})
 		}
 	}
 }

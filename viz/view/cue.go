@@ -11,81 +11,11 @@ import (
 	"highwater/viz/draw"
 )
 
-// Instrument is a part of a screen that is hidden until a lesson needs it.
-type Instrument uint16
-
-// The instruments, as bits of a set.
-const (
-	EpochBars Instrument = 1 << iota
-	EpochRuler
-	MirrorStates
-	TombstoneRound  // MCCO and MTRO
-	MarkerRound     // MXFO and MXRO
-	CoordinatorCard // always available, but dropped last where a stop mentions it
-	ConsumerTable   // likewise
-	ProducerEpochs
-	AckRow
-	SegmentAges
-	// These diagrams appear only at a stop that mentions them.
-	MirrorComponents
-	MirrorStateGraph
-	MirrorMetadata
-	MirrorBatches
-	OffsetSyncs
-	// Watermarks are drawn even where they are all at the log end.
-	Watermarks
-)
-
-// Detail is an optional part of a screen that a stop shows or keeps for itself alone.
-type Detail uint16
-
-// The details, as bits of a set.
-const (
-	DirtyRatio Detail = 1 << iota
-	DeleteHorizon
-	PageCache
-	Tombstones
-)
-
 // Offsets is the records from offset From up to, but not including, To.
 type Offsets struct{ From, To int64 }
 
 // Has reports whether an offset is in the range.
 func (o Offsets) Has(offset int64) bool { return o.From <= offset && offset < o.To }
-
-// InstrumentsFor returns the instruments that an English caption refers to. It serves only lesson
-// files without show= or hide=.
-func InstrumentsFor(caption string) (set Instrument) {
-	for _, rule := range []struct {
-		instrument Instrument
-		terms      []string
-	}{
-		{EpochBars, []string{"leader epoch", "Leader epoch", "leader-epoch", "mirror epoch",
-			"LME"}},
-		{EpochRuler, []string{"leader epoch", "Leader epoch"}},
-		{MirrorStates, []string{"__mirror_state", "LOG_ALIGNMENT", "EPOCH_FENCING", "MIRRORING",
-			"PAUSING", "PAUSED", "STOPPING", "STOPPED", "FAILED", "ULE_RECOVERY"}},
-		{MirrorComponents, []string{"MirrorMetadataManager"}},
-		{MirrorStateGraph, []string{"state machine"}},
-		{MirrorMetadata, []string{"ACL"}},
-		{OffsetSyncs, []string{"offset sync"}},
-		{MirrorBatches, []string{"decompress"}},
-		{TombstoneRound, []string{"MCCO", "MTRO"}},
-		{MarkerRound, []string{"MXFO", "MXRO"}},
-		{CoordinatorCard, []string{"coordinator"}},
-		{ConsumerTable, []string{"consumer", "Consumer"}},
-		{SegmentAges, []string{"`segment.ms`"}},
-		{AckRow, []string{"are acknowledged"}},
-		{ProducerEpochs, []string{"epoch"}},
-	} {
-		for _, term := range rule.terms {
-			if strings.Contains(caption, term) {
-				set |= rule.instrument
-			}
-		}
-	}
-	return set
-}
 
 // SubjectKind says what a name in a caption refers to.
 type SubjectKind uint8
@@ -109,7 +39,6 @@ type Subject struct {
 // Bob's record as the subject. It is not the cue of a paragraph, which only names a stop.
 //
 // It decides what is shown, and never a fact of Kafka. The zero Cue is a moment outside any lesson.
-// Its bit sets repeat Parts, which is what the screens read.
 type Cue struct {
 	// The transition plays the steps in (From, To], from the world Start to the world End.
 	From, To   int
@@ -118,10 +47,6 @@ type Cue struct {
 	// Topic is -1 if no stop has named one.
 	Focus, Place Selection
 	Subjects     []Subject
-	// Hidden instruments have not been mentioned yet. Wanted ones are mentioned at this stop.
-	Hidden, Wanted Instrument
-	// Text is the English caption or question.
-	Text string
 	// Acted is set if the transition ends no stop of the lesson, but the learner's own actions.
 	Acted bool
 	// Repeated is set if the previous caption has already described step To.
@@ -132,11 +57,6 @@ type Cue struct {
 	Actions []Action
 	// Pinned is set if the user chose Place, so its replica is shown rather than the leader.
 	Pinned bool
-	// Details are those that this stop shows.
-	Details Detail
-	// Off and DetailsOff were hidden by a stop, so they are left out even where there is room.
-	Off        Instrument
-	DetailsOff Detail
 	// Keep is the records that must stay in view.
 	Keep Offsets
 	// Quoted are the code spans of the caption, in both languages.
@@ -146,8 +66,8 @@ type Cue struct {
 	Subject *subject.Subject
 	// Parts are the optional parts, by name.
 	Parts subject.Parts
-	// HasOutcome is set if the stop declares an outcome, and LessonHasOutcome if any stop does.
-	HasOutcome, LessonHasOutcome bool
+	// HasOutcome is set if the stop declares an outcome.
+	HasOutcome bool
 	// Owner is the consumer whose card is to hold the outcome, or empty.
 	Owner string
 	// Scene is what the stop's scene declares.
@@ -163,20 +83,9 @@ func (c *Cue) Quotes(name string) bool {
 	})
 }
 
-// Shows reports whether any of the instruments has been introduced.
-func (c *Cue) Shows(set Instrument) bool { return c.Hidden&set != set }
-
-// Wants reports whether the stop mentions any of the instruments.
-func (c *Cue) Wants(set Instrument) bool { return c.Wanted&set != 0 }
-
 // Names reports whether the stop names a subject.
 func (c *Cue) Names(kind SubjectKind, name string) bool {
 	return slices.Contains(c.Subjects, Subject{kind, name})
-}
-
-// NamesAny reports whether the stop names any subject of a kind.
-func (c *Cue) NamesAny(kind SubjectKind) bool {
-	return slices.ContainsFunc(c.Subjects, func(s Subject) bool { return s.Kind == kind })
 }
 
 // Cluster is the cluster of the selected broker, or else the one that the lesson points at.

@@ -28,7 +28,6 @@ type Deliveries struct {
 	Requests  requestlog.Log    // every attempt to write a batch
 	doomed    map[int64]float32 // how far messages had come when their loss was clear
 	shipped   map[shipping]shipment
-	writers   map[writer]bool
 	cut       bool // there were too many sends to be told one by one
 }
 
@@ -126,8 +125,7 @@ const sendsMax = 400
 // newDeliveries reads a run. Of one in which every send is part of a burst there is nothing to
 // tell.
 func newDeliveries(src Source, cache *Cache) *Deliveries {
-	t := &Deliveries{doomed: map[int64]float32{}, shipped: map[shipping]shipment{},
-		writers: map[writer]bool{}}
+	t := &Deliveries{doomed: map[int64]float32{}, shipped: map[shipping]shipment{}}
 	if !toldSends(src) {
 		return t
 	}
@@ -227,9 +225,6 @@ func (t *Deliveries) read(n int, e *event.Event, at func() *world.World) {
 	switch e.Kind {
 	case event.Refused, event.Duplicate, event.Appended:
 		t.decided(n, e)
-		if e.Kind == event.Appended && e.D >= 0 && e.Peer.IsClient() {
-			t.writers[writer{e.Peer, t.life(e.Peer), e.Topic, e.Part}] = true
-		}
 		if e.Kind == event.Appended && e.D < 0 && e.Peer >= api.FirstClient {
 			t.unnumbered(n, e, at())
 		}

@@ -194,12 +194,12 @@ func drawLegend(k ui.Kit, b draw.Box, entries []legendEntry, px, counter float32
 			continue
 		}
 		k.At(draw.Boxes, func() { e.symbol.draw(k, draw.B(x+1, y+row/2-6.5, 13, 13)) })
-		Whole(k, draw.B(x+icon, y, width-icon, row), w, e.text)
+		logview.Whole(k, draw.B(x+icon, y, width-icon, row), w, e.text)
 		x += width + legendGap
 	}
 	if len(rest) > 0 && counter > 0 {
 		at, tip := draw.B(b.Right()-counter, y, counter, row), strings.Join(rest, "\n")
-		Whole(k, at, mute.At(draw.End), fmt.Sprint("+", len(rest)))
+		logview.Whole(k, at, mute.At(draw.End), fmt.Sprint("+", len(rest)))
 		k.Hit(draw.Hit{Box: draw.B(at.X, at.Bottom()-24, counter, 24), Tip: tip, Say: tip})
 	}
 }
@@ -254,7 +254,7 @@ func (s Symbol) draw(k ui.Kit, b draw.Box) {
 		k.Circle(m, r, t.Flight.Style(1.2, 0).MayCross())
 		k.Triangle(draw.P(m.X, m.Y-r*0.6), draw.Up, r, draw.Fill(t.Flight.Edge))
 	case SymbolTombstone:
-		Null(k, m, r-2)
+		logview.Null(k, m, r-2)
 	case SymbolCommit:
 		k.Diamond(m, r, t.Flight.Style(1.2, 0))
 	case SymbolAbort:

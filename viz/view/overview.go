@@ -23,13 +23,12 @@ type Source interface {
 // records that a reader wants to tell apart. It depends on the run only, never on a moment, so a
 // key keeps its colour and a column its width from the first step to the last.
 type Overview struct {
-	Keys       map[string]int         // order of first appearance
-	series     []string               // the first names that keys share before their numbers
-	tints      map[string]int         // of the first keys that are not customers
-	counts     map[string]int         // how often it was written
-	firstStep  map[string]int         // when it was first sent or written
-	single     map[int]int            // by step: values whose key is written once
-	runs       map[[2]int32][]Stretch // of plain records, ascending, by topic and partition
+	Keys       map[string]int // order of first appearance
+	series     []string       // the first names that keys share before their numbers
+	tints      map[string]int // of the first keys that are not customers
+	counts     map[string]int // how often it was written
+	firstStep  map[string]int // when it was first sent or written
+	single     map[int]int    // by step: values whose key is written once
 	ends       []deletedFile
 	Prefix     map[int32][2]string // common beginnings of keys and values, by topic
 	outages    []downtime
@@ -48,16 +47,11 @@ func (c *Overview) MeanBatch(topic, part int32) int64 {
 	return w.bytes / max(w.batches, 1)
 }
 
-// Stretch is offsets [from, to) that hold many records of one kind.
-type Stretch struct{ From, To int64 }
-
-// deletedFile remembers where a segment ended that now waits as .deleted.
+// deletedFile is a segment that now waits as .deleted.
 type deletedFile struct {
 	node        api.NodeID
 	topic, part int32
 	base        int64
-	size        int64
-	End         int64
 	reason      why.Why
 }
 
@@ -73,7 +67,7 @@ const stepsMax = 600
 // NewOverview reads a run from its first step to its last.
 func NewOverview(src Source, cache *Cache) *Overview {
 	c := &Overview{Keys: map[string]int{}, counts: map[string]int{}, Prefix: map[int32][2]string{},
-		weights: map[[2]int32]weight{}, firstStep: map[string]int{}, runs: map[[2]int32][]Stretch{}}
+		weights: map[[2]int32]weight{}, firstStep: map[string]int{}}
 	var seen []seenRecord
 	stride := 1 + src.Len()/stepsMax
 	next := map[[2]int32]int64{}
@@ -160,8 +154,8 @@ func (c *Overview) note(seen []seenRecord, step int, id [2]int32, r *Record) []s
 		val: r.Value, special: r.Kind != KindValue || r.Txn})
 }
 
-// classify finds the runs of plain records: values of a burst whose key is written once, or that
-// have none. The other keys get their numbers in the order of their first appearance.
+// classify numbers the keys in the order of their first appearance, except those of plain records:
+// values of a burst whose key is written once, or that have none.
 func (c *Overview) classify(seen []seenRecord) {
 	c.bursts(seen)
 	for i := range seen {
@@ -178,7 +172,6 @@ func (c *Overview) classify(seen []seenRecord) {
 		for j < len(seen) && seen[j].topic == seen[i].topic && seen[j].part == seen[i].part {
 			j++
 		}
-		c.findRuns(seen[i:j])
 		c.learnPrefix(seen[i:j])
 		i = j
 	}
@@ -196,20 +189,6 @@ func (c *Overview) name(key string) {
 			c.series = append(c.series, series)
 		}
 		c.assignTint(key)
-	}
-}
-
-func (c *Overview) findRuns(recs []seenRecord) {
-	id := [2]int32{recs[0].topic, recs[0].part}
-	for i := 0; i < len(recs); {
-		j := i
-		for j < len(recs) && c.plain(&recs[j]) {
-			j++
-		}
-		if j-i >= plainMin || j > i && j == len(recs) || j > i && recs[i].key == "" {
-			c.runs[id] = append(c.runs[id], Stretch{recs[i].off, recs[j-1].off + 1})
-		}
-		i = max(j, i+1)
 	}
 }
 
@@ -265,7 +244,7 @@ func commonPrefix(list []string) string {
 	return ""
 }
 
-// remember notes where the segments end that a step takes away.
+// remember notes the segments that a step takes away.
 func (c *Overview) remember(before *world.World, st event.Step) {
 	for _, e := range st.Events {
 		if e.Kind != event.SegmentRemoved && e.Kind != event.GroupSwapped {
@@ -283,22 +262,10 @@ func (c *Overview) remember(before *world.World, st event.Step) {
 			}
 			if s.BaseOffset >= e.From && s.BaseOffset <= last {
 				c.ends = append(c.ends, deletedFile{node: e.Node, topic: e.Topic, part: e.Part,
-					base: s.BaseOffset, size: int64(s.Size), End: SegEnd(s), reason: e.Why})
+					base: s.BaseOffset, reason: e.Why})
 			}
 		}
 	}
-}
-
-// EndOf tells where the doomed segment of a base and size ended.
-func (c *Overview) EndOf(node api.NodeID, topic, part int32, base, size int64) (deletedFile, bool) {
-	for i := len(c.ends) - 1; i >= 0; i-- {
-		e := c.ends[i]
-		if e.node == node && e.topic == topic && e.part == part && e.base == base &&
-			e.size == size {
-			return e, true
-		}
-	}
-	return deletedFile{}, false
 }
 
 // DeletedBelowStart reports whether a segment before an offset goes because the log's start was
@@ -320,21 +287,3 @@ func (c *Overview) Tint(key string) int {
 	}
 	return c.lentTint(key)
 }
-
-// Sort puts a table into the order in which its keys first appeared in the run, whatever the order
-// in which a consumer met them: tables beside each other can then be compared line by line.
-func (c *Overview) Sort(table []Record) {
-	place := func(r *Record) int {
-		if n, ok := c.Keys[r.Key]; ok {
-			return n
-		}
-		return len(c.Keys)
-	}
-	slices.SortStableFunc(table, func(a, b Record) int { return place(&a) - place(&b) })
-}
-
-// PlainIn lists the runs of a partition.
-func (c *Overview) PlainIn(topic, part int32) []Stretch { return c.runs[[2]int32{topic, part}] }
-
-// Buries tells that files wait for their deletion at some moment of the run.
-func (c *Overview) Buries() bool { return len(c.ends) > 0 }

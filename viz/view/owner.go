@@ -50,25 +50,3 @@ func (t *Deliveries) Owner(m *cluster.Message, part int) BatchKey {
 func (t *Deliveries) Again(m *cluster.Message) bool {
 	return t.shipped[shipping{m.Conn, m.Request.ID}].again
 }
-
-// writer is a producer that numbers what it writes to a partition; a client that is started anew is
-// another one.
-type writer struct {
-	client      api.NodeID
-	life        int32
-	topic, part int32
-}
-
-// Writers counts the producers of which a partition remembers something in the run.
-func (t *Deliveries) Writers(topic, part int32) int {
-	n := 0
-	for w := range t.writers {
-		if w.topic == topic && w.part == part {
-			n++
-		}
-	}
-	return n
-}
-
-// Restarted tells that between two sends of a client its process was started anew.
-func (s *Send) Restarted(o *Send) bool { return s.Client == o.Client && s.Call.Life != o.Call.Life }

@@ -11,46 +11,39 @@ type Button struct {
 	Label, Line, Tip string
 	Icon             ui.Icon
 	On, Off          bool
-	Apart            bool // begins another choice than the one before
 }
 
 // Panel is what stands around the stage, in the language of the picture.
 type Panel struct {
-	Part, Title       string
-	StopOf, StopShort string
-	Claim, Caption    string
-	Clock             string
-	Variants          []Button
-	Tools             []Button
-	Transport         []Button // start, back, play, forward, end
-	Navigation        []Button // Back and Next
-	Takeaway          string   // shown at the last stop
-	News              string   // replaces Caption beside an incident's outcome
-	Outcome           string   // its headline, for a frame that has no room for the incident
-	LongestCaption    string   // room is reserved for it, so that the stage keeps its size
-	Speeds            []Button
-	Question          *Question
-	Why               []Why
-	Try               []Button
-	TryTitle          string
-	Quests            []Button // of a search for other ways to break it
-	QuestTitle        string
-	Verbs             []Button
-	Facts             []Fact // of what is selected
-	FactsTitle        string
-	Alerts            []Alert
-	Fork              string // what the learner did, "" in the lesson's own future
-	ForkBack          Button
-	Next              Button   // the next lesson, once this one is over
-	ActionBar         []Button // Actions and the time jumps
-	Goals             []Goal
-	Commands          []Button // code spans of the texts that are buttons
-	Cure              Button   // shows both outcomes; has no line unless the stop offers a cure
+	Part, Title    string
+	StopOf         string
+	Caption        string
+	Clock          string
+	Tools          []Button
+	Transport      []Button // start, back, play, forward, end
+	Navigation     []Button // Back and Next
+	Takeaway       string   // shown at the last stop
+	News           string   // replaces Caption beside an incident's outcome
+	Outcome        string   // its headline, for a frame that has no room for the incident
+	LongestCaption string   // room is reserved for it, so that the stage keeps its size
+	Question       *Question
+	Why            []Why
+	Quests         []Button // of a search for other ways to break it
+	QuestTitle     string
+	Facts          []Fact // of what is selected
+	FactsTitle     string
+	Alerts         []Alert
+	Fork           string // what the learner did, "" in the lesson's own future
+	ForkBack       Button
+	ActionBar      []Button // Actions and the time jumps
+	Goals          []Goal
+	Commands       []Button // code spans of the texts that are buttons
+	Cure           Button   // shows both outcomes; has no line unless the stop offers a cure
 
 	// Reading asks for few controls: Navigation, the stops, Question, Choices and Experiment.
 	Reading    bool
 	Experiment Button        // switches to experimenting and back; Off where only one applies
-	Choices    []ChoiceGroup // Variants and Try, each once, where they matter
+	Choices    []ChoiceGroup // variants and parameters, each once, where they matter
 	Heading    string        // above the caption of a stop with advice
 
 	// Slide, in a presentation, replaces the column and the transport.
@@ -91,11 +84,9 @@ type Slider struct {
 
 // TaskAction is a button of a task.
 type TaskAction struct {
-	// Label is its text, and Name also says which object it is about. Objects are the click targets
-	// whose menus have it.
+	// Label is its text, and Name also says which object it is about.
 	Label, Name string
 	Line        string
-	Objects     []string
 	Chosen      bool // it was pressed last
 }
 
@@ -112,7 +103,6 @@ type Question struct {
 	Right    []bool   // told once it is answered
 	Answered bool
 	Because  string
-	Skip     Button
 }
 
 // Why is one "why?" with its answer and the rule's source.
@@ -133,10 +123,9 @@ type Rung struct {
 // Fact is a name and a value.
 type Fact struct{ Name, Value string }
 
-// Alert is an invariant that is broken or holds.
+// Alert is an invariant that is broken.
 type Alert struct {
 	Text string
-	OK   bool
 }
 
 // Dialog is a list in place of the picture: lessons, keys, or the link of the moment.

@@ -8,9 +8,8 @@ type Room struct {
 	LegendRows int     // kept free under a picture with the Plate chrome
 	Lacking    float32 // height, in points
 	Crowded    bool    // a note or a countdown found no room for its words
-	// Placement is found by drawing, and is the same throughout a scene. Settled has no effect.
+	// Placement is found by drawing, and is the same throughout a scene.
 	Placement Placement
-	Settled   bool
 	// Outcome is the place that the owner's card keeps for the outcome; empty if there is none.
 	Outcome draw.Box
 	// Rail is where the axis of a slider was drawn; empty if there is none.

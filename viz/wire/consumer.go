@@ -102,7 +102,10 @@ func (d *diagram) drawReadings(b draw.Box) {
 		case r.count > 1:
 			d.Faded(r.shown, func() { d.drawPile(r.cell.ID, b, r.count) })
 		case r.shown < 1 && inLog && !d.in.Reduced && d.visible(from) > 0:
-			view.InFlight(d.Kit, func() { r.cell.Draw(d.Kit, from.Lerp(b, theme.InOut(r.shown))) })
+			nodeview.InFlight(d.Kit, func() {
+				r.cell.Draw(d.Kit, from.Lerp(b,
+					theme.InOut(r.shown)))
+			})
 		default:
 			d.Faded(r.shown, func() { d.drawCell(r.cell, b) })
 		}

@@ -84,7 +84,7 @@ func (d *diagram) drawOutboxEvent(event *view.Send, marked bool, b draw.Box) (ca
 	place, rest := b.CutLeft(d.lineWidth(cell), logview.RecordGap)
 	card = around(place.Mid(), draw.P(place.W, min(lowCell, b.H-2)))
 	cell.Draw(d.Kit, card)
-	view.Whole(d.Kit, rest, d.T.Words(theme.Body).Bold().In(ink), state)
+	logview.Whole(d.Kit, rest, d.T.Words(theme.Body).Bold().In(ink), state)
 	return card
 }
 

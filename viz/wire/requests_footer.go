@@ -193,12 +193,12 @@ func (d *diagram) drawOrder(id partID, row draw.Box) {
 	text, tone := d.orderWords(id)
 	b := underGap(row).Pad(nodeview.Padding, 0)
 	logview.Note(d.Kit, "order "+name, b, func() {
-		_, b = b.CutLeft(view.Whole(d.Kit, b, words, name), nodeview.Padding)
+		_, b = b.CutLeft(logview.Whole(d.Kit, b, words, name), nodeview.Padding)
 		if tone != view.TonePlain {
 			words = words.Bold().In(d.in.Pair(tone).Edge)
 		}
 		gravest, _, _ := strings.Cut(text, "; ")
-		short, _ := view.FitText(words, gravest, "", b.W)
-		view.Whole(d.Kit, b, words, text, short)
+		short, _ := logview.Shorten(words, gravest, "", b.W)
+		logview.Whole(d.Kit, b, words, text, short)
 	})
 }

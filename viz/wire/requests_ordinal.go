@@ -7,6 +7,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -102,7 +103,7 @@ func (d *diagram) silently(paint func()) {
 // drawMoving draws a batch between the producer and its place in the log.
 func (d *diagram) drawMoving(id string, t *trip, b draw.Box, shown float32) {
 	d.Faded(shown, func() {
-		view.InFlight(d.Kit, func() {
+		nodeview.InFlight(d.Kit, func() {
 			n := t.cellCount()
 			for i := range n {
 				c := d.sentCell(&t.batchCells, i)

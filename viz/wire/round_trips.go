@@ -173,20 +173,20 @@ func (t roundTrips) drawRow(requests []*requestlog.Request, b draw.Box) {
 	if bottom-top >= tripLine {
 		leader := t.in.Say("stage.broker", "n", cluster.Number(requests[0].Broker))
 		head := draw.B(title.X, top-tripLine/2+2, tripHeadWidth-9, tripLine-4)
-		view.Whole(t.Kit, head, words, t.in.Say("requests.producer"))
+		logview.Whole(t.Kit, head, words, t.in.Say("requests.producer"))
 		head = head.Shift(0, bottom-top)
 		if bottom-top >= 2*tripLine { // there is room to say what the bars mean
-			view.Whole(t.Kit, head, words.In(t.T.Wait.Edge), t.in.Say("requests.busy"))
+			logview.Whole(t.Kit, head, words.In(t.T.Wait.Edge), t.in.Say("requests.busy"))
 			head = head.Shift(0, -head.H)
 		}
-		view.Whole(t.Kit, head, words, leader)
+		logview.Whole(t.Kit, head, words, leader)
 	}
 	limit := cluster.Producer(t.in.Cue.End, requests[0].Client).Client.Config.MaxInFlight
 	left, right := title.CutLeft(title.W*0.45, 0)
-	view.Whole(t.Kit, left, t.T.Words(theme.Body).Bold(),
+	logview.Whole(t.Kit, left, t.T.Words(theme.Body).Bold(),
 		t.in.Say("requests.in-flight", "n", int(limit)))
 	if acknowledged > 0 {
-		view.Whole(t.Kit, right, words.Bold().In(t.T.Live.Edge).At(draw.End),
+		logview.Whole(t.Kit, right, words.Bold().In(t.T.Live.Edge).At(draw.End),
 			t.in.Say("requests.acknowledged", "n", acknowledged, "time", elapsed.MS()))
 	}
 }

@@ -61,7 +61,7 @@ func (d *diagram) drawTold(u *unsent) {
 
 // takes declares a wire. If the steps draw their message on it, it keeps the labels off that.
 func (d *diagram) takes(wire stepview.Wire, isMeant func(stepview.Message) bool) bool {
-	if !stepview.TakesOnly(d.in.Steps, d.Kit, wire, isMeant) {
+	if !d.in.Steps.TakesOnly(d.Kit, wire, isMeant) {
 		return false
 	}
 	d.arrows = append(d.arrows, [2]draw.Pt(wire.Way))

@@ -117,8 +117,6 @@ type Game struct {
 	Time    string `json:"time"`
 	// Tour is the link that plays the reader's moves, if there are any.
 	Tour string `json:"tour,omitempty"`
-	// Deprecated: nothing lies over a game's picture. See Steps.Escape.
-	Escape string `json:"escape,omitempty"`
 	// HasAccident is set once the world on screen has come to harm.
 	HasAccident bool `json:"hasAccident,omitempty"`
 	// Level is nil unless the machine is one.
@@ -190,7 +188,7 @@ type Control struct {
 	ByMoves bool    `json:"byMoves,omitempty"`
 }
 
-// Position is a listed value of a control, with its outcome at the figure's still.
+// Position is a listed value of a control, with the outcome that the simulation gives for it.
 type Position struct {
 	Label   string `json:"label"`
 	Line    string `json:"line"`
@@ -198,12 +196,18 @@ type Position struct {
 	Tone    string `json:"tone"`
 }
 
-// Handle has the fields of app.Handle.
+// Handle is where a picture draws a slider, so that a page can lay its own control over it.
 type Handle struct {
-	Rail    Box       `json:"rail"`
-	Places  []float32 `json:"places"`
-	Form    string    `json:"form,omitempty"`
-	Preview string    `json:"preview,omitempty"`
+	// Rail is the left, top, width and height of the axis, in shares of the picture.
+	Rail Box `json:"rail"`
+	// Places has the share of the axis at which each value stands.
+	Places []float32 `json:"places"`
+	// Form is "switch", "buttons" or "arrows" for a control that is pressed, and fills Rail evenly:
+	// arrows from the top, and the others from the left.
+	Form string `json:"form,omitempty"`
+	// Preview is the stop that shows what an arrow would do, or after which the values' runs part.
+	// A press, or the release of a handle, plays on from it.
+	Preview string `json:"preview,omitempty"`
 	// Awaited is set if the figure waits at Preview for a press of this control, and has no moves.
 	Awaited bool `json:"awaited,omitempty"`
 	// Share is where the handle stands on the rail.

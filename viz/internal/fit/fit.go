@@ -107,19 +107,6 @@ func (t Table[S]) Fit(room float32, demands Demands) Plan[S] {
 	return plan
 }
 
-// First fits the first of several arrangements that keeps all named parts, or else the one that
-// keeps the most. It lacks what the first one does, so that a figure grows into that.
-func First[S any](room float32, demands Demands, tables ...Table[S]) (best Plan[S], index int) {
-	best = tables[0].Fit(room, demands)
-	for i := 1; i < len(tables) && len(best.Dropped) > 0; i++ {
-		if plan := tables[i].Fit(room, demands); len(plan.Dropped) <= len(best.Dropped) {
-			plan.Lacking = best.Lacking
-			best, index = plan, i
-		}
-	}
-	return best, index
-}
-
 func (p *Part[S]) times(size float32) float32 { return float32(size * float32(max(p.Count, 1))) }
 
 func (t Table[S]) least() (sum float32) {

@@ -1,7 +1,6 @@
 package fit
 
 import (
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -45,16 +44,6 @@ func TestPartsShrinkAndThenGoInOrder(t *testing.T) {
 	}
 }
 
-func TestAnotherArrangementIsTakenOnlyToKeepANamedPart(t *testing.T) {
-	merged := slices.Clone(lanes)
-	merged[1].Count = 1
-	_, index := First(60, Demands{}, lanes, merged)
-	assert.Equal(t, 0, index)
-	plan, index := First(60, Demands{Named: []string{"epochs"}}, lanes, merged)
-	assert.Equal(t, 1, index)
-	assert.Equal(t, Shortage{Lacking: 70}, plan.Shortage, "a figure grows into the first")
-}
-
 func TestAPartIsDrawnInItsRow(t *testing.T) {
 	var drawn []draw.Box
 	area := draw.B(5, 100, 300, 200)
@@ -74,11 +63,6 @@ func TestTiesAreDecidedByOrder(t *testing.T) {
 	equal := Table[int]{{Name: "first", Size: 10}, {Name: "second", Size: 10, Least: 30}}
 	assert.Zero(t, equal.Fit(10, Demands{}).Size("first"))
 	assert.EqualValues(t, 10, equal.Fit(10, Demands{}).Size("second"), "it needs only its size")
-	named := Demands{Named: []string{"first", "second"}}
-	_, index := First(10, named, equal, equal)
-	assert.Equal(t, 1, index, "the later arrangement is the plainer one")
-	_, index = First(10, named, equal, slices.Concat(equal, equal))
-	assert.Equal(t, 0, index, "unless it drops more")
 }
 
 func TestAPartWithoutRoomIsNotDrawnAndAGapIsNotReported(t *testing.T) {

@@ -41,8 +41,6 @@ type Board struct {
 	Action, Why, Restore invite.Move
 	// Because explains the Line. It is not drawn here: the steps that "Why?" opens begin with it.
 	Because string
-	// Deprecated: no game sets Reasons.
-	Reasons []string
 	Bar     Bar
 	Cards   []Card
 	// Level is nil unless it takes the place of the dares and the cards.

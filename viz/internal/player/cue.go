@@ -39,7 +39,7 @@ func (f *Figure) Cue(r *Run, beat float32) view.Cue {
 	if f.HasRange(r) && !cached.parts.ByName {
 		c.Subjects = f.withEarlierKeys(r, i, &c)
 	}
-	applyParts(&c, f.partsFrom(r, i, cached.parts))
+	c.Parts = f.partsFrom(r, i, cached.parts)
 	return c
 }
 
@@ -70,7 +70,7 @@ func (r *Run) cueOf(stop int) view.Cue {
 		}
 		if i == stop {
 			c.Focus, c.Subjects = focus, r.subjects(st, c.End)
-			c.Text, c.Quoted = stopText(st).EN, codeSpans(st)
+			c.Quoted = codeSpans(st)
 			c.Keep = view.Offsets{From: st.Picture.KeepFrom, To: st.Picture.KeepTo}
 			c.Repeated = i > 0 && r.Steps[i-1] == c.To && r.Stops[i-1].Ask == nil
 		}
@@ -134,11 +134,11 @@ func (r *Run) kindsOf(name string, w *world.World, step int) (kinds []view.Subje
 // AddParts lets a cue show more parts, unless the figure hides them.
 func (f *Figure) AddParts(c *view.Cue, names []string) {
 	if len(names) > 0 {
-		applyParts(c, f.override((&Figure{Show: names}).override(c.Parts)))
+		c.Parts = f.override((&Figure{Show: names}).override(c.Parts))
 	}
 }
 
 // SetParts lets a cue show these parts and no others.
 func (f *Figure) SetParts(c *view.Cue, names []string) {
-	applyParts(c, f.override(subject.Parts{ByName: true, Shown: names}))
+	c.Parts = f.override(subject.Parts{ByName: true, Shown: names})
 }

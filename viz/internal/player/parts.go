@@ -6,27 +6,6 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/internal/base/subject"
-	"highwater/viz/view"
-)
-
-// instruments and details are the optional parts of a picture, by their names in show= and hide=.
-var (
-	instruments = map[string]view.Instrument{
-		"acks": view.AckRow, "ages": view.SegmentAges, "coordinator": view.CoordinatorCard,
-		"epoch-ruler": view.EpochRuler, "epochs": view.EpochBars,
-		"mirror-batches": view.MirrorBatches, "mirror-components": view.MirrorComponents,
-		"mirror-metadata": view.MirrorMetadata, "mirror-states": view.MirrorStates,
-		"mtro": view.TombstoneRound, "mxro": view.MarkerRound, "offset-syncs": view.OffsetSyncs,
-		"producer-epochs": view.ProducerEpochs, "state-graph": view.MirrorStateGraph,
-		"table": view.ConsumerTable, "watermarks": view.Watermarks,
-	}
-	details = map[string]view.Detail{
-		"dirty-ratio": view.DirtyRatio, "horizon": view.DeleteHorizon,
-		"page-cache": view.PageCache, "tombstones": view.Tombstones,
-		"byte-scale": view.ByteScale, "followers": view.Followers,
-		"client-details": view.ClientDetails, "partition-names": view.PartitionNames,
-		"leader": view.BrokerNames,
-	}
 )
 
 // partsAt follows a scene's declarations up to a stop, which may be the one after the last.
@@ -68,34 +47,17 @@ func without(list, removed []string) []string {
 	return slices.DeleteFunc(list, func(name string) bool { return slices.Contains(removed, name) })
 }
 
-// applyParts gives a cue its optional parts.
-func applyParts(c *view.Cue, p subject.Parts) {
-	c.Parts = p
-	c.Wanted, c.Hidden = union(instruments, p.Wants), ^union(instruments, p.Shows)
-	c.Off = c.Hidden
-	c.Details, c.DetailsOff = union(details, p.ShowsHere), ^union(details, p.Shows)
-}
-
-// union returns the set of the parts whose names pass a test.
-func union[Set ~uint16](byName map[string]Set, test func(name string) bool) (set Set) {
-	for name, part := range byName {
-		if test(name) {
-			set |= part
-		}
-	}
-	return set
-}
-
 // picturesOf returns the pictures of a lesson's stops, by stop name. Lesson files from before show=
 // existed declare nothing, and get the parts that their English captions mention.
 func picturesOf(stops []lesson.Stop) map[string]lesson.Picture {
 	declared := slices.ContainsFunc(stops, func(st lesson.Stop) bool { return st.Declares })
 	pictures := map[string]lesson.Picture{}
-	var mentioned view.Instrument
+	var mentioned []string
 	for i := range stops {
 		picture := stops[i].Picture
 		if !declared {
-			picture.Show = mentionedParts(stopText(&stops[i]).EN, &mentioned)
+			picture.Show = mentionedParts(stopText(&stops[i]).EN, mentioned)
+			mentioned = append(mentioned, picture.Show...)
 		}
 		picture.Show = subject.CurrentParts(picture.Show)
 		picture.Hide = subject.CurrentParts(picture.Hide)
@@ -104,18 +66,38 @@ func picturesOf(stops []lesson.Stop) map[string]lesson.Picture {
 	return pictures
 }
 
-// mentionedParts returns the parts that a caption refers to, and adds them to the earlier ones.
-func mentionedParts(caption string, earlier *view.Instrument) (names []string) {
-	set := view.InstrumentsFor(caption)
-	*earlier |= set
-	if strings.Contains(caption, "epoch") { // short for a term already in use
-		set |= *earlier & (view.EpochBars | view.EpochRuler)
-	}
-	terms := map[string]string{"dirty-ratio": "dirty", "horizon": "horizon",
-		"page-cache": "page cache", "tombstones": "tombstone"}
+// partTerms are the words by which an English caption refers to a part.
+var partTerms = map[string][]string{
+	"acks":              {"are acknowledged"},
+	"ages":              {"`segment.ms`"},
+	"coordinator":       {"coordinator"},
+	"dirty-ratio":       {"dirty"},
+	"epoch-ruler":       {"leader epoch", "Leader epoch"},
+	"epochs":            {"leader epoch", "Leader epoch", "leader-epoch", "mirror epoch", "LME"},
+	"horizon":           {"horizon"},
+	"mirror-batches":    {"decompress"},
+	"mirror-components": {"MirrorMetadataManager"},
+	"mirror-metadata":   {"ACL"},
+	"mirror-states": {"__mirror_state", "LOG_ALIGNMENT", "EPOCH_FENCING", "MIRRORING", "PAUSING",
+		"PAUSED", "STOPPING", "STOPPED", "FAILED", "ULE_RECOVERY"},
+	"mtro":            {"MCCO", "MTRO"},
+	"mxro":            {"MXFO", "MXRO"},
+	"offset-syncs":    {"offset sync"},
+	"page-cache":      {"page cache"},
+	"producer-epochs": {"epoch"},
+	"state-graph":     {"state machine"},
+	"table":           {"consumer", "Consumer"},
+	"tombstones":      {"tombstone"},
+}
+
+// mentionedParts returns the parts that a caption refers to, after captions with the earlier ones.
+func mentionedParts(caption string, earlier []string) (names []string) {
+	isInCaption := func(term string) bool { return strings.Contains(caption, term) }
 	for _, name := range lesson.PictureParts() {
-		term, isDetail := terms[name]
-		if set&instruments[name] != 0 || isDetail && strings.Contains(caption, term) {
+		// "epoch" is short for a term that is already in use.
+		isShortened := (name == "epochs" || name == "epoch-ruler") && isInCaption("epoch") &&
+			slices.Contains(earlier, name)
+		if isShortened || slices.ContainsFunc(partTerms[name], isInCaption) {
 			names = append(names, name)
 		}
 	}

@@ -35,8 +35,6 @@ func (r *Run) addSubject(c *view.Cue, stop int, scene []int, full bool) {
 	if !full {
 		c.Owner = declared.Picture.Owner
 	}
-	c.LessonHasOutcome = slices.ContainsFunc(r.Home().Stops,
-		func(s lesson.Stop) bool { return s.Outcome != "" })
 	if declared.Picture.Subject != nil {
 		c.Spotlight = r.resolve(*declared.Picture.Subject, c.End, c.Actions)
 		c.Spotlight.All = c.Spotlight.All || full

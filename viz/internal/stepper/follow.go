@@ -97,7 +97,7 @@ func (w writer) addRecords(v *stepview.View) {
 	} else if w.sheet == stepview.Records {
 		sheet.Table = w.steps.Fates.View(w.in.Lang)
 	}
-	stepview.SetFates(v, sheet)
+	v.SetFates(sheet)
 	v.Follow = []ui.Say{}
 	if w.steps.Follow != "" {
 		v.Follow = []ui.Say{{Line: "steps record=0", Name: w.in.Say("steps.unfollow")}}

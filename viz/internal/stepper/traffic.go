@@ -176,7 +176,7 @@ func (w writer) addTraffic(v *stepview.View, p *press) {
 				Partition: v.Partition, Name: subject.OffsetName(offset)})
 		}
 	}
-	stepview.SetTraffic(v, traffic)
+	v.SetTraffic(traffic)
 }
 
 func (w writer) message(p *press, stage stepview.Stage) stepview.Message {

@@ -141,7 +141,7 @@ func (w writer) row(i int) stepview.Row {
 		if p.Left != (conversation.Address{}) {
 			r.Flight = i - w.indexOf(p.Left)
 		}
-		r.Message, r.Request = p.Wire.ID, int64(p.Wire.Request.ID)
+		r.Message = p.Wire.ID
 		if p.Message.Response {
 			r.Shape, r.Rejects = stepview.Response, p.errorCode() != ""
 		}

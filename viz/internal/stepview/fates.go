@@ -22,10 +22,10 @@ type Fates struct {
 }
 
 // SetFates gives a view the table of fates.
-func SetFates(v *View, f Fates) { v.fates = f }
+func (v *View) SetFates(f Fates) { v.fates = f }
 
 // LeaveFatesToPage draws only the picture beside the table.
-func LeaveFatesToPage(v *View) { v.fates.isOnPage = true }
+func (v *View) LeaveFatesToPage() { v.fates.isOnPage = true }
 
 // report returns the rows of the table for a web page, which can scroll through them.
 func (f Fates) report() *fateview.Table {

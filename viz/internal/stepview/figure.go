@@ -67,7 +67,7 @@ func (v *View) DrawFigure(k ui.Kit, area draw.Box, picture func(draw.Box)) (lack
 
 // DrawImage is DrawFigure for an image that cannot grow. If the image is too low for a figure's
 // layout, it gets the layout of Draw.
-func DrawImage(v *View, k ui.Kit, area draw.Box, picture func(draw.Box)) {
+func (v *View) DrawImage(k ui.Kit, area draw.Box, picture func(draw.Box)) {
 	p, _, least := v.arrangeFigure(k.T, area.Inset(gap))
 	if area.H < least+2*gap {
 		p = arrange(area)

@@ -120,7 +120,7 @@ func TestAnImageThatIsTooLowHasTheLayoutOfAPage(t *testing.T) {
 	const least = figurePictureLeast + figureWordsUsual + linkHeight + 2*gap
 	for height, isPage := range map[float32]bool{least: false, least - 1: true} {
 		k, area := newKit(), draw.B(0, 0, 700, height)
-		DrawImage(viewOf(Row{}), k, area, pictureOn(k))
+		viewOf(Row{}).DrawImage(k, area, pictureOn(k))
 		assert.Equal(t, isPage, k.Groups[1].Box == arrange(area).picture, height)
 	}
 }

@@ -27,7 +27,7 @@ func (v *View) fieldsLink() ui.Say {
 }
 
 // Menu lists a turn's rarer actions, which stand in a figure's menu or in the sheet More.
-func Menu(v *View) []ui.Say {
+func (v *View) Menu() []ui.Say {
 	return offered([]ui.Say{v.fieldsLink(), v.Unfold, v.sheetLink(Records, v.Follow != nil)},
 		v.Follow)
 }
@@ -49,7 +49,7 @@ func (v *View) linkRows(p plan) [][]ui.Say {
 	if len(v.WhatIf) == 1 && !v.Figure.IsImage { // the branch itself opens on its question
 		faults[0].Line = v.WhatIf[0].Line
 	}
-	last := []ui.Say{v.Return, v.Fold, v.sheetLink(More, !p.hasMenu && len(Menu(v)) > 0)}
+	last := []ui.Say{v.Return, v.Fold, v.sheetLink(More, !p.hasMenu && len(v.Menu()) > 0)}
 	return [][]ui.Say{offered(first, v.Why, v.WhatIf, last), offered(first, v.Why, faults, last),
 		offered(first, why, faults, last), offered(first, why[:min(len(why), 1)], faults, last)}
 }

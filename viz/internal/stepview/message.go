@@ -47,7 +47,7 @@ type Traffic struct {
 }
 
 // SetTraffic must come before the view is drawn.
-func SetTraffic(v *View, t Traffic) { v.traffic = t }
+func (v *View) SetTraffic(t Traffic) { v.traffic = t }
 
 // has reports whether any message passes a test. The View may be nil.
 func (v *View) has(test func(Message) bool) bool {

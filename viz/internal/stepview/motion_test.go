@@ -204,7 +204,7 @@ func TestWhereANewRecordComesFrom(t *testing.T) {
 		{rule: "One that goes on waiting stays.", before: "batch", after: "batch"},
 	} {
 		v := viewOf(Row{})
-		SetTraffic(v, Traffic{Carrier: request().Message, Source: b2,
+		v.SetTraffic(Traffic{Carrier: request().Message, Source: b2,
 			Accepted: []Mark{{Node: b1, Name: "offset:0"}},
 			Segment:  Mark{Node: b1, Name: "segment:0"}})
 		from, to := stage(viewOf(request()), row.before), stage(v, row.after)

@@ -105,7 +105,7 @@ func answering(id int64, stage Stage, labels ...string) Message {
 func carrying(messages ...Message) *View {
 	v := viewOf(Row{Message: 1})
 	v.Card = &Card{All: make([]Field, 1)}
-	SetTraffic(v, Traffic{Messages: messages})
+	v.SetTraffic(Traffic{Messages: messages})
 	return v
 }
 
@@ -140,7 +140,7 @@ func TestAWireTakesTheMessagesBetweenItsEnds(t *testing.T) {
 	} {
 		v := carrying(row.message)
 		drawn(v, func(k ui.Kit) {
-			assert.Equal(t, row.isTaken, TakesOnly(v, k, row.wire, row.isMeant), row.rule)
+			assert.Equal(t, row.isTaken, v.TakesOnly(k, row.wire, row.isMeant), row.rule)
 			assert.Equal(t, row.hasWire, v.HasWire(), row.rule)
 		})
 	}
@@ -149,7 +149,7 @@ func TestAWireTakesTheMessagesBetweenItsEnds(t *testing.T) {
 func TestAGeneralWireDoesNotReplaceAMessagesOwn(t *testing.T) {
 	v := carrying(asking(1, Travelling))
 	drawn(v, func(k ui.Kit) {
-		assert.True(t, TakesOnly(v, k, toBroker, func(Message) bool { return true }))
+		assert.True(t, v.TakesOnly(k, toBroker, func(Message) bool { return true }))
 		assert.False(t, v.Takes(k, toBroker))
 		assert.Equal(t, draw.B(180, 89, 40, 22), v.Envelope())
 	})

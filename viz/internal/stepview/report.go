@@ -36,7 +36,7 @@ func buttonOf(s ui.Say) Button { return Button{Label: s.Name, Line: s.Line, Off:
 func (v *View) Report() *Report {
 	r := &Report{At: v.At, Last: len(v.Rows) - 1, Position: v.Position, Back: buttonOf(v.Back),
 		Next: buttonOf(v.Next), Leave: buttonOf(v.Leave), Facts: v.facts()}
-	links := slices.Concat(v.Why, []ui.Say{v.Return}, v.WhatIf, []ui.Say{v.Fold}, Menu(v))
+	links := slices.Concat(v.Why, []ui.Say{v.Return}, v.WhatIf, []ui.Say{v.Fold}, v.Menu())
 	if v.Sheet == Records {
 		r.Fates, links = v.fates.report(), v.Follow
 		if !v.fates.IsHome {

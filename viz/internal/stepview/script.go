@@ -29,8 +29,8 @@ func NewScript(turns []Said) *Script {
 }
 
 // GiveScripts gives a view the words of its conversation, and of the one that its figure opened
-// with. It is no method, because those of View are part of the exported API.
-func GiveScripts(v *View, own, first *Script) { v.script, v.Figure.measuredFor = own, first }
+// with.
+func (v *View) GiveScripts(own, first *Script) { v.script, v.Figure.measuredFor = own, first }
 
 // height returns the height of the longest turn's words.
 func (s *Script) height(t *theme.Theme, px, width float32) float32 {

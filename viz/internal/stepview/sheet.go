@@ -30,7 +30,7 @@ func (v *View) drawSheet(k ui.Kit, b draw.Box) {
 			drawButtons(k, body, v.WhatIf)
 		case More:
 			name = v.Say("steps.more")
-			drawButtons(k, body, Menu(v))
+			drawButtons(k, body, v.Menu())
 		case Definitions:
 			name = v.Say("steps.terms")
 			drawDefinitions(k, body, v.definitions())

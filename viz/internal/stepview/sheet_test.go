@@ -107,7 +107,7 @@ func TestTheTableOfFates(t *testing.T) {
 	fates := func(f Fates, isImage bool, w, h float32) func(ui.Kit) {
 		v := fullView(t)
 		v.Sheet, v.Figure.IsImage = Records, isImage
-		SetFates(v, f)
+		v.SetFates(f)
 		return func(k ui.Kit) { v.Draw(k, draw.B(10, 20, w, h), pictureOn(k)) }
 	}
 	table, onPage := tableOf(1), Fates{IsHome: true, isOnPage: true}

@@ -40,9 +40,8 @@ type Row struct {
 	Label    string
 	// Rejects marks a response with an error code.
 	Lost, Rejects bool
-	// Message is the ID of the row's message. Request is the ID of the request that the message is,
-	// or responds to.
-	Message, Request int64
+	// Message is the ID of the row's message.
+	Message int64
 	// Departs marks a message that is still on its way after this row. In the row of a message's
 	// arrival, Flight is the number of rows since its departure. If the arrival has no row, Flight
 	// is set in the row of the departure, and counts the rows up to the arrival.
@@ -127,16 +126,12 @@ type View struct {
 	// Rows are all the turns. Only the sheet List draws those after At.
 	Rows []Row
 	At   int
-	// Deprecated: a result is drawn like any other turn.
-	IsResult bool
 
 	// Heading is the sentence of a stop that has come true with this turn, or empty.
 	Heading, Headline, Detail string
 	Card                      *Card
 	// Test is a comparison with this run's numbers, in markup.
-	Test string
-	// Deprecated: Test names its own numbers.
-	Legend string
+	Test   string
 	Tested []logview.Cell
 	Marks  []Mark
 	// Partition is the turn's, or empty.
@@ -166,9 +161,7 @@ type View struct {
 	Ahead []*event.Event
 
 	Figure Figure
-	// Said is never read, and remains because it is part of the released API. script has the words
-	// of all turns, or is nil while they are not known.
-	Said   []Sentences
+	// script has the words of all turns, or is nil while they are not known.
 	script *Script
 
 	// IsMoving leaves the messages to DrawFlight.

@@ -135,7 +135,7 @@ func TestAResponseTravelsBackAndOnlyThenItsClientChanges(t *testing.T) {
 
 func TestAnAcceptedRecordMovesFromItsMessageIntoTheLog(t *testing.T) {
 	v, place := viewOf(Row{Shape: Note, From: b1}), cell(3, 3)
-	SetTraffic(v, Traffic{Carrier: request().Message,
+	v.SetTraffic(Traffic{Carrier: request().Message,
 		Accepted: []Mark{{Node: b1, Name: "offset:0"}}})
 	from := stillOf(viewOf(request()), func(ui.Kit) {})
 	to := stillOf(v, func(k ui.Kit) {

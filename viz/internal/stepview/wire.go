@@ -15,8 +15,6 @@ type Wire struct {
 	Way      []draw.Pt
 	// Partition, unless it is empty, is the only one whose messages take it.
 	Partition string
-	// Deprecated: a message finds its own room.
-	Room draw.Pt
 	// IsDrawn says that the screen itself shows a lost message, at the end of the Way.
 	IsDrawn bool
 }
@@ -54,11 +52,11 @@ func (v *View) isDrawing(k ui.Kit) bool { return v != nil && v.declared.frame ==
 
 // Takes declares a wire, and reports whether any message is on it. The screen then leaves out its
 // own arrow there. Of several wires that suit a message, the last one counts. The View may be nil.
-func (v *View) Takes(k ui.Kit, w Wire) bool { return TakesOnly(v, k, w, nil) }
+func (v *View) Takes(k ui.Kit, w Wire) bool { return v.TakesOnly(k, w, nil) }
 
 // TakesOnly is Takes for a wire that carries only the messages for which isMeant is true. It also
 // reports true for such a message that has not been sent yet.
-func TakesOnly(v *View, k ui.Kit, w Wire, isMeant func(Message) bool) (isTaken bool) {
+func (v *View) TakesOnly(k ui.Kit, w Wire, isMeant func(Message) bool) (isTaken bool) {
 	if !v.isDrawing(k) || draw.Length(w.Way, false) == 0 {
 		return false
 	}

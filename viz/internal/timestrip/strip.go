@@ -92,7 +92,6 @@ type Bar struct {
 type Mark struct {
 	At      float32
 	Reached bool
-	Tip     string // released, and not drawn
 }
 
 // Tick is a labelled place on the axis. That of a slider has a value, and the tone of its outcome.

@@ -381,7 +381,7 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 	switch {
 	case progress < 0:
 	case progress < 1 && l.crossesRecords(from, b) && !f.in.Reduced:
-		view.InFlight(f.Kit, func() { c.Draw(f.Kit, overLog(from, b, l.host.Box.Y, progress)) })
+		nodeview.InFlight(f.Kit, func() { c.Draw(f.Kit, overLog(from, b, l.host.Box.Y, progress)) })
 	case progress < 1:
 		f.fly(c, from, b, progress)
 	case f.showsTruncation() && c.Marks&logview.Lost != 0: // this disk has it until it is truncated

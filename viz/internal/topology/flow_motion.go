@@ -9,6 +9,7 @@ import (
 	"highwater/internal/eventview"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/internal/readlog"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -73,7 +74,7 @@ func (f *flow) fly(c logview.Cell, from, to draw.Box, progress float32) {
 		f.Faded(progress, func() { c.Draw(f.Kit, to) })
 		return
 	}
-	view.InFlight(f.Kit, func() { c.Draw(f.Kit, from.Lerp(to, theme.InOut(progress))) })
+	nodeview.InFlight(f.Kit, func() { c.Draw(f.Kit, from.Lerp(to, theme.InOut(progress))) })
 }
 
 // crossesRecords reports whether the straight way to a cell leads along the log's earlier records.

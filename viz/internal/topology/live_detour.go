@@ -7,8 +7,8 @@ import (
 	"highwater/core/network"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // A machine can be paused at any moment, so its messages must cover nothing. They follow the
@@ -74,6 +74,6 @@ func (f *flow) drawDetour(m *network.Message, cell logview.Cell, fromY float32, 
 	if !logview.Holds(f.T, at, cell.Key) {
 		cell.Key = strings.TrimPrefix(cell.Key, "#")
 	}
-	view.InFlight(f.Kit, func() { f.Faded(1-entered, func() { cell.Draw(f.Kit, at) }) })
+	nodeview.InFlight(f.Kit, func() { f.Faded(1-entered, func() { cell.Draw(f.Kit, at) }) })
 	return at
 }

@@ -14,6 +14,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/parts/invite"
 	"highwater/viz/internal/parts/logrow"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/internal/planner"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -203,7 +204,7 @@ func (f *flow) drawCargo(m *network.Message, l *shownLog, r *view.Record, index 
 	if f.takesDetours() {
 		at = f.drawDetour(m, cell, from.Mid().Y, l, r.Offset)
 	} else {
-		view.InFlight(f.Kit, func() { cell.Draw(f.Kit, at) })
+		nodeview.InFlight(f.Kit, func() { cell.Draw(f.Kit, at) })
 	}
 	if index == 0 && !m.Answer && !at.Empty() {
 		f.offerOn(subject.AnyRequest, m, at, from.Join(to))
@@ -247,7 +248,7 @@ func (f *flow) drawResponse(m *network.Message, l *shownLog, card *planner.Card)
 			return
 		}
 		paint = func() {
-			view.InFlight(f.Kit, func() {
+			nodeview.InFlight(f.Kit, func() {
 				f.Rect(at, tint.Style(1, flowGap))
 				f.TextIn(at, sign, words)
 			})

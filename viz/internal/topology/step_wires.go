@@ -84,7 +84,7 @@ func (f *flow) isTold(a *world.Attempt, batch, door draw.Pt) bool {
 func (f *flow) declareAttempt(producer string, batch, door draw.Pt,
 	isMeant func(stepview.Message) bool) bool {
 	wire := stepview.Wire{From: producer, To: f.logs[0].id.String(), Way: []draw.Pt{batch, door}}
-	return stepview.TakesOnly(f.in.Steps, f.Kit, wire, isMeant)
+	return f.in.Steps.TakesOnly(f.Kit, wire, isMeant)
 }
 
 // declareLinks gives the steps the way between any two nodes of the grid.

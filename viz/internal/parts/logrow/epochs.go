@@ -49,7 +49,7 @@ func (r *Row) DrawEpochs(row draw.Box, left func(offset int64) float32, flag Epo
 			r.At(draw.Boxes, func() { r.Rect(band, draw.Fill(tint.Fill).Round(radius)) })
 			words := r.T.Words(theme.Body).In(tint.Edge).At(draw.Middle)
 			for _, side := range flag.sides(band, left(flag.Offset)) {
-				view.Whole(r.Kit, side, words, name, fmt.Sprint(e.Epoch))
+				logview.Whole(r.Kit, side, words, name, fmt.Sprint(e.Epoch))
 			}
 		})
 	}

@@ -3,6 +3,7 @@ package logrow
 import (
 	"highwater/core/event"
 	"highwater/viz/draw"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/view"
 )
 
@@ -26,7 +27,10 @@ func (r *Row) drawMissedFetch() {
 func (r *Row) pointAt(offset int64) {
 	const size = 14
 	tip := draw.P(r.Axis.Left(offset)+r.Axis.Width(offset)/2, r.Box.Y+size)
-	view.InFlight(r.Kit, func() { r.Triangle(tip, draw.Down, size, draw.Fill(r.T.Flight.Edge)) })
+	nodeview.InFlight(r.Kit, func() {
+		r.Triangle(tip, draw.Down, size,
+			draw.Fill(r.T.Flight.Edge))
+	})
 	label := draw.P(tip.X, tip.Y-size-r.Px/2)
 	view.Token(r.Kit, label, r.In.Say("replicas.fetch", "n", offset), r.T.Flight, r.Px)
 }

@@ -10,6 +10,7 @@ import (
 	"highwater/internal/base/subject"
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
+	"highwater/viz/internal/parts/nodeview"
 	"highwater/viz/strip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -235,7 +236,7 @@ func (r *Row) arrive(p Painter, record *view.Record, b draw.Box) {
 		r.Faded(t, func() { p.Record(record, b) })
 	case sent && t > 0 && t < 1 && r.In.Cue.About(l.Topic, l.Part, record):
 		from := b.Shift(card.Mid().X-b.Mid().X, card.Mid().Y-b.Mid().Y)
-		view.InFlight(r.Kit, func() { p.Record(record, from.Lerp(b, t)) })
+		nodeview.InFlight(r.Kit, func() { p.Record(record, from.Lerp(b, t)) })
 	default:
 		strip.Arrive(r.Kit, b, r.Fall, t, func(b draw.Box) { p.Record(record, b) })
 	}

@@ -18,8 +18,6 @@ type Label struct {
 	Tint  theme.Pair
 	Px    float32 // the size of the words around it
 	Note  Text    // after the state, where there is room
-	// Area is the click target for Beside. If it is empty, the label itself is.
-	Area draw.Box
 	// Others are the nodes that the label also names. They share its click target.
 	Others []Target
 }
@@ -40,8 +38,6 @@ func (l Label) hit(k ui.Kit, b draw.Box) {
 const (
 	tagMargins                  = 14
 	nameLine, tagLine, noteLine = 20, 19, 16
-	// RackRoom is what the shape takes of the width beside a log.
-	RackRoom = NameSize + shapeGap
 )
 
 // state is the longest form of the state that fits a tag of a width, or else the shortest.
@@ -74,7 +70,7 @@ func (l Label) Beside(k ui.Kit, b draw.Box, y float32) (under draw.Box) {
 		under = rest
 	}
 	b.H = under.Y - b.Y
-	l.hit(k, cmp.Or(l.Area, ui.Target(b)))
+	l.hit(k, ui.Target(b))
 	return under
 }
 

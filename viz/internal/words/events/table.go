@@ -298,9 +298,6 @@ func (e Event) NoLeader() bool { return e.To <= 0 }
 // ISRSize is the size of the ISR after ISRChanged.
 func (e Event) ISRSize() int64 { return eventview.ISRChanged(&e.Event).Size }
 
-// MinISR is min.insync.replicas at a write rejected for too few replicas.
-func (e Event) MinISR() int64 { return eventview.TooFewReplicas(&e.Event).MinISR }
-
 // TopicSize is the number of partitions and the replication factor of a TopicMade event.
 func (e Event) TopicSize() (partitions, replicas int64) {
 	made := eventview.TopicMade(&e.Event)
