@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -51,6 +52,13 @@ func (w walker) visit(n ast.Node) bool {
 		if _, isMap := w.info.TypeOf(n.X).Underlying().(*types.Map); isMap {
 			w.report(n, "range over a map: its order is random; keep a sorted slice")
 		}
+	case *ast.Ident:
+		f, isFunc := w.info.Uses[n].(*types.Func)
+		if isFunc && f.Pkg() != nil && f.Pkg().Path() == "time" &&
+			!slices.Contains([]string{"UnixMilli", "UTC", "Format"}, f.Name()) {
+			w.report(n, "package time in core: it may only print a timestamp in UTC")
+		}
+		w.float(n)
 	case ast.Expr:
 		w.float(n)
 	}

@@ -2,8 +2,10 @@ package main
 
 import (
 	"encoding/json"
+	"fmt"
 	"io"
 	"strings"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"highwater/core/cleaner"
@@ -37,22 +39,11 @@ func escaped(text string) string {
 			out = utf8.AppendRune(out, r)
 			continue
 		}
-		const digits = "0123456789abcdef"
-		for _, unit := range utf16Units(r) {
-			out = append(out, '\\', 'u', digits[unit>>12], digits[unit>>8&15], digits[unit>>4&15],
-				digits[unit&15])
+		for _, unit := range utf16.AppendRune(nil, r) {
+			out = fmt.Appendf(out, `\u%04x`, unit)
 		}
 	}
 	return string(out)
-}
-
-// utf16Units are the one or two numbers by which JSON names a character.
-func utf16Units(r rune) []rune {
-	if r < 0x10000 {
-		return []rune{r}
-	}
-	r -= 0x10000
-	return []rune{0xd800 + r>>10, 0xdc00 + r&0x3ff}
 }
 
 // jsonBytes is a text, or {"base64": …} for what is none, or null.

@@ -39,8 +39,8 @@ func (b *Broker) fetcher(leader api.NodeID) *Fetcher {
 	return nil
 }
 
-// fetch lets every fetcher ask for what it lacks.
-func (b *Broker) fetch(now api.Time, e *effect.Effects) {
+// Fetch lets every fetcher ask for what it lacks.
+func (b *Broker) Fetch(now api.Time, e *effect.Effects) {
 	if !b.Up {
 		return
 	}
@@ -311,9 +311,6 @@ func (b *Broker) rolled(r *Replica, rolls []log.Roll, e *effect.Effects) {
 		e.Tell(x)
 	}
 }
-
-// Fetch lets the broker ask for what it lacks, if nothing is asked for already.
-func (b *Broker) Fetch(now api.Time, e *effect.Effects) { b.fetch(now, e) }
 
 // AskFor is the fetch of one partition, as it would be sent now; nil if the broker has no replica.
 func (b *Broker) AskFor(tp api.TP) *api.FetchRequest {

@@ -27,7 +27,7 @@ func (b *Broker) Handle(now api.Time, in Incoming, e *effect.Effects) {
 		b.produce(now, in, e)
 		return
 	case api.FetchMetadata:
-		answer.Topics, answer.Leaders, answer.Brokers = b.metadata()
+		answer.Topics, answer.Leaders, answer.Brokers = b.Metadata()
 		answer.OldFetch = b.Config.OldFetch
 	case api.Fetch:
 		b.handleFetch(now, in, e)
@@ -67,8 +67,8 @@ func (b *Broker) Handle(now api.Time, in Incoming, e *effect.Effects) {
 	e.Reply(in.Msg, answer)
 }
 
-// metadata is what a broker answers to a metadata request: what it has been told.
-func (b *Broker) metadata() (topics []api.TopicMeta, leaders []api.Leader, brokers []int32) {
+// Metadata is what a broker answers to a metadata request: what it has been told.
+func (b *Broker) Metadata() (topics []api.TopicMeta, leaders []api.Leader, brokers []int32) {
 	m := b.Image
 	for i := range m.Topics {
 		if !m.Topics[i].Exists() {
@@ -93,9 +93,6 @@ func (b *Broker) metadata() (topics []api.TopicMeta, leaders []api.Leader, broke
 	}
 	return topics, leaders, brokers
 }
-
-// Metadata is metadata for a client that is given it without asking.
-func (b *Broker) Metadata() ([]api.TopicMeta, []api.Leader, []int32) { return b.metadata() }
 
 // OnResponse takes the answer to a request of the broker's own.
 func (b *Broker) OnResponse(now api.Time, from api.NodeID, r *api.Response, e *effect.Effects) {

@@ -129,7 +129,7 @@ func (b *Broker) turn(now api.Time, r *Replica, a *mirror.Action, e *effect.Effe
 	case mirror.Copy:
 		r.Mirror.RefreshAt = next(b.Tasks.Started, b.Config.Mirror.RefreshMS, now)
 		r.truncates(r.Mirror.Old)
-		b.fetch(now, e)
+		b.Fetch(now, e)
 	case mirror.Abort:
 		b.endCopied(now, r, e)
 	case mirror.Reset:

@@ -105,12 +105,6 @@ func (b *Broker) CommitOffset(now api.Time, id string, o api.TxnOffset,
 	return errcode.None
 }
 
-// Coordinates tells whether the broker coordinates a group.
-func (b *Broker) Coordinates(id string) bool {
-	tp, ok := b.ledger(id)
-	return ok && b.Leads(tp)
-}
-
 // CommittedOffset is what a group has committed for a partition; see group.Committed.
 func (b *Broker) CommittedOffset(id string, part api.TP) (o group.Offset, stable bool) {
 	tp, ok := b.ledger(id)

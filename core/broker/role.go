@@ -38,7 +38,7 @@ func (b *Broker) Learn(now api.Time, m *metadata.Image, e *effect.Effects) {
 	b.leadTransactions(now, e)
 	b.forgetDeleted(now, was, e)
 	b.wakeJoiners(now)
-	b.fetch(now, e)
+	b.Fetch(now, e)
 	b.mirror(now, e)
 }
 

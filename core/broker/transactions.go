@@ -1,6 +1,7 @@
 package broker
 
 import (
+	"bytes"
 	"slices"
 
 	"highwater/core/api"
@@ -60,20 +61,12 @@ func logged(l *log.Log) []txn.Logged {
 		for _, batch := range l.Segments[i].Batches {
 			// What cannot be read is passed over, as Kafka does after a word in its log.
 			_ = batch.Walk(&scratch, func(r *record.Record) error {
-				out = append(out, txn.Logged{Key: copied(r.Key), Value: copied(r.Value)})
+				out = append(out, txn.Logged{Key: bytes.Clone(r.Key), Value: bytes.Clone(r.Value)})
 				return nil
 			})
 		}
 	}
 	return out
-}
-
-// copied keeps bytes beyond a walk; nil stays nil.
-func copied(b []byte) []byte {
-	if b == nil {
-		return nil
-	}
-	return append([]byte{}, b...)
 }
 
 // coordinator is the coordinator so that it may be changed, made when it is first needed.
@@ -112,7 +105,7 @@ func (b *Broker) informCoordinator(now api.Time, e *effect.Effects) {
 		c.Config.OffsetsTopic = t
 		c.Config.OffsetsPartitions = int32(len(b.Image.Topics[t].Parts))
 	}
-	_, leaders, _ := b.metadata()
+	_, leaders, _ := b.Metadata()
 	b.coordinate(now, e, func(c *txn.Coordinator) txn.Effects {
 		return c.LearnLeaders(now, leaders)
 	})

@@ -1,6 +1,7 @@
 package casefile
 
 import (
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"strconv"
@@ -45,12 +46,11 @@ func allEqual(p []byte) bool {
 }
 
 func appendEscaped(dst, p []byte) []byte {
-	const digits = "0123456789abcdef"
 	for _, c := range p {
 		if plain(c) {
 			dst = append(dst, c)
 		} else {
-			dst = append(dst, '%', digits[c>>4], digits[c&15])
+			dst = hex.AppendEncode(append(dst, '%'), []byte{c})
 		}
 	}
 	return dst

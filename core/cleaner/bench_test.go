@@ -84,7 +84,7 @@ func BenchmarkOffsetMapPut(b *testing.B) {
 		m := NewOffsetMap(DefaultSlots)
 		for i := range int64(1_000_000) {
 			binary.BigEndian.PutUint64(key[:], uint64(i)*0x9e3779b97f4a7c15)
-			m.Put(key[:], i)
+			m.putKey(key[:], i)
 		}
 	}
 }

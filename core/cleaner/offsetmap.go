@@ -109,9 +109,6 @@ func (m *OffsetMap) touch(keys []hashed) {
 	}
 }
 
-// Put stores the offset under the key, over whatever was there.
-func (m *OffsetMap) Put(key []byte, offset int64) { m.put(hashed{md5.Sum(key), offset}) }
-
 func (m *OffsetMap) put(k hashed) {
 	m.latest = k.offset
 	m.waiting = append(m.waiting, k)

@@ -31,7 +31,7 @@ func TestMapAnswersAsAnyMap(t *testing.T) {
 		spread := rapid.IntRange(1, 3000).Draw(t, "keys")
 		for i := 0; i < n && !m.Full(); i++ {
 			key := fmt.Sprint("key", i*7919%spread)
-			m.Put([]byte(key), int64(i))
+			m.putKey([]byte(key), int64(i))
 			want[key] = int64(i)
 			require.Equal(t, int64(i), m.Latest())
 		}
@@ -50,13 +50,13 @@ func TestAFullTableIsABug(t *testing.T) {
 	for round := range 200 {
 		m := NewOffsetMap(10)
 		for i := range 10 {
-			m.Put(fmt.Append(nil, round, i), int64(i))
+			m.putKey(fmt.Append(nil, round, i), int64(i))
 		}
 		for i := range 10 {
 			require.EqualValues(t, i, m.Get(fmt.Append(nil, round, i)))
 		}
 		require.Panics(t, func() {
-			m.Put(fmt.Append(nil, round, "more"), 10)
+			m.putKey(fmt.Append(nil, round, "more"), 10)
 			m.Size()
 		})
 	}
@@ -89,7 +89,7 @@ func TestMapOfAMillionKeysTakes24BytesASlot(t *testing.T) {
 	var key [8]byte
 	for i := range int64(1_000_000) {
 		binary.BigEndian.PutUint64(key[:], uint64(i))
-		m.Put(key[:], i)
+		m.putKey(key[:], i)
 	}
 	require.Equal(t, int64(1_000_000), m.Size())
 	require.LessOrEqual(t, m.Bytes(), 1_000_000*SlotSize*15/8, "a half more than is used")
@@ -127,3 +127,5 @@ func TestHeapGivesFirstOffsetsInOrder(t *testing.T) {
 		require.Len(t, ours, want.Len())
 	})
 }
+
+func (m *OffsetMap) putKey(key []byte, offset int64) { m.put(hashed{md5.Sum(key), offset}) }

@@ -150,7 +150,7 @@ func (c *cluster) readAdvice(seen coverage, opt compare.Options) (r repair) {
 		for i, step := range pair.Advice() {
 			seen.count(string(step.Action), true)
 			require.Equal(c.t, i == 0, step.Action == compare.BackUp)
-			require.NotEmpty(c.t, step.Text())
+			require.NotEmpty(c.t, new(compare.Report).StepText(step))
 			switch step.Action {
 			case compare.ConfirmPolicy:
 				opt.Compacted, opt.Uncompacted = c.compacted, !c.compacted

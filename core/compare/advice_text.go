@@ -82,9 +82,6 @@ func (r *Report) causeText(c Cause) string {
 	return text
 }
 
-// Text describes the step in English.
-func (s Step) Text() string { return new(Report).StepText(s) }
-
 // StepText describes a step in English, with the report's labels for the replicas.
 func (r *Report) StepText(s Step) string {
 	if text := brokerWritten[r.options.Topic]; text != "" && s.Action == Reconcile {

@@ -34,7 +34,7 @@ func newRig(t *testing.T, settings ...string) *rig {
 	c := New(api.Controller(0), &cfg)
 	r := &rig{t: t, c: &c, now: api.Start, lives: map[api.NodeID]int64{1: 1, 2: 1, 3: 1}}
 	for id := range api.NodeID(3) {
-		c.Join(id+1, r.now)
+		c.Join(id+1, "", r.now)
 	}
 	topic, err := log.DefaultConfig().WithAll(settings...)
 	require.NoError(t, err)

@@ -77,7 +77,7 @@ func newReplay(t *testing.T, header string) *replay {
 	r := &replay{Controller: &c, t: t, now: api.Start, printed: map[string]string{},
 		brokers: brokers, processes: 1}
 	for id := range brokers {
-		c.Join(id+1, r.now)
+		c.Join(id+1, "", r.now)
 		c.session(id + 1).MetadataOffset = -1 // it has only just been unfenced
 	}
 	r.offsets = []int64{c.Image.Offset}

@@ -228,10 +228,7 @@ func (c *Controller) lowestOffset(except api.NodeID) int64 {
 }
 
 // Join makes a broker a member that has been running for a while, and returns its broker epoch.
-func (c *Controller) Join(id api.NodeID, now api.Time) int64 { return c.JoinRack(id, "", now) }
-
-// JoinRack is Join for a broker with a broker.rack.
-func (c *Controller) JoinRack(id api.NodeID, rack string, now api.Time) int64 {
+func (c *Controller) Join(id api.NodeID, rack string, now api.Time) int64 {
 	epoch := c.Image.Offset + 1
 	c.Image = c.Image.WithBroker(metadata.Registration{ID: id, Epoch: epoch, Rack: rack})
 	c.Sessions = append(c.Sessions, Session{Broker: id, Incarnation: 1, Contact: now, Steady: true,

@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -63,7 +64,6 @@ type directory struct {
 	report    *Report
 	segments  []*parts
 	staged    []*File
-	orphans   []*File
 	snapshots []*File
 	epochFile *File
 	swaps     []swap
@@ -184,16 +184,6 @@ func (d *directory) readSegments() {
 			"A broker creates an empty segment at the log start offset.")
 	}
 	d.readStaged()
-}
-
-func cmpInt(a, b int64) int {
-	switch {
-	case a < b:
-		return -1
-	case a > b:
-		return 1
-	}
-	return 0
 }
 
 // small reads a whole small file.
@@ -431,8 +421,8 @@ func (d *directory) whereabouts() {
 func (d *directory) finish() *Report {
 	r := d.report
 	r.Producers, r.MoreProducers = d.producers.list, d.producers.dropped
-	slices.SortFunc(r.Producers, func(a, b Producer) int { return cmpInt(a.ID, b.ID) })
-	r.Holes, r.Compacted = d.inner.holes, d.compacted
+	slices.SortFunc(r.Producers, func(a, b Producer) int { return cmp.Compare(a.ID, b.ID) })
+	r.Compacted = d.compacted
 	r.recoveryPoint, _ = d.opt.checkpoint(recoveryCheckpoint)
 	d.listUnchecked()
 	r.Findings, r.MoreFindings, r.Worst = d.found.list, d.found.more, d.found.worst

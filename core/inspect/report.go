@@ -38,9 +38,7 @@ type Report struct {
 	Epochs        []log.EpochEntry
 	Snapshots     []Snapshot
 	TopicID       string
-	// Holes is what is missing between batches.
-	Holes Holes
-	// Compacted says that a batch or the cleaner's checkpoint shows that compaction has run. Holes
+	// Compacted says that a batch or the cleaner's checkpoint shows that compaction has run. Gaps
 	// and cleanup.policy do not.
 	Compacted bool
 	Findings  []Finding

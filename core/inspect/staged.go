@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -115,6 +116,6 @@ func (d *directory) afterSwaps() []Segment {
 		}
 		list = append(list, s)
 	}
-	slices.SortFunc(list, func(a, b Segment) int { return cmpInt(a.Base, b.Base) })
+	slices.SortFunc(list, func(a, b Segment) int { return cmp.Compare(a.Base, b.Base) })
 	return list
 }

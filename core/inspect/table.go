@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"time"
 	"unicode/utf8"
 )
 
@@ -92,9 +93,7 @@ func (c *columns) row(row []string) string {
 
 // Fold breaks a sentence into lines, each after an indent, but not between a number and its unit
 // where a no-break space stands.
-func Fold(indent, text string) []string { return fold(indent, text) }
-
-func fold(indent, text string) []string {
+func Fold(indent, text string) []string {
 	var out []string
 	line := indent
 	for word := range strings.SplitSeq(Visible(text), " ") {
@@ -150,33 +149,7 @@ func plural(n int64, one, many string) string {
 	return group(n) + " " + many
 }
 
-// Days of the civil calendar, counted from 1 March so that the leap day comes last.
-const (
-	dayMS        = 86_400_000
-	daysIn400    = 146_097
-	daysToMarch1 = 719_468 // from 0000-03-01 to 1970-01-01
-)
-
 // Clock writes milliseconds since 1970 as a UTC time.
 func Clock(ms int64) string {
-	days, rest := ms/dayMS, ms%dayMS
-	if rest < 0 {
-		days, rest = days-1, rest+dayMS
-	}
-	days += daysToMarch1
-	era, day := days/daysIn400, days%daysIn400
-	if day < 0 {
-		era, day = era-1, day+daysIn400
-	}
-	yearOfEra := (day - day/1460 + day/36524 - day/146096) / 365
-	dayOfYear := day - (365*yearOfEra + yearOfEra/4 - yearOfEra/100)
-	month := (5*dayOfYear + 2) / 153
-	dayOfMonth := dayOfYear - (153*month+2)/5 + 1
-	month += 3
-	year := yearOfEra + era*400
-	if month > 12 {
-		month, year = month-12, year+1
-	}
-	return fmt.Sprintf("%04d-%02d-%02d %02d:%02d:%02d.%03d", year, month, dayOfMonth,
-		rest/3_600_000, rest/60_000%60, rest/1000%60, rest%1000)
+	return time.UnixMilli(ms).UTC().Format("2006-01-02 15:04:05.000")
 }

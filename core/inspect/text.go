@@ -73,7 +73,7 @@ func (r *Report) summary() []string {
 	if t.First != NoOffset {
 		text += fmt.Sprintf(", offsets %d..%d", t.First, t.Last)
 	}
-	return r.facts(t, fold("", text+"."))
+	return r.facts(t, Fold("", text+"."))
 }
 
 // epochsTold is how many leader epochs are told, the oldest and the newest.
@@ -98,7 +98,7 @@ func (r *Report) facts(t Segment, out []string) []string {
 				parts = append(parts, group(int64(skipped))+" more")
 			}
 		}
-		out = append(out, fold("", "Leader epochs: "+strings.Join(parts, ", ")+".")...)
+		out = append(out, Fold("", "Leader epochs: "+strings.Join(parts, ", ")+".")...)
 	}
 	return append(out, r.kinds(t)...)
 }
@@ -122,7 +122,7 @@ func (r *Report) kinds(t Segment) []string {
 		}
 	}
 	if len(parts) > 0 {
-		out = append(out, fold("", "Batches: "+strings.Join(parts, ", ")+".")...)
+		out = append(out, Fold("", "Batches: "+strings.Join(parts, ", ")+".")...)
 	}
 	if r.Compacted && r.cleanedTo > 0 {
 		out = append(out, fmt.Sprintf("The log was compacted up to offset %d, according to %s.",
@@ -187,8 +187,8 @@ func (f *Finding) lines(n int) []string {
 		place += fmt.Sprintf(", %s %d..%d", unit, f.First, f.Last)
 	}
 	head := fmt.Sprintf("%3d. %s: %s", n, f.Level, place)
-	out := append([]string{head}, fold("     ", sentence(f.What))...)
-	return append(out, fold("     ", sentence(f.Kafka))...)
+	out := append([]string{head}, Fold("     ", sentence(f.What))...)
+	return append(out, Fold("     ", sentence(f.Kafka))...)
 }
 
 func sentence(s string) string {
@@ -207,13 +207,13 @@ func (r *Report) outcomeLines() []string {
 		return nil
 	}
 	out := append([]string{"WHAT A BROKER WOULD DO"},
-		fold("  ", "Started after a clean shutdown: "+r.Clean.words())...)
-	out = append(out, fold("  ", fmt.Sprintf("Started after a crash, all segments recovered "+
+		Fold("  ", "Started after a clean shutdown: "+r.Clean.words())...)
+	out = append(out, Fold("  ", fmt.Sprintf("Started after a crash, all segments recovered "+
 		"(index.interval.bytes %d): %s", r.Interval, r.Crash.words()))...)
 	if n := len(r.Crash.Cuts); n > len(r.Clean.Cuts) {
 		next := r.segmentAt(BaseOffset(r.Crash.Cuts[n-1].File)) + 1
 		if next < len(r.Segments) && r.Segments[next].Base <= r.recoveryPoint {
-			out = append(out, fold("  ", fmt.Sprintf("That segment is below the recovery point, "+
+			out = append(out, Fold("  ", fmt.Sprintf("That segment is below the recovery point, "+
 				"%d, so it is recovered only if %s is lost.", r.recoveryPoint,
 				recoveryCheckpoint))...)
 		}

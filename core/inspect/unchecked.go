@@ -26,7 +26,7 @@ func UncheckedLines(list []Unchecked) []string {
 	for _, u := range list {
 		texts = append(texts, u.Text)
 	}
-	return fold("", "Not checked: "+strings.Join(texts, "; ")+".")
+	return Fold("", "Not checked: "+strings.Join(texts, "; ")+".")
 }
 
 func (d *directory) skip(key string, first, last int64, format string, args ...any) {

@@ -27,12 +27,3 @@ func (h *Hash) Text(s string) {
 		h.Int(int64(s[i]))
 	}
 }
-
-// Bool mixes in a truth value.
-func (h *Hash) Bool(b bool) {
-	if b {
-		h.Int(1)
-		return
-	}
-	h.Int(0)
-}

@@ -32,21 +32,6 @@ func (r *Run) rowNames() (names []string) {
 	return names
 }
 
-// Card returns the gravest harm and the price among the Rows, each with its label in its text.
-// The last row is the price, unless it is the only one.
-func (g *Game) Card(w *world.World, tl *trace.Timeline, lang string) (harm, price subject.Outcome) {
-	rows := g.Rows(w, tl, lang)
-	if last := len(rows) - 1; last > 0 {
-		rows, price = rows[:last], rows[last]
-	}
-	if len(rows) > 0 {
-		harm = rows[subject.Gravest(rows)]
-	}
-	harm.Text = harm.Labelled()
-	price.Text = price.Labelled()
-	return harm, price
-}
-
 // RowOf returns the index of the first row that counts a fact which a dare asks for. If none does,
 // it returns the first row, so that the dare has one to show.
 func (g *Game) RowOf(dare *Task) int {

@@ -57,9 +57,10 @@ func TestARowKeepsItsLabelAndCountsItsFirstCondition(t *testing.T) {
 	g, p := policyAfterAWeek(t, "delete")
 	assert.Equal(t, []subject.Harm{{Tone: subject.Bad, Count: 2, Fact: "b1.forgotten"}, {}},
 		g.Harms(p.World(), p.Timeline()))
-	harm, price := g.Card(p.World(), p.Timeline(), "en")
-	assert.Equal(t, "Lost: some", harm.Text)
-	assert.Equal(t, "On disk: 0", price.Text)
+	rows := g.Rows(p.World(), p.Timeline(), "en")
+	require.Len(t, rows, 2)
+	assert.Equal(t, "Lost: some", rows[0].Labelled())
+	assert.Equal(t, "On disk: 0", rows[1].Labelled())
 }
 
 func TestARescueNamesItsRecordsOnlyWhileTheyCanBeRead(t *testing.T) {

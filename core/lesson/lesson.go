@@ -163,7 +163,6 @@ type Stop struct {
 
 // Question asks the reader to predict.
 type Question struct {
-	ID      string
 	Ask     Say
 	Answers []Answer
 	// Because is said after the answer.

@@ -24,7 +24,7 @@ type openQuestion struct {
 
 // question makes the question of an ask block.
 func (b *Block) question(s *Stop, c *CaseSay, fill func(Say) Say) *Question {
-	q := Question{ID: s.ID, Ask: s.Say, Because: fill(c.Because),
+	q := Question{Ask: s.Say, Because: fill(c.Because),
 		Replies: make([]Say, len(b.Answers))}
 	for i, a := range b.Answers {
 		right := a.Right && c.Right == 0 || c.Right == i+1

@@ -246,7 +246,7 @@ func (r *runner) act(b *Block, ln line.Line, text string) ([]string, error) {
 }
 
 func (r *runner) show(b *Block, ln line.Line) ([]string, error) {
-	lines, err := ShowFacts(r.player.World(), r.player.Timeline(), r.player.Len(), ln)
+	lines, err := Show(r.player.World(), r.player.Timeline(), r.player.Len(), ln)
 	r.Shown[len(r.Outputs)] = lines
 	if err == nil {
 		r.noteRemark(b, r.read(b, ln))

@@ -19,13 +19,7 @@ const linesMax = 200
 // Show prints a part of the world after step n of a timeline: files, batches or records of a
 // partition, a consumer's table, what the cleaner thinks of a partition, the whole world; or why
 // the latest event of a kind or for a reason came about.
-func Show(w *world.World, t *trace.Timeline, n int, ln line.Line) ([]string, error) {
-	lines, err := ShowFacts(w, t, n, ln)
-	return shown.Codes(lines), err
-}
-
-// ShowFacts is Show with the facts behind each line.
-func ShowFacts(w *world.World, t *trace.Timeline, n int, ln line.Line) ([]shown.Line, error) {
+func Show(w *world.World, t *trace.Timeline, n int, ln line.Line) ([]shown.Line, error) {
 	var codes []string
 	var err error
 	switch subject := ln.Value("subject"); ln.Value("what") {

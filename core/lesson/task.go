@@ -16,10 +16,10 @@ import (
 
 // Task is a goal that the learner reaches by acting on the cluster after a sandbox stop.
 type Task struct {
-	ID string
-	// Hint is the first of Hints, which open one by one.
-	Text, Hint Say
-	Hints      []Say
+	ID   string
+	Text Say
+	// Hints open one by one.
+	Hints []Say
 	// Remedy is the ID of the remedy to try first, if the task names one.
 	Remedy string
 	// Moves are its buttons. A task without any is solved with the menus and the console.
@@ -157,7 +157,7 @@ func (r *runner) task(b *Block, ln line.Line) error {
 		err = cmp.Or(err, textErr)
 		return text
 	}
-	task := Task{ID: taskName(ln), Text: expand(texts.Say), Hint: expand(texts.Hint),
+	task := Task{ID: taskName(ln), Text: expand(texts.Say),
 		Remedy: ln.Value("remedy"), conditions: conditions}
 	for _, hint := range texts.Hints {
 		task.Hints = append(task.Hints, expand(hint))

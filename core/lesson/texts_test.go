@@ -83,7 +83,7 @@ func TestRepliesHintsAndResults(t *testing.T) {
 	assert.Equal(t, []string{"", "There is one record, and the rule holds: one offset each.",
 		"Look again."}, english(q.Replies))
 	assert.Equal(t, []string{"Write.", "Click the producer."}, english(task.Hints))
-	assert.Equal(t, "Write.", task.Hint.RU)
+	assert.Equal(t, "Write.", task.Hints[0].RU)
 	tl, err := r.Timeline.With(r.Timeline.Len(), "produce app t count=4")
 	require.NoError(t, err)
 	assert.Equal(t, "The log ends at 5.", task.Result(tl, tl.Len()).EN)

@@ -101,11 +101,9 @@ const (
 	ErrCannotCommit     = "cannot-commit"
 	ErrNoMembers        = "no-members"
 	ErrOtherProtocol    = "other-protocol"
-	ErrInstanceID       = "instance-id" // no longer returned: the coordinator rejects one member
 	ErrNoTable          = "no-table"
 	ErrInternalTopic    = "internal-topic"
 	ErrVariantOnly      = "variant-only"
-	ErrQuoted           = "quoted" // no longer returned: a quoted value stays whole
 	ErrNoRack           = "no-rack"
 	ErrMaintenance      = "maintenance"
 	ErrNoQuorum         = "no-quorum"
@@ -214,7 +212,6 @@ var sentences = [...]struct{ key, says string }{
 	{ErrNoTable, "show table prints only what consume has read, and {got} is another client"},
 	{ErrInternalTopic, "this command does not work on internal topic {got}"},
 	{ErrVariantOnly, "only a variant sets {got}"},
-	{ErrQuoted, "a value with spaces goes in parentheses, not in quotes"},
 	{ErrNoRack, "no broker has the rack {got}"},
 	{ErrMaintenance, "a rolling restart or the removal of a broker is still in progress"},
 	{"all-fenced", "the controller refuses the topic with {got}: " +

@@ -46,7 +46,7 @@ func (l *Log) AppendBytes(raw []byte, in AppendInput) (AppendResult, errcode.Cod
 // (UnifiedLog.append).
 func (l *Log) Append(b record.Batch, in AppendInput) (AppendResult, errcode.Code) {
 	res := l.newResult()
-	res.Producer, res.Epoch = b.ProducerID, b.ProducerEpoch
+	res.Producer = b.ProducerID
 	if v := l.checkBatch(&b, in.Origin); v.refused() {
 		return res, res.set(v)
 	}
@@ -110,7 +110,6 @@ func (l *Log) appendValid(b record.Batch, in *AppendInput, res AppendResult) (
 	}
 	if ended {
 		l.endTxn(done)
-		res.Ended, res.EndedTxn = done, true
 	}
 	if l.forgets(&b) {
 		l.forgetProducers()
@@ -173,7 +172,7 @@ func (l *Log) checkTransaction(b *record.Batch, in *AppendInput) verdict {
 
 func (l *Log) newResult() AppendResult {
 	return AppendResult{First: -1, Last: -1, AppendTime: -1, LogStart: l.LogStart,
-		Producer: record.NoProducerID, Epoch: record.NoProducerEpoch}
+		Producer: record.NoProducerID}
 }
 
 // set records a verdict and returns its code.

@@ -5,8 +5,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"highwater/core/errcode"
 )
 
 func TestConfigsAreRefusedInKafkasWords(t *testing.T) {
@@ -50,7 +48,6 @@ func TestConfigsAreRefusedInKafkasWords(t *testing.T) {
 		require.EqualError(t, err, c.want)
 		var refused *ConfigError
 		require.ErrorAs(t, err, &refused)
-		require.Equal(t, errcode.InvalidConfig, refused.Code())
 		require.Equal(t, before, after)
 	}
 }

@@ -179,7 +179,7 @@ func (d *directory) readCheckpoints(l *Log) error {
 		var err error
 		switch {
 		case f.Name == EpochCheckpointFile:
-			l.Epochs, err = parseEpochs(f.Data)
+			l.Epochs, err = ParseEpochs(f.Data)
 		case f.Name == PartitionMetadataFile:
 			l.TopicID, err = parseMetadata(f.Data)
 		case strings.HasSuffix(f.Name, suffixSnapshot):

@@ -138,8 +138,9 @@ func (c *EpochCache) encode() []byte {
 	return p
 }
 
-// parseEpochs reads leader-epoch-checkpoint. An empty file is a cache that was never written.
-func parseEpochs(data []byte) (EpochCache, error) {
+// ParseEpochs reads a leader-epoch-checkpoint file (CheckpointFile.read). An empty file is a
+// cache that was never written. Errors are *LoadError.
+func ParseEpochs(data []byte) (EpochCache, error) {
 	if len(data) == 0 {
 		return EpochCache{}, nil
 	}

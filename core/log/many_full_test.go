@@ -54,18 +54,18 @@ func TestManyEpochs(t *testing.T) {
 	}
 	text := b.String() + "7 70\n"
 	begin := time.Now()
-	cache, err := parseEpochs([]byte(text))
+	cache, err := ParseEpochs([]byte(text))
 	require.NoError(t, err)
 	require.Less(t, time.Since(begin), patience)
 	require.Len(t, cache.Entries, 10*many-1)
 	require.Equal(t, EpochEntry{Epoch: 7, StartOffset: 70}, cache.Entries[6])
-	require.Less(t, testing.AllocsPerRun(1, func() { _, _ = parseEpochs([]byte(text)) }),
+	require.Less(t, testing.AllocsPerRun(1, func() { _, _ = ParseEpochs([]byte(text)) }),
 		float64(3*10*many))
-	_, err = parseEpochs([]byte(text + "0 0\n"))
+	_, err = ParseEpochs([]byte(text + "0 0\n"))
 	var bad *LoadError
 	require.ErrorAs(t, err, &bad)
 	require.EqualValues(t, 2, bad.Position)
-	_, err = parseEpochs([]byte("0\n1\n" + strings.Repeat("x", 1<<20) + "\n"))
+	_, err = ParseEpochs([]byte("0\n1\n" + strings.Repeat("x", 1<<20) + "\n"))
 	require.ErrorAs(t, err, &bad)
 	require.EqualValues(t, 4, bad.Position)
 	require.Less(t, len(bad.Text), 100)

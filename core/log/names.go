@@ -1,6 +1,8 @@
 package log
 
-import "strconv"
+import (
+	"fmt"
+)
 
 // Suffixes of the files of a segment (LogFileUtils).
 const (
@@ -20,17 +22,8 @@ const (
 	PartitionMetadataFile = "partition.metadata"
 )
 
-// prefixDigits is the length of the zero-padded offset in a file name.
-const prefixDigits = 20
-
 // FilePrefix is the zero-padded offset that file names begin with.
-func FilePrefix(offset int64) string {
-	s := strconv.FormatInt(offset, 10)
-	if len(s) >= prefixDigits {
-		return s
-	}
-	return "00000000000000000000"[:prefixDigits-len(s)] + s
-}
+func FilePrefix(offset int64) string { return fmt.Sprintf("%020d", offset) }
 
 func logName(base int64) string        { return FilePrefix(base) + suffixLog }
 func indexName(base int64) string      { return FilePrefix(base) + suffixIndex }

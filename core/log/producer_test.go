@@ -230,5 +230,4 @@ func TestExpiryUsesRecordTime(t *testing.T) {
 	require.EqualValues(t, 1, gone[0].ID)
 	require.Len(t, l.ExpireProducers(t0+1000), 1)
 	require.EqualValues(t, 3, l.Producers.Entries[0].ID, "an open transaction never expires")
-	require.True(t, l.HasLateTransaction(t0+900_000+300_000))
 }

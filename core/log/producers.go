@@ -12,10 +12,6 @@ import (
 // (ProducerStateEntry.NUM_BATCHES_TO_RETAIN).
 const cachedBatches = 5
 
-// lateTransactionBufferMs is added to transaction.max.timeout.ms before an open transaction counts
-// as late (ProducerStateManager.LATE_TRANSACTION_BUFFER_MS).
-const lateTransactionBufferMs = 5 * 60 * 1000
-
 // CachedBatch is what is remembered of one batch of a producer.
 type CachedBatch struct {
 	LastSequence int32
@@ -430,15 +426,4 @@ func (l *Log) ExpireProducers(now int64) []Producer {
 		return now-v.Timestamp >= expiration
 	})
 	return gone
-}
-
-// HasLateTransaction tells that the oldest open transaction has outlived any timeout that its
-// coordinator may grant (KIP-664).
-func (l *Log) HasLateTransaction(now int64) bool {
-	if len(l.Producers.Ongoing) == 0 {
-		return false
-	}
-	p, ok := l.Producers.Producer(l.Producers.Ongoing[0].ProducerID)
-	return ok && p.LastTimestamp > 0 &&
-		now-p.LastTimestamp > l.Config.TransactionMaxTimeoutMs+lateTransactionBufferMs
 }

@@ -13,8 +13,7 @@ import (
 // (UnifiedLog.read). At least one batch comes, however small maxBytes is. An offset that was
 // compacted away gives the next batch that exists.
 func (l *Log) Fetch(from int64, iso Isolation, maxBytes int) FetchResult {
-	r := FetchResult{LogStart: l.LogStart, LastStable: l.LastStableOffset(), HW: l.HW,
-		End: l.EndOffset, Segment: -1}
+	var r FetchResult
 	limit := l.limit(iso)
 	switch {
 	case from < l.LogStart:
@@ -44,7 +43,7 @@ func (l *Log) Fetch(from int64, iso Isolation, maxBytes int) FetchResult {
 
 // take reads a segment from a batch on.
 func (r *FetchResult) take(s *Segment, first int, limit int64, maxBytes int) {
-	r.Segment, r.Position = s.BaseOffset, s.Positions[first]
+	r.Position = s.Positions[first]
 	r.Batches = s.take(first, limit, maxBytes)
 	for j := range r.Batches {
 		r.Size += r.Batches[j].Size()

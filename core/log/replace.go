@@ -25,9 +25,6 @@ func (l *Log) StageSwap() {
 	}
 }
 
-// Unstage drops the staged files, as an aborted cleaning does.
-func (l *Log) Unstage() { l.Staged = nil }
-
 // ReplaceSegments swaps cleaned segments in for Segments[from:to], neither of which is active
 // (LocalLog.replaceSegments): the old files become .deleted, and the producer snapshots of bases
 // that no longer exist go with them. A snapshot whose base stays is the old one. It returns the

@@ -82,12 +82,8 @@ type AppendResult struct {
 	//   KeyMissing, AppendTimeFromClient   Got is the index of the record
 	Why       why.Why
 	Want, Got int64
-	// Producer and Epoch are the batch's, -1 without a producer id.
+	// Producer is the batch's, -1 without a producer id.
 	Producer int64
-	Epoch    int16
-	// Ended is the transaction that a marker ended; EndedTxn tells whether there is one.
-	Ended    CompletedTxn
-	EndedTxn bool
 	// Skipped counts fetched batches that a follower skipped for their epoch.
 	Skipped int
 	// Text is what a decoder said about the bytes, for refusals of a damaged batch.
@@ -114,16 +110,13 @@ type FetchResult struct {
 	Why       why.Why
 	Want, Got int64
 	Batches   []record.Batch
-	// Segment is the base offset of the segment that was read, Position the place in it.
-	Segment  int64
+	// Position is the place of the first batch in its segment.
 	Position int32
 	Size     int
 	// Aborted is the list for a committed read.
 	Aborted []AbortedTxn
 	// Remote says that the object store had to be asked.
 	Remote bool
-	// LogStart, LastStable, HW and End are the log's offsets at this moment.
-	LogStart, LastStable, HW, End int64
 }
 
 // Next is the offset after the last batch, or from when there is none.
@@ -183,12 +176,8 @@ type Truncation struct {
 	Removed []Removal
 	// Fully says that everything went and the log starts anew.
 	Fully bool
-	// EndBefore and End frame the log end offset, HWBefore and HW the high watermark.
+	// EndBefore and End frame the log end offset.
 	EndBefore, End int64
-	HWBefore, HW   int64
-	// Batches counts the batches and Bytes the bytes that were cut.
-	Batches int
-	Bytes   int64
 	// Err says that the remaining batches contradict each other, so that the producer state could
 	// not be rebuilt. The log is truncated all the same.
 	Err error

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/errcode"
 	"highwater/core/record"
 )
 
@@ -20,9 +19,6 @@ type ConfigError struct {
 
 // Error is Kafka's sentence.
 func (e *ConfigError) Error() string { return e.Text }
-
-// Code is the protocol error of every refused configuration.
-func (e *ConfigError) Code() errcode.Code { return errcode.InvalidConfig }
 
 func invalid(key, value, text string) error {
 	return &ConfigError{Key: key, Value: value,

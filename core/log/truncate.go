@@ -11,12 +11,12 @@ import (
 // LogManager.truncateTo). A batch that contains the offset goes whole, and yet the end is at the
 // offset. At or above the end only the epoch cache is cut.
 func (l *Log) TruncateTo(offset, now int64) Truncation {
-	t := l.truncation()
+	t := Truncation{Why: why.TruncatedAway, EndBefore: l.EndOffset}
 	if offset < 0 || offset >= l.EndOffset {
 		if offset >= 0 {
 			l.Epochs.TruncateFromEnd(l.EndOffset)
 		}
-		t.Why, t.End, t.HW = why.NothingToTruncate, l.EndOffset, l.HW
+		t.Why, t.End = why.NothingToTruncate, l.EndOffset
 		return t
 	}
 	lowers := offset < l.ActiveSegment().BaseOffset
@@ -32,44 +32,23 @@ func (l *Log) TruncateTo(offset, now int64) Truncation {
 	if lowers {
 		l.lowerCheckpoint(l.ActiveSegment().BaseOffset)
 	}
-	t.done(l)
+	t.Cut, t.End = true, l.EndOffset
 	return t
 }
 
 // TruncateFully drops everything and starts anew at an offset
 // (UnifiedLog.truncateFullyAndStartAt, LogManager.truncateFullyAndStartAt).
 func (l *Log) TruncateFully(offset, now int64) Truncation {
-	t := l.truncation()
+	t := Truncation{Why: why.TruncatedAway, EndBefore: l.EndOffset}
 	l.truncateFully(offset, now, &t)
 	l.lowerCheckpoint(l.ActiveSegment().BaseOffset)
-	t.done(l)
+	t.Cut, t.End = true, l.EndOffset
 	return t
 }
 
 // lowerCheckpoint keeps the cleaner's checkpoint from pointing above what is left (KAFKA-3330).
 func (l *Log) lowerCheckpoint(base int64) {
-	if l.CleanerCheckpoint > base {
-		l.CleanerCheckpoint = base
-	}
-}
-
-func (l *Log) truncation() Truncation {
-	return Truncation{Why: why.TruncatedAway, EndBefore: l.EndOffset, HWBefore: l.HW,
-		Batches: l.countBatches(), Bytes: l.SizeInBytes()}
-}
-
-func (t *Truncation) done(l *Log) {
-	t.Cut, t.End, t.HW = true, l.EndOffset, l.HW
-	t.Batches -= l.countBatches()
-	t.Bytes -= l.SizeInBytes()
-}
-
-func (l *Log) countBatches() int {
-	n := 0
-	for i := range l.Segments {
-		n += len(l.Segments[i].Batches)
-	}
-	return n
+	l.CleanerCheckpoint = min(l.CleanerCheckpoint, base)
 }
 
 func (l *Log) truncateFully(offset, now int64, t *Truncation) {

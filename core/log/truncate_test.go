@@ -20,8 +20,7 @@ func TestTruncateCutsSegmentsIndexesEpochsAndProducers(t *testing.T) {
 	l.CleanerCheckpoint = 6
 	c := l.TruncateTo(3, t0+9)
 	require.True(t, c.Cut)
-	require.Equal(t, []int64{7, 3, 7, 3}, []int64{c.EndBefore, c.End, c.HWBefore, c.HW})
-	require.Equal(t, 4, c.Batches)
+	require.Equal(t, []int64{7, 3, 3}, []int64{c.EndBefore, c.End, l.HW})
 	require.Equal(t, []int64{4, 6}, []int64{c.Removed[0].Base, c.Removed[1].Base})
 	require.Equal(t, []int64{0, 2}, bases(l))
 	require.Equal(t, []int32{140, 70}, sizes(l))

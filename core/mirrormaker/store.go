@@ -40,14 +40,6 @@ func (s *syncStore) ladder(p Partition) *ladder {
 	return &s.parts[i]
 }
 
-// SyncedOffsets returns the source offsets of the offset syncs kept for a partition, ascending.
-func (w *Worker) SyncedOffsets(p Partition) (offsets []int64) {
-	for _, s := range w.Syncs(p) {
-		offsets = append(offsets, s.Upstream)
-	}
-	return slices.Compact(offsets)
-}
-
 // Syncs returns the offset syncs kept for a partition, oldest first.
 func (w *Worker) Syncs(p Partition) (syncs []Sync) {
 	if l := w.groups.syncs.ladder(p); l != nil {

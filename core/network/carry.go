@@ -26,7 +26,7 @@ func (n *Net) Answer(now api.Time, id int64, r api.Response) (*Message, bool) {
 	}
 	if !c.Open {
 		if c.ResetAt == 0 {
-			c.ResetAt, c.Seq = now.Add(2*n.travel(c)), n.stamp()
+			c.ResetAt, c.Seq = now.Add(2*n.travel(c)), n.Stamp()
 			n.waiting++
 		}
 		return answer, false
@@ -73,7 +73,7 @@ func (n *Net) put(now api.Time, c *Conn, m *Message) {
 		m.ID = n.NextMessage
 		n.NextMessage++
 	}
-	m.Conn, m.Seq = c.ID, n.stamp()
+	m.Conn, m.Seq = c.ID, n.Stamp()
 	m.Sent, m.Due = now, max(now.Add(n.travel(c)), *last, c.StalledTo)
 	*last = m.Due
 	switch {

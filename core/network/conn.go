@@ -34,7 +34,7 @@ func (n *Net) Connect(now api.Time, client, node api.NodeID, channel api.Channel
 // expect sets the moment at which a connection that is being made stands or is refused.
 func (n *Net) expect(now api.Time, c *Conn) {
 	n.settle(c)
-	c.ReadyAt, c.Seq = now.Add(2*n.travel(c)), n.stamp()
+	c.ReadyAt, c.Seq = now.Add(2*n.travel(c)), n.Stamp()
 	n.waiting++
 }
 

@@ -13,7 +13,7 @@ import (
 func (n *Net) Drop(now api.Time, id int64) {
 	lost := n.changeMessage(id)
 	lost.Lost = why.DroppedByCommand
-	lost.Due, lost.Seq = max(now, (lost.Sent+lost.Due)/2), n.stamp()
+	lost.Due, lost.Seq = max(now, (lost.Sent+lost.Due)/2), n.Stamp()
 	for i := range n.Messages {
 		m := n.Messages[i]
 		if m.Conn == lost.Conn && m.Answer == lost.Answer && m.ID > lost.ID && !m.Arrived &&
@@ -88,7 +88,7 @@ func (n *Net) holdFrom(firstID, conn int64, answer bool, from, until api.Time) {
 		if m.ID >= firstID && m.Conn == conn && m.Answer == answer && !m.Arrived &&
 			m.Due >= from && m.Due < until {
 			m = n.change(i)
-			m.Due, m.Seq = until, n.stamp()
+			m.Due, m.Seq = until, n.Stamp()
 		}
 	}
 	c := n.editConn(conn)
@@ -108,7 +108,7 @@ func (n *Net) HastenFetches(to api.NodeID, by api.Time) {
 		if m.To == to && m.Answer && m.Due > by && m.Due != api.Never && c != nil &&
 			c.Channel == api.FetchChannel {
 			m = n.change(i)
-			m.Due, m.Seq = by, n.stamp()
+			m.Due, m.Seq = by, n.Stamp()
 			n.editConn(c.ID).LastDown = by
 		}
 	}
@@ -187,7 +187,7 @@ func (n *Net) Resume(now api.Time, node api.NodeID) {
 	for i := range n.Messages {
 		if m := n.Messages[i]; m.To == node && m.Due == api.Never {
 			m = n.change(i)
-			m.Due, m.Seq = now, n.stamp()
+			m.Due, m.Seq = now, n.Stamp()
 		}
 	}
 }

@@ -198,14 +198,11 @@ func (n *Net) IsCut(x, y api.NodeID) bool {
 	return len(n.Cuts) > 0 && slices.Contains(n.Cuts, NewCut(x, y))
 }
 
-// stamp is the next number to break ties with.
-func (n *Net) stamp() uint64 {
+// Stamp gives out the next number to break ties with.
+func (n *Net) Stamp() uint64 {
 	n.NextSeq++
 	return n.NextSeq - 1
 }
-
-// Stamp gives out a number to break ties with, for whoever else has something due.
-func (n *Net) Stamp() uint64 { return n.stamp() }
 
 // Conn finds a connection by id, to be read only.
 func (n *Net) Conn(id int64) *Conn {

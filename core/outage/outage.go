@@ -106,9 +106,6 @@ func reading(s api.Span) api.Span {
 	return (s + unit/2) / unit * unit
 }
 
-// Running is how long nobody has written to the source, if it cannot be written to now.
-func (b *Bill) Running(now api.Time) api.Span { return reading(api.Span(now - b.Last)) }
-
 // At is the bill after a step.
 func At(list []Bill, step int) Bill {
 	i, found := slices.BinarySearchFunc(list, step, func(b Bill, step int) int {

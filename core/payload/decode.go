@@ -25,7 +25,7 @@ func (m *message) decode(p []byte, version int) (*Record, error) {
 		return nil, fmt.Errorf("%s has no version %d that is known", m.name, version)
 	}
 	r := reader{p: p, version: version, flexible: m.flexible.has(version)}
-	out := &Record{Name: m.name, Version: version, Fields: r.fields(m.fields)}
+	out := &Record{Name: m.name, Fields: r.fields(m.fields)}
 	if r.err == nil && len(r.p) > 0 {
 		r.err = errRest
 	}

@@ -8,10 +8,6 @@ import (
 	"strings"
 )
 
-// ControlKind is the number of a control record's type from which on the record has fields of its
-// own: 0 and 1 end transactions.
-const ControlKind = 2
-
 // Decoder reads the records of one of Kafka's own topics.
 type Decoder struct {
 	list, controls []message

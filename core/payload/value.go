@@ -2,6 +2,7 @@ package payload
 
 import (
 	"encoding/base64"
+	"encoding/hex"
 	"math/bits"
 	"strconv"
 	"strings"
@@ -10,9 +11,8 @@ import (
 // Record is a decoded key, value or record.
 type Record struct {
 	// Name is that of Kafka's message without Key, Value or Record.
-	Name    string
-	Version int
-	Fields  []Field
+	Name   string
+	Fields []Field
 }
 
 // Field is a value with its name.
@@ -79,12 +79,7 @@ func (v *Value) print(b *strings.Builder) {
 	case Text:
 		b.WriteString(strconv.Quote(v.Text))
 	case Bytes:
-		b.WriteString("0x")
-		const digits = "0123456789abcdef"
-		for i := range len(v.Text) {
-			b.WriteByte(digits[v.Text[i]>>4])
-			b.WriteByte(digits[v.Text[i]&15])
-		}
+		b.WriteString("0x" + hex.EncodeToString([]byte(v.Text)))
 	case Decimal:
 		b.WriteString(v.Text)
 	case List:

@@ -199,7 +199,6 @@ type Metadata struct {
 	Same      int32         // answers in a row that changed nothing
 	AllowedAt api.Time      // no update before: back-off after failures and fruitless answers
 	Wanted    bool          // an update was asked for
-	Again     bool          // always false; kept for programs that read it
 	Request   api.RequestID // 0 when none is out
 	Node      int32         // where that request is
 

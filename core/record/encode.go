@@ -1,19 +1,21 @@
 package record
 
+import "encoding/binary"
+
 // encode appends the records after the header's place (DefaultRecord.writeTo).
 func encode(dst []byte, h Header, recs []Record) []byte {
 	for i := range recs {
 		r := &recs[i]
 		offset, timestamp := r.Offset-h.BaseOffset, r.Timestamp-h.BaseTimestamp
-		dst = putVarint(dst, int64(bodySize(r, offset, timestamp)))
+		dst = binary.AppendVarint(dst, int64(bodySize(r, offset, timestamp)))
 		dst = append(dst, 0) // attributes
-		dst = putVarint(dst, timestamp)
-		dst = putVarint(dst, offset)
+		dst = binary.AppendVarint(dst, timestamp)
+		dst = binary.AppendVarint(dst, offset)
 		dst = putBytes(dst, r.Key)
 		dst = putBytes(dst, r.Value)
-		dst = putVarint(dst, int64(len(r.Headers)))
+		dst = binary.AppendVarint(dst, int64(len(r.Headers)))
 		for _, header := range r.Headers {
-			dst = putVarint(dst, int64(len(header.Key)))
+			dst = binary.AppendVarint(dst, int64(len(header.Key)))
 			dst = append(dst, header.Key...)
 			dst = putBytes(dst, header.Value)
 		}
@@ -23,9 +25,9 @@ func encode(dst []byte, h Header, recs []Record) []byte {
 
 func putBytes(dst, field []byte) []byte {
 	if field == nil {
-		return putVarint(dst, -1)
+		return binary.AppendVarint(dst, -1)
 	}
-	dst = putVarint(dst, int64(len(field)))
+	dst = binary.AppendVarint(dst, int64(len(field)))
 	return append(dst, field...)
 }
 

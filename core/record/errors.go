@@ -18,8 +18,6 @@ const (
 	IllegalArgument
 	// Decompression is KafkaException around the IOException of a codec.
 	Decompression
-	// OldFormat is no longer returned: compressed message sets of formats 0 and 1 are read.
-	OldFormat
 	// TooLarge means that the records decode to more bytes than the reader allows.
 	TooLarge
 )
@@ -38,8 +36,6 @@ func (k Kind) Exception() string {
 		return "IllegalArgumentException"
 	case Decompression:
 		return "KafkaException"
-	case OldFormat:
-		return "old format"
 	case TooLarge:
 		return "too large"
 	}

@@ -20,14 +20,6 @@ func varintSize(v int64) int {
 	return n
 }
 
-func putVarint(dst []byte, v int64) []byte {
-	u := zigzag(v)
-	for ; u >= 0x80; u >>= 7 {
-		dst = append(dst, byte(u)|0x80)
-	}
-	return append(dst, byte(u))
-}
-
 // The outcomes of reading a varint.
 const (
 	varintShort = 0  // the bytes end inside it

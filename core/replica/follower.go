@@ -27,8 +27,8 @@ type Applied struct {
 	Appended    bool
 	First, Last int64
 	Result      log.AppendResult
-	// HWBefore and StartBefore are what high watermark and log start were.
-	HWBefore, StartBefore int64
+	// StartBefore is what the log start offset was.
+	StartBefore int64
 }
 
 // Apply does with a leader's answer what a follower does
@@ -48,7 +48,7 @@ func Apply(l *log.Log, got *api.FetchedPart, leaderEpoch int32, now int64) Appli
 
 // Copy does so with the records alone: what is committed here is not what is committed there.
 func Copy(l *log.Log, got *api.FetchedPart, leaderEpoch int32, now int64) Applied {
-	a := Applied{Code: got.Code, First: -1, Last: -1, HWBefore: l.HW, StartBefore: l.LogStart}
+	a := Applied{Code: got.Code, First: -1, Last: -1, StartBefore: l.LogStart}
 	switch {
 	case got.Code != errcode.None:
 		return a
@@ -99,7 +99,7 @@ func (a *Applied) cut(l *log.Log, offset, now int64) {
 // what the leader, which ends at an offset, does not have. When that is not the reason it has to
 // ask where the leader begins (AbstractFetcherThread.fetchOffsetAndTruncate).
 func LeaderEnds(l *log.Log, end, now int64) (a Applied, askStart bool) {
-	a = Applied{First: -1, Last: -1, HWBefore: l.HW, StartBefore: l.LogStart}
+	a = Applied{First: -1, Last: -1, StartBefore: l.LogStart}
 	if end >= l.EndOffset {
 		return a, true
 	}
@@ -112,7 +112,7 @@ func LeaderEnds(l *log.Log, end, now int64) (a Applied, askStart bool) {
 // cluster's partition does not know an epoch that the follower once began as a leader itself and
 // wrote nothing under, nor one whose records are all deleted: that goes too.
 func LeaderBegins(l *log.Log, start, now int64) Applied {
-	a := Applied{First: -1, Last: -1, HWBefore: l.HW, StartBefore: l.LogStart}
+	a := Applied{First: -1, Last: -1, StartBefore: l.LogStart}
 	if start > l.EndOffset {
 		a.Cut, a.Truncation = true, l.TruncateFully(start, now)
 	} else {

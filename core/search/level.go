@@ -39,7 +39,7 @@ type attack struct {
 // options, it takes the limits. Without Steps, it takes the promise's.
 func Against(run *lesson.Run, p *lesson.Promise, o Options) *Search {
 	g := &siege{run: run, promise: p, presses: gameplay.PressesOf(&run.Stops[0], p)}
-	o.Steps, o.States = or(o.Steps, p.Steps), or(o.States, DefaultStates)
+	o.Steps, o.States = cmp.Or(o.Steps, p.Steps), cmp.Or(o.States, DefaultStates)
 	s := &Search{options: o, siege: g}
 	s.conclude = func(int32, string) { s.over(Found) }
 	s.root = func() position { return &attack{siege: g, course: g.newCourse()} }

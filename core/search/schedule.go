@@ -133,14 +133,6 @@ type Words struct {
 	Fault, Broken lesson.Say
 }
 
-// Lines are the schedule that was found, without the set-up; nil if none was.
-func (s *Search) Lines() []string {
-	if s.found == nil {
-		return nil
-	}
-	return s.found.lines
-}
-
 // Story is all of what was found, from the first line of the set-up on; nil if nothing was.
 func (s *Search) Story() []string {
 	if s.found == nil {

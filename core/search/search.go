@@ -1,6 +1,7 @@
 package search
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -18,8 +19,8 @@ type Options struct {
 	Invariants []string
 	Faults     Faults
 	// Steps is how many lines a schedule may have, States how many different worlds are looked at.
-	// 0 stands for DefaultSteps and DefaultStates. Kept has no effect: a search stores no worlds.
-	Steps, States, Kept int
+	// 0 stands for DefaultSteps and DefaultStates.
+	Steps, States int
 	// AnyAck holds the cluster to every acknowledgement, those of a leader alone too.
 	AnyAck bool
 	// Repeats is how often each line of an application may be said in one schedule.
@@ -29,11 +30,10 @@ type Options struct {
 	MemoryMB int
 }
 
-// Limits of a search that names none. DefaultKept has no effect.
+// Limits of a search that names none.
 const (
 	DefaultSteps  = 12
 	DefaultStates = 2_000_000
-	DefaultKept   = 150_000
 )
 
 // End is why a search is over.
@@ -62,9 +62,8 @@ type Progress struct {
 	// Steps is how many lines the schedules have that are being looked at; all shorter ones have
 	// been.
 	Steps int
-	// States counts the different worlds, Lines what was said in all of them, Equal the worlds that
-	// had been seen before.
-	States, Lines, Equal int
+	// States counts the different worlds, Lines what was said in all of them.
+	States, Lines int
 	// Waiting is how many worlds are still to be looked at in this step, Next how many wait for the
 	// next one.
 	Waiting, Next int
@@ -111,8 +110,8 @@ func New(setup Setup, o Options) (*Search, error) {
 			return nil, fmt.Errorf("there is no invariant %q; try %s", name, near)
 		}
 	}
-	o.Steps, o.States = or(o.Steps, DefaultSteps), or(o.States, DefaultStates)
-	o.Repeats = or(o.Repeats, 1)
+	o.Steps, o.States = cmp.Or(o.Steps, DefaultSteps), cmp.Or(o.States, DefaultStates)
+	o.Repeats = cmp.Or(o.Repeats, 1)
 	s := &Search{setup: setup.small(), options: o, goal: newGoal(o.Invariants)}
 	root := &state{run: sim.NewRun(), left: o.Faults}
 	root.run.History.AnyAck = o.AnyAck
@@ -142,13 +141,6 @@ func (s *Search) start(choices int) {
 	s.seen = map[key.Sum]struct{}{s.root().sum(&s.own.key): {}}
 	s.nodes, s.levelEnd = []node{{parent: -1}}, 1
 	s.progress = Progress{Steps: 1, States: 1, Waiting: 1}
-}
-
-func or(n, other int) int {
-	if n == 0 {
-		return other
-	}
-	return n
 }
 
 func command(text string) (world.Command, error) {
@@ -240,7 +232,6 @@ func (s *Search) Merge(b *Batch) bool {
 			}
 			p.Lines++
 			if _, old := s.seen[x.sum]; old && x.broken == "" {
-				p.Equal++
 				continue
 			}
 			s.seen[x.sum] = struct{}{}

@@ -60,3 +60,11 @@ func TestTheResultIsTheSameForAnyWorkers(t *testing.T) {
 		require.Equal(t, one.Progress().Lines, s.Progress().Lines)
 	}
 }
+
+// Lines are the schedule that was found, without the set-up; nil if none was.
+func (s *Search) Lines() []string {
+	if s.found == nil {
+		return nil
+	}
+	return s.found.lines
+}

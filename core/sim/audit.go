@@ -53,7 +53,7 @@ func (s *step) count(e *event.Event) {
 			s.w.EditAudit().MirrorRestarted(tp, e.Peer.Cluster())
 		}
 	case e.Kind == event.Duplicate && e.Peer.IsClient():
-		audit.Recognised(s.w.EditAudit(), e.Peer,
+		s.w.EditAudit().Recognised(e.Peer,
 			audit.Recognition{At: s.w.Now, Range: audit.Range{TP: tp, From: e.From, To: e.To + 1}})
 	case e.Kind == event.ClientRetry && e.Node.IsClient():
 		s.w.EditAudit().Retried(e.Node, tp, batchOf(e), e.Code)
@@ -114,7 +114,7 @@ func (s *step) countRequest(client api.NodeID, message int64, r *api.Request) {
 	for i := range r.Parts {
 		s.w.EditAudit().SentWithoutAck(message, s.w.Name(client), s.w.ClusterOf(client),
 			r.Parts[i].TP, &r.Parts[i].Data)
-		audit.NameUnwritten(s.w.EditAudit(), client, r.Parts[i].Sends)
+		s.w.EditAudit().NameUnwritten(client, r.Parts[i].Sends)
 	}
 }
 

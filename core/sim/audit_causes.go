@@ -27,7 +27,7 @@ func (s *step) noteReplicas(e *event.Event, tp api.TP) {
 		r := s.w.Broker(e.Node).Replica(e.Topic, e.Part)
 		isAlone := r != nil && r.Role == broker.Leader && len(r.Books) == 0
 		if isAlone && !s.w.Topics()[e.Topic].Internal() {
-			audit.NoteMarkers(s.w.EditAudit(), cluster, tp, r.Log, e.From, e.To+1)
+			s.w.EditAudit().NoteMarkers(cluster, tp, r.Log, e.From, e.To+1)
 		}
 	case e.Kind == event.LeaderChanged &&
 		(e.Why == why.ElectedUnclean || e.Why == why.ElectedLastKnown):
@@ -49,7 +49,7 @@ func (s *step) noteReplicas(e *event.Event, tp api.TP) {
 			}
 		}
 	case e.Kind == event.LimitsRaised:
-		audit.RaisedMTRO(s.w.EditAudit(), cluster, tp, eventview.LimitsRaised(e).MTRO)
+		s.w.EditAudit().RaisedMTRO(cluster, tp, eventview.LimitsRaised(e).MTRO)
 	case e.Kind == event.CleanStarted:
 		s.w.EditAudit().PassStarted(s.w.Now, e.Node, tp)
 	case e.Kind == event.RecordRemoved:

@@ -38,7 +38,7 @@ func (s *step) countReads(client api.NodeID, f audit.Fetch, l *log.Log, readComm
 		}
 		epoch, _ := l.Epochs.EpochAt(r.Offset)
 		repeats := a.Reread
-		audit.DeliveredWith(a, sync, s.w.Now, &f.Consumer, f.TP, r, epoch)
+		a.Delivered(sync, s.w.Now, &f.Consumer, f.TP, r, epoch)
 		got.add(r, epoch, a.Reread > repeats)
 		if f.PerRecord > 0 {
 			f.Records = append(f.Records, audit.Describe(r, epoch))

@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/internal/audit"
 	"highwater/core/line"
 	"highwater/core/metadata"
 	"highwater/core/network"
@@ -219,7 +218,7 @@ func (s *step) crashClient(c *world.Command) error {
 		s.client(id).Cluster = s.at
 		s.emit(plain(event.ClientMade, id))
 		if p.Sends.IsOutbox {
-			audit.Resends(s.w.EditAudit(), s.w.Now, id)
+			s.w.EditAudit().Resends(s.w.Now, id)
 			s.sendOutbox(id)
 		}
 	}

@@ -74,7 +74,7 @@ func (s *step) makeCluster(c *world.Command) error {
 		if len(c.Racks) > 0 {
 			b.Rack = c.Racks[int(i)%len(c.Racks)]
 		}
-		b.Run(s.w.Now, ctl.JoinRack(id, b.Rack, s.w.Now))
+		b.Run(s.w.Now, ctl.Join(id, b.Rack, s.w.Now))
 		made.Brokers = append(made.Brokers, &b)
 	}
 	if s.at = len(s.w.Clusters); s.at > 0 {

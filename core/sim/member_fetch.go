@@ -110,7 +110,7 @@ func (s *step) fetchRecords(m *world.Member, p *world.Position, leader api.NodeI
 	eventview.MemberFetchedFields{Records: records, Reread: reread}.Put(&e)
 	m.Records += records
 	if records > 0 {
-		audit.Delivered(s.w.EditAudit(), audit.Flow{Reads: true, Client: m.Group, TP: fetch.TP})
+		s.w.EditAudit().FlowDelivered(audit.Flow{Reads: true, Client: m.Group, TP: fetch.TP})
 	}
 	p.Offset = min(m.Config.End(l), stoppedAt)
 	s.beginWork(m, &fetch, l, p.Offset)

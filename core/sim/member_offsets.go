@@ -9,7 +9,6 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/group"
-	"highwater/core/internal/audit"
 	"highwater/core/internal/consumer"
 	"highwater/core/line"
 	"highwater/core/log"
@@ -47,7 +46,7 @@ func (s *step) loadOffsets(g *consumer.Group, l *log.Log) {
 		o := &g.Offsets[i]
 		last, timestamp, stable := group.Latest(l, g.Name, s.w.Topics()[o.Topic].Name, o.Partition)
 		if last.Offset < o.Committed && timestamp < o.CommittedAt.MS() { // no later write did that
-			audit.CommitLost(s.w.EditAudit(), g.Cluster, g.Name, o.TP)
+			s.w.EditAudit().CommitLost(g.Cluster, g.Name, o.TP)
 		}
 		if last.Offset >= 0 {
 			o.CommittedAt = max(o.CommittedAt, api.FromMS(timestamp))

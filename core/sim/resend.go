@@ -2,7 +2,6 @@ package sim
 
 import (
 	"highwater/core/api"
-	"highwater/core/internal/audit"
 	"highwater/core/line"
 	"highwater/core/record"
 	"highwater/core/world"
@@ -43,7 +42,7 @@ func (s *step) restartAndResend(c world.Command) error {
 		return err
 	}
 	s.w.EditAudit().Dropped = dropped // the outbox still has them
-	audit.Resends(s.w.EditAudit(), s.w.Now, p.ID)
+	s.w.EditAudit().Resends(s.w.Now, p.ID)
 	for _, k := range outbox {
 		s.sendAgain(p.ID, k.tp, k.record)
 	}

@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
-	"highwater/core/errcode"
 	"highwater/core/line"
 	"highwater/core/mirror"
 	"highwater/core/sim"
@@ -96,10 +95,10 @@ func TestAFailoverIsMeasuredAndItsFailbackForeseen(t *testing.T) {
 		"produce shop orders count=2", "wait 4s")
 	assert.Empty(t, s.W.Switchovers())
 	s.do("outage begin", "wait 10s", "restart shop on=2", "produce shop orders count=1")
-	assert.NotEqual(t, errcode.None, s.W.Rejection("shop"))
+	assert.EqualValues(t, 1, s.W.Outcome().Failed)
 	s.do("mirror a-to-b stop", "wait 5s", "produce shop orders count=4", "outage end",
 		"network heal 1 2", "wait 20s")
-	assert.Equal(t, errcode.None, s.W.Rejection("shop"))
+	assert.EqualValues(t, 1, s.W.Outcome().Failed)
 	require.Len(t, s.W.Switchovers(), 1)
 	failover := s.W.Switchovers()[0]
 	assert.Equal(t, 1, failover.To)

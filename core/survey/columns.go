@@ -11,8 +11,6 @@ import (
 type Cell struct {
 	Offset     int64
 	Key, Value []byte
-	// Size is that of the value, of which only the first bytes are kept.
-	Size int
 	// Segment and Batch are where it lies, Record its place in the batch.
 	Segment int
 	Batch   inspect.Entry
@@ -74,7 +72,7 @@ func (m *Map) cells(from int64, n int) []Cell {
 					return nil
 				}
 				list = append(list, Cell{Offset: x.Offset, Key: clip(x.Key), Value: clip(x.Value),
-					Size: len(x.Value), Segment: i, Batch: e, Record: at})
+					Segment: i, Batch: e, Record: at})
 				if len(list) == n {
 					return errEnough
 				}

@@ -327,14 +327,3 @@ func (t *Timeline) With(i int, text string) (*Timeline, error) {
 	}
 	return p.Timeline(), nil
 }
-
-// Undo returns the timeline without its last line, and the line.
-func (t *Timeline) Undo() (*Timeline, string, bool) {
-	n := len(t.journal.Lines)
-	if n == 0 {
-		return t, "", false
-	}
-	last := t.journal.Lines[n-1]
-	p := NewPlayer(t, last.At)
-	return p.Timeline(), last.Text, true
-}

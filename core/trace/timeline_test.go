@@ -156,18 +156,6 @@ func TestActingInTheMiddleOfAWait(t *testing.T) {
 	require.Equal(t, last.Hash, again.Step(again.Len()).Hash)
 }
 
-func TestUndoTakesTheLastLineBack(t *testing.T) {
-	tl := played(t, story[:9]...)
-	more, err := tl.With(tl.Len(), "wait 3s")
-	require.NoError(t, err)
-	back, line, ok := more.Undo()
-	require.True(t, ok)
-	require.Equal(t, "wait 3s", line)
-	require.Equal(t, picture(tl.World(tl.Len())), picture(back.World(back.Len())))
-	_, _, ok = Empty(Journal{}).Undo()
-	require.False(t, ok)
-}
-
 func TestALineThatCannotBeDoneChangesNothing(t *testing.T) {
 	tl := played(t, story...)
 	for _, l := range []string{"", "fly", "produce nobody events", "produce app nothing", "stop b7",

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode/utf16"
 
 	"highwater/core/api"
 	"highwater/core/errcode"
@@ -25,12 +26,6 @@ type Config struct {
 	OffsetsPartitions int32 // offsets.topic.num.partitions
 	// PersistProducerIDs writes the previous and the next producer id to the log (Kafka 4.3).
 	PersistProducerIDs bool
-}
-
-// DefaultConfig is the configuration of a 4.2 broker that was told nothing.
-func DefaultConfig() Config {
-	return Config{MaxTimeoutMS: 900_000, AbortIntervalMS: 10_000, IDExpirationMS: 604_800_000,
-		ExpireIntervalMS: 3_600_000, LogPartitions: 50, OffsetsPartitions: 50}
 }
 
 // retryMarkersMS is how long markers wait that a leader could not take.
@@ -153,7 +148,7 @@ func (e *Effects) note(n Note) { e.Notes = append(e.Notes, n) }
 // the absolute value of the smallest integer being 0 (Utils.abs).
 func PartitionFor(transactionalID string, partitions int32) int32 {
 	var h int32
-	for _, unit := range utf16(transactionalID) {
+	for _, unit := range utf16.Encode([]rune(transactionalID)) {
 		h = 31*h + int32(unit)
 	}
 	switch {
@@ -163,20 +158,6 @@ func PartitionFor(transactionalID string, partitions int32) int32 {
 		h = -h
 	}
 	return h % partitions
-}
-
-// utf16 is what String.hashCode counts: code units.
-func utf16(s string) []uint16 {
-	units := make([]uint16, 0, 32) // on the stack
-	for _, r := range s {
-		if r >= 0x10000 {
-			r -= 0x10000
-			units = append(units, uint16(0xd800+r>>10))
-			r = 0xdc00 + r&0x3ff
-		}
-		units = append(units, uint16(r))
-	}
-	return units
 }
 
 // Shard is a partition of __transaction_state that this broker leads.

@@ -32,7 +32,7 @@ type desk struct {
 }
 
 func newDesk(t *testing.T, topics ...string) *desk {
-	config := DefaultConfig()
+	config := defaultConfig()
 	config.LogPartitions, config.AbortIntervalMS = 1, 1000
 	config.OffsetsTopic, config.OffsetsPartitions = int32(len(topics)), 50
 	d := &desk{t: t, now: api.Start, names: map[int64]string{}, answers: map[ReplyID]Answer{}}
@@ -134,4 +134,10 @@ func (d *desk) line(a *Append) string {
 		h.ProducerID, h.ProducerEpoch, id, a.Value[1], v.State, d.names[v.ProducerID],
 		v.ProducerEpoch, none(v.PrevProducerID), none(v.NextProducerID), v.NextProducerEpoch,
 		v.TimeoutMS, v.ClientVersion, strings.Join(parts, ","), v.StartMS, v.UpdateMS)
+}
+
+// defaultConfig is the configuration of a 4.2 broker that was told nothing.
+func defaultConfig() Config {
+	return Config{MaxTimeoutMS: 900_000, AbortIntervalMS: 10_000, IDExpirationMS: 604_800_000,
+		ExpireIntervalMS: 3_600_000, LogPartitions: 50, OffsetsPartitions: 50}
 }

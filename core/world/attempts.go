@@ -27,7 +27,7 @@ func (w *World) Attempts(p *Producer) (list []Attempt) {
 		if b.Final != producer.Pending || p.Client.Closed || len(b.Records) == 0 {
 			continue
 		}
-		offset, accepted := audit.LatestWrite(&w.observed.audit, p.ID, b.ID, b.CreatedAt)
+		offset, accepted := w.observed.audit.LatestWrite(p.ID, b.ID, b.CreatedAt)
 		a := Attempt{Batch: b, Offset: offset}
 		if b.Request != 0 {
 			a.Message = w.messageOf(p.ID, b)
@@ -53,5 +53,5 @@ func (w *World) messageOf(client api.NodeID, b *producer.Batch) *network.Message
 
 // Retries counts those of a producer, and has the latest that a leader has recognised.
 func (w *World) Retries(p *Producer) audit.Retries {
-	return audit.RetriesOf(&w.observed.audit, p.ID)
+	return w.observed.audit.RetriesOf(p.ID)
 }

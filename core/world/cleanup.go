@@ -31,7 +31,7 @@ func (w *World) RevivedIn(m *Member) (list []DamagedRecord) {
 				}
 			}
 		}
-		list = append(list, audit.DeletedAmong(&w.observed.audit, m.Cluster,
+		list = append(list, w.observed.audit.DeletedAmong(m.Cluster,
 			m.TP(position.Partition), rows, position.Offset)...)
 	}
 	return list

@@ -2,7 +2,6 @@ package world
 
 import (
 	"highwater/core/broker"
-	"highwater/core/internal/audit"
 	"highwater/core/log"
 )
 
@@ -21,7 +20,7 @@ const (
 // CopyCost estimates how many bytes a world takes besides what it shares with an earlier state of
 // the same run. A list that has changed is counted whole, since a change copies it.
 func (w *World) CopyCost(earlier *World) int64 {
-	cost := worldBytes + audit.ListedEntries(&w.observed.audit)*entryBytes +
+	cost := worldBytes + w.observed.audit.ListedEntries()*entryBytes +
 		len(w.Members)*nodeBytes + len(w.Net.Messages)*batchBytes
 	for i := range w.Clusters {
 		c := &w.Clusters[i]

@@ -66,8 +66,8 @@ type GroupDescription struct {
 // GroupPartition is a group's progress in one partition.
 type GroupPartition struct {
 	api.TP
-	// Owner holds the partition and Target is to hold it; 0 is nobody. The owner may have crashed.
-	Owner, Target api.NodeID
+	// Owner holds the partition; 0 is nobody. The owner may have crashed.
+	Owner api.NodeID
 	// Position and Committed are -1 if there is none. End is the high watermark.
 	Position, Committed, End int64
 	// Lag counts from Committed or, before the first commit, from Position.
@@ -131,9 +131,6 @@ func (w *World) describePartition(g *consumer.Group, o consumer.Offset) GroupPar
 		End: w.Clusters[g.Cluster].highWatermark(o.TP)}
 	p.Unread = w.observed.audit.Unread(w.Now, g.Cluster, g.Name, o.TP)
 	for _, s := range g.Sessions {
-		if s.Topic == o.Topic && s.Target.Has(o.Partition) {
-			p.Target = s.Client
-		}
 		if s.Topic != o.Topic || !(s.Assigned | s.Revoking).Has(o.Partition) {
 			continue
 		}

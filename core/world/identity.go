@@ -14,11 +14,11 @@ import (
 type Origins struct{ index *audit.Index }
 
 // Origins takes time in proportion to the batches that were written.
-func (w *World) Origins() Origins { return Origins{index: audit.IndexOf(&w.observed.audit)} }
+func (w *World) Origins() Origins { return Origins{index: w.observed.audit.Index()} }
 
 // InProducer names a call that the running process of a producer has made in some world.
 func (Origins) InProducer(w *World, producer api.NodeID, send int64) SendCall {
-	return audit.RunningCall(&w.observed.audit, producer, send)
+	return w.observed.audit.RunningCall(producer, send)
 }
 
 // InRequest names the records of a batch in a request, which is on its way in some world.

@@ -126,7 +126,7 @@ func (w *World) addRoute(m *Mirroring, r *route) {
 }
 
 func (w *World) isStoppedEarly(p *MirroredPartition) bool {
-	return p.Obstacle.Reason == mirrorStopped && audit.HasLeftBehind(&w.observed.audit, p.Source)
+	return p.Obstacle.Reason == mirrorStopped && w.observed.audit.HasLeftBehind(p.Source)
 }
 
 func (c *MirrorCounts) add(more MirrorCounts) {

@@ -64,10 +64,10 @@ func (w *World) remoteObstacle(m *MirrorMaker, source audit.Place, offset int64)
 func (w *World) whyPassed(p *MirroredPartition, first audit.Origin,
 	deletedCopies []audit.Place) audit.Reason {
 	a := &w.observed.audit
-	hadIt := func(target audit.Place) bool { return audit.WasCopied(a, p.Source, target, first) }
+	hadIt := func(target audit.Place) bool { return a.WasCopied(p.Source, target, first) }
 	wasCopiedPast := func(source audit.Place) bool {
 		return slices.ContainsFunc(append(deletedCopies, p.Target), func(target audit.Place) bool {
-			return audit.CopiedEnd(a, source, target) > first.Offset
+			return a.CopiedEnd(source, target) > first.Offset
 		})
 	}
 	atSameOffset := audit.Origin{Offset: first.Offset, Epoch: log.UndefinedEpoch}
@@ -76,7 +76,7 @@ func (w *World) whyPassed(p *MirroredPartition, first audit.Origin,
 		return "maker-copy-lost"
 	case slices.ContainsFunc(deletedCopies, hadIt):
 		return "maker-copy-deleted"
-	case audit.WasCopied(a, p.Source, p.Target, atSameOffset):
+	case a.WasCopied(p.Source, p.Target, atSameOffset):
 		return "maker-source-truncated"
 	case slices.ContainsFunc(w.deletedNamesakes(p.Source, w.Topics()[p.Source.Topic].Name),
 		wasCopiedPast):

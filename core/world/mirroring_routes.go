@@ -183,7 +183,7 @@ func (w *World) Uncopied(cluster int, tp api.TP) (source *log.Log, offsets []int
 	for _, r := range w.routes() {
 		from, to := w.side(r.source, tp.Partition), w.side(r.target, tp.Partition)
 		if to.Cluster == cluster && to.TP == tp && from.Log != nil {
-			return from.Log, audit.Uncopied(&w.observed.audit, from, to)
+			return from.Log, w.observed.audit.Uncopied(from, to)
 		}
 	}
 	return nil, nil

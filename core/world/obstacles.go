@@ -53,7 +53,7 @@ func (w *World) SampleStalls(from, to api.Time) {
 				w.EditAudit().Waiting(flow, firstSecondEnd, to, span, obstacle)
 			}
 			if obstacle.Reason != "" && !w.hasChosenToWait(g, o.TP) {
-				audit.Held(w.EditAudit(), flow, Period{From: from, To: to}, obstacle)
+				w.EditAudit().Held(flow, Period{From: from, To: to}, obstacle)
 			}
 		}
 	}
@@ -66,14 +66,14 @@ func (w *World) sampleBatch(p *Producer, b *producer.Batch, sampled Period) {
 	isUnsent := b.Attempts == 0 && b.Request == 0
 	// Samples are a second apart, so a linger.ms below one second is within their precision.
 	if linger >= api.Second && isUnsent && sampled.To <= b.CreatedAt.Add(linger) {
-		audit.Lingered(w.EditAudit(), flow, sampled.To)
+		w.EditAudit().Lingered(flow, sampled.To)
 		return
 	}
 	obstacle := cmp.Or(w.writeObstacle(p, b.TP), w.staleLeader(p, b.TP), w.producerObstacle(p, b))
 	span := api.Span(sampled.To - sampled.From)
 	w.EditAudit().Waiting(flow, b.CreatedAt, sampled.To, span, obstacle)
 	sampled.From = max(sampled.From, b.CreatedAt)
-	audit.Held(w.EditAudit(), flow, sampled, obstacle)
+	w.EditAudit().Held(flow, sampled, obstacle)
 }
 
 // hasChosenToWait reports whether a group's application has paused a partition, or has closed all
@@ -83,7 +83,7 @@ func (w *World) hasChosenToWait(g *consumer.Group, tp api.TP) bool {
 		return position.Paused
 	}
 	return !slices.ContainsFunc(w.Members, func(m Member) bool {
-		return isSubscriber(&m, g, tp) && (m.Running || !audit.WasClosed(&w.observed.audit, m.ID))
+		return isSubscriber(&m, g, tp) && (m.Running || !w.observed.audit.WasClosed(m.ID))
 	})
 }
 
@@ -428,7 +428,7 @@ func (w *World) sessionObstacle(s *consumer.Session) Obstacle {
 	m := w.MemberByID(s.Client)
 	timeout, config := s.Timeout()
 	o := Obstacle{Reason: "session", Client: m.Name, Config: config, Value: timeout.MS()}
-	wasClosed := (!m.Running || !s.Of(m)) && audit.WasClosed(&w.observed.audit, m.ID)
+	wasClosed := (!m.Running || !s.Of(m)) && w.observed.audit.WasClosed(m.ID)
 	if s.Config.InstanceID != "" && (s.Away || wasClosed) {
 		o.Reason = "static-session"
 	}

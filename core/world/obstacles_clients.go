@@ -39,7 +39,7 @@ func (w *World) sampleBlockedSend(p *Producer, sampled Period, batched []api.TP)
 		tp := api.TP{Topic: call.TP.Topic, Partition: n}
 		isPossible := call.TP.Partition == n || call.TP.Partition == api.AnyPartition
 		if isPossible && !slices.Contains(batched, tp) {
-			audit.Held(w.EditAudit(), audit.Flow{Client: p.Client.Name, TP: tp}, sampled, o)
+			w.EditAudit().Held(audit.Flow{Client: p.Client.Name, TP: tp}, sampled, o)
 		}
 	}
 }

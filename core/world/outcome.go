@@ -56,8 +56,6 @@ type Outcome struct {
 	Aborted int64
 	// Writes and Reads are the worst stalls: an open one, or else the longest.
 	Writes, Reads Stall
-	// WritesStood and ReadsStood are all periods with a stall, in order.
-	WritesStood, ReadsStood []Period
 	// Unassigned is for how long partitions were between two owners, summed over the partitions.
 	Unassigned api.Span
 	// Unreadable records were acknowledged, and have long been above the high watermark or behind
@@ -101,8 +99,6 @@ func (w *World) Outcome() Outcome {
 		Writes: a.WorstStall(w.Now, false, w.hindered),
 		Reads:  a.WorstStall(w.Now, true, w.hindered)}
 	w.alignWithDowntime(&o.Writes)
-	o.WritesStood = a.Stood(w.Now, false, w.hindered)
-	o.ReadsStood = a.Stood(w.Now, true, w.hindered)
 	for _, p := range w.Producers {
 		o.Pending += p.Pending()
 		o.Abandoned += p.Abandoned()

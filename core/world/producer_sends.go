@@ -2,7 +2,6 @@ package world
 
 import (
 	"highwater/core/api"
-	"highwater/core/internal/audit"
 	"highwater/core/producer"
 )
 
@@ -29,7 +28,7 @@ func (w *World) ObstacleOf(p *Producer) Obstacle {
 
 // LongestAck is the longest time that any batch has waited for its acknowledgement, or still does.
 func (w *World) LongestAck() api.Span {
-	longest := audit.LongestAnswer(&w.observed.audit)
+	longest := w.observed.audit.LongestAnswer()
 	for _, p := range w.Producers {
 		for i := range p.Client.Batches {
 			if b := &p.Client.Batches[i]; b.Final == producer.Pending && !p.Client.Closed {
@@ -47,5 +46,5 @@ func (w *World) IsAcknowledged(broker api.NodeID, tp api.TP, offset int64) bool 
 		return false
 	}
 	epoch, _ := r.Log.Epochs.EpochAt(offset)
-	return audit.IsWritten(&w.observed.audit, broker.Cluster(), tp, offset, epoch)
+	return w.observed.audit.IsWritten(broker.Cluster(), tp, offset, epoch)
 }

@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/broker"
-	"highwater/core/errcode"
 	"highwater/core/internal/audit"
 	"highwater/core/log"
 	"highwater/core/mirror"
@@ -143,9 +142,4 @@ func (w *World) NextGroupSync(m *Mirroring) api.Time {
 		}
 	}
 	return at
-}
-
-// Rejection is the error with which a producer's latest send has failed, or errcode.None.
-func (w *World) Rejection(producer string) errcode.Code {
-	return w.observed.audit.Rejection(producer)
 }

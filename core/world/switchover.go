@@ -15,9 +15,9 @@ import (
 type Switchover struct {
 	// To is -1 until writes resume. It equals From if the applications waited for that site.
 	From, To int
-	// UncopiedSince is the first of the Missing writes, LastWrite the last write in From, and
-	// ResumedAt the first in To. StoppedAt is the mirror's stop. Each is 0 if there was none.
-	UncopiedSince, LastWrite, FailedAt, StoppedAt, ResumedAt api.Time
+	// LastWrite is the last write in From, and ResumedAt the first in To. StoppedAt is the
+	// mirror's stop. Each is 0 if there was none.
+	LastWrite, FailedAt, StoppedAt, ResumedAt api.Time
 	// Missing counts the records that only From had when writes resumed elsewhere, or has now.
 	// MirrorMaker 2 can still bring them. MissingFor is the time in which they were written.
 	Missing    int64
@@ -58,7 +58,7 @@ func (w *World) switchoverTo(site int) Switchover {
 		s.Downtime = api.Span(w.Now - halted)
 	}
 	if risk := w.AtRisk(s.From); risk.Records > 0 && site != s.From {
-		s.Missing, s.UncopiedSince = risk.Records, risk.Since
+		s.Missing = risk.Records
 		s.MissingFor = max(api.Span(halted-risk.Since), 0)
 	}
 	return s

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/internal/audit"
 )
 
 // Wait is at least 4 seconds in which one obstacle kept a producer from any acknowledgement, or a
@@ -25,7 +24,7 @@ type Wait struct {
 
 // Waits lists the longest ones of each client in each partition, by their beginnings.
 func (w *World) Waits() (list []Wait) {
-	for _, own := range audit.WaitsOf(&w.observed.audit) {
+	for _, own := range w.observed.audit.Waits() {
 		if own.Obstacle.Reason == initialDelay && own.Period == own.Whole {
 			continue
 		}

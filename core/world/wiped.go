@@ -2,7 +2,6 @@ package world
 
 import (
 	"highwater/core/api"
-	"highwater/core/internal/audit"
 	"highwater/core/log"
 )
 
@@ -10,7 +9,7 @@ import (
 // leader. Once it has one, they are in Damage and Counters instead.
 func (w *World) Wiped() []Damage {
 	var logs []*log.Log // reused, because a long history asks once for each of its leader epochs
-	return audit.Wiped(&w.observed.audit, func(tp api.TP) []*log.Log {
+	return w.observed.audit.Wiped(func(tp api.TP) []*log.Log {
 		logs = logs[:0]
 		for b := range w.AllBrokers() {
 			if r := b.Replica(tp.Topic, tp.Partition); r != nil {

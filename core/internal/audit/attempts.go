@@ -28,7 +28,7 @@ type Recognition struct {
 }
 
 // RetriesOf is to be read only.
-func RetriesOf(a *Audit, producer api.NodeID) Retries {
+func (a *Audit) RetriesOf(producer api.NodeID) Retries {
 	for _, r := range a.retries {
 		if r.producer == producer {
 			return r
@@ -38,25 +38,25 @@ func RetriesOf(a *Audit, producer api.NodeID) Retries {
 }
 
 func (a *Audit) changeRetries(producer api.NodeID, change func(*Retries)) {
-	changed := RetriesOf(a, producer)
+	changed := a.RetriesOf(producer)
 	change(&changed)
 	isOwn := func(r Retries) bool { return r.producer == producer }
 	a.retries = append(slices.DeleteFunc(slices.Clone(a.retries), isOwn), changed)
 }
 
 // Recognised notes that a leader has not written a producer's batch again.
-func Recognised(a *Audit, producer api.NodeID, seen Recognition) {
+func (a *Audit) Recognised(producer api.NodeID, seen Recognition) {
 	a.changeRetries(producer, func(r *Retries) { r.Recognised = remember(r.Recognised, seen) })
 }
 
 // Resends notes that a producer's new process sends records of the old one, with their timestamps.
-func Resends(a *Audit, now api.Time, producer api.NodeID) {
+func (a *Audit) Resends(now api.Time, producer api.NodeID) {
 	a.changeRetries(producer, func(r *Retries) { r.ResentAt = now })
 }
 
 // LatestWrite returns where a batch of a producer's running process was last written, or -1, and
 // when a leader last accepted it. It looks no further back than the batch's creation.
-func LatestWrite(a *Audit, producer api.NodeID, batch api.BatchID,
+func (a *Audit) LatestWrite(producer api.NodeID, batch api.BatchID,
 	created api.Time) (offset int64, accepted api.Time) {
 	running := a.running(producer)
 	for _, s := range a.streams {
@@ -65,7 +65,7 @@ func LatestWrite(a *Audit, producer api.NodeID, batch api.BatchID,
 				continue
 			}
 			accepted = w.at
-			for _, seen := range RetriesOf(a, producer).Recognised {
+			for _, seen := range a.RetriesOf(producer).Recognised {
 				if seen.TP == w.TP && seen.From == w.From {
 					accepted = max(accepted, seen.At)
 				}
@@ -79,7 +79,7 @@ func LatestWrite(a *Audit, producer api.NodeID, batch api.BatchID,
 // reportResent counts the records of a write that another process of its producer has written or
 // overtaken. If there are none, it returns false. overtaker is that of the same process, or nil.
 func (a *Audit) reportResent(w, overtaker *Write, l *log.Log) bool {
-	if RetriesOf(a, w.process.producer).ResentAt == 0 {
+	if a.RetriesOf(w.process.producer).ResentAt == 0 {
 		return false
 	}
 	records := decode(w.Data)

@@ -91,7 +91,7 @@ func (a Audit) Clone() Audit {
 }
 
 // ListedEntries counts what Clone copies, in entries of a few numbers each.
-func ListedEntries(a *Audit) int {
+func (a *Audit) ListedEntries() int {
 	const perHistory = 4
 	n := len(a.streams) + len(a.unwritten) + len(a.written) + len(a.misses) + len(a.passes) +
 		len(a.resumes) + len(a.flows) + len(a.fetches) + len(a.progress)

@@ -117,13 +117,13 @@ func TestACopyCountsOnlyOnItsOwnRoute(t *testing.T) {
 	var a Audit
 	a.route(siteA, siteB, true).add(copyRun{source: Range{To: 2}, target: Range{To: 2}})
 	a.MakerAssigned(siteA, siteC)
-	assert.True(t, WasCopied(&a, siteA, siteB, Origin{Offset: 1}))
-	assert.False(t, WasCopied(&a, siteA, siteB, Origin{Offset: 2}), "the next record")
-	assert.False(t, WasCopied(&a, siteA, siteB, Origin{Offset: 1, Epoch: 1}), "another epoch")
-	assert.False(t, WasCopied(&a, siteC, siteB, Origin{Offset: 1}), "another source")
-	assert.EqualValues(t, 2, CopiedEnd(&a, siteA, siteB))
-	assert.Zero(t, CopiedEnd(&a, siteA, siteC), "a target that has nothing yet")
-	assert.Zero(t, CopiedEnd(&a, siteC, siteB), "another source")
+	assert.True(t, a.WasCopied(siteA, siteB, Origin{Offset: 1}))
+	assert.False(t, a.WasCopied(siteA, siteB, Origin{Offset: 2}), "the next record")
+	assert.False(t, a.WasCopied(siteA, siteB, Origin{Offset: 1, Epoch: 1}), "another epoch")
+	assert.False(t, a.WasCopied(siteC, siteB, Origin{Offset: 1}), "another source")
+	assert.EqualValues(t, 2, a.CopiedEnd(siteA, siteB))
+	assert.Zero(t, a.CopiedEnd(siteA, siteC), "a target that has nothing yet")
+	assert.Zero(t, a.CopiedEnd(siteC, siteB), "another source")
 }
 
 func TestCopiesAreOneRunOnlyIfBothLogsHaveThemInARow(t *testing.T) {

@@ -79,7 +79,7 @@ func (a *Audit) Cleaned(broker api.NodeID, tp api.TP, offset int64, isExpiredTom
 }
 
 // RaisedMTRO notes a replica's new limit for tombstones.
-func RaisedMTRO(a *Audit, cluster int, tp api.TP, mtro int64) {
+func (a *Audit) RaisedMTRO(cluster int, tp api.TP, mtro int64) {
 	h := a.history(cluster, tp)
 	h.highestMTRO = max(h.highestMTRO, mtro)
 }
@@ -174,7 +174,7 @@ func (c Cleanup) Revived() (list []Record) {
 }
 
 // DeletedAmong lists the values in a consumer's table whose tombstones lie before its position.
-func DeletedAmong(a *Audit, cluster int, tp api.TP, table Reader, position int64) []Record {
+func (a *Audit) DeletedAmong(cluster int, tp api.TP, table Reader, position int64) []Record {
 	return Cleanup{audit: a, cluster: cluster, tp: tp, read: table}.deletedBefore(position)
 }
 

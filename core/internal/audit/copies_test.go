@@ -220,21 +220,6 @@ func TestAMarkerOrAnotherEpochDisplacesARecord(t *testing.T) {
 	}
 }
 
-func TestARejectionLastsUntilASuccessOrARestart(t *testing.T) {
-	for name, end := range map[string]func(*Audit){
-		"success": func(a *Audit) { a.SendDone(0, Flow{Client: "p"}, errcode.None, false) },
-		"restart": func(a *Audit) { a.Abandoned("p") },
-	} {
-		var a Audit
-		a.SendDone(0, Flow{Client: "p", TP: api.TP{Partition: 1}}, errcode.None, false)
-		a.SendDone(0, Flow{Client: "p"}, errcode.TopicAuthorizationFailed, false)
-		assert.Equal(t, errcode.TopicAuthorizationFailed, a.Rejection("p"))
-		assert.Zero(t, a.Rejection("other"))
-		end(&a)
-		assert.Zero(t, a.Rejection("p"), name)
-	}
-}
-
 func TestARecordsTwinIsAtItsPlaceInARunOfItsEpoch(t *testing.T) {
 	var a Audit
 	for n := range int64(2) {

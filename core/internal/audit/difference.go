@@ -68,7 +68,7 @@ func (a *Audit) Surplus(here, there Side) (s Surplus) {
 }
 
 // Uncopied lists the offsets of the records that Surplus counts.
-func Uncopied(a *Audit, here, there Side) (offsets []int64) {
+func (a *Audit) Uncopied(here, there Side) (offsets []int64) {
 	l := here.Log
 	txns := abortedIn(l)
 	for _, gap := range a.shared(here, there).gaps(l.LogStart, l.EndOffset) {
@@ -131,12 +131,12 @@ func (a *Audit) passed(source, target Place, offset int64) bool {
 
 // WasCopied reports whether a record has ever been copied between two partitions. With
 // log.UndefinedEpoch, any record at its offset counts.
-func WasCopied(a *Audit, source, target Place, x Origin) bool {
+func (a *Audit) WasCopied(source, target Place, x Origin) bool {
 	return a.twins(source, target, x) != nil
 }
 
 // CopiedEnd is the offset after the highest one that has been copied between two partitions.
-func CopiedEnd(a *Audit, source, target Place) int64 {
+func (a *Audit) CopiedEnd(source, target Place) int64 {
 	for i := range a.routes {
 		if r := &a.routes[i]; r.source == source && r.target == target {
 			return r.sourceEnd

@@ -119,7 +119,7 @@ func (a *Audit) withdrawRuns(misses []miss) {
 }
 
 // HasLeftBehind reports whether a source keeps records that were missing at a failover.
-func HasLeftBehind(a *Audit, source Place) bool {
+func (a *Audit) HasLeftBehind(source Place) bool {
 	return slices.ContainsFunc(a.written, func(r writtenRange) bool {
 		return r.leftBehind && r.origin == source.Cluster && r.TP == source.TP
 	})

@@ -33,8 +33,8 @@ type arrival struct {
 	reach int64
 }
 
-// IndexOf takes time in proportion to the batches that were written.
-func IndexOf(a *Audit) *Index {
+// Index takes time in proportion to the batches that were written.
+func (a *Audit) Index() *Index {
 	x := &Index{audit: a, writes: map[term][]*Write{}, copies: map[term][]arrival{},
 		epochs: map[Place][]int32{}}
 	var terms []term
@@ -82,7 +82,7 @@ func (a *Audit) callOf(producer api.NodeID, message, send int64) Call {
 }
 
 // RunningCall names a call of a producer's latest process.
-func RunningCall(a *Audit, producer api.NodeID, send int64) Call {
+func (a *Audit) RunningCall(producer api.NodeID, send int64) Call {
 	return a.callOf(producer, math.MaxInt64, send)
 }
 

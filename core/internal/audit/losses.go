@@ -43,9 +43,9 @@ func (a *Audit) SentWithoutAck(message int64, producer string, cluster int, tp a
 }
 
 // NameUnwritten gives the latest batch of SentWithoutAck its calls.
-func NameUnwritten(a *Audit, producer api.NodeID, sends []int64) {
+func (a *Audit) NameUnwritten(producer api.NodeID, sends []int64) {
 	u := &a.unwritten[len(a.unwritten)-1]
-	u.sender, u.sends = RunningCall(a, producer, 0), sends
+	u.sender, u.sends = a.RunningCall(producer, 0), sends
 }
 
 func (a *Audit) reachedLog(w *Write) {

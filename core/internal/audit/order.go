@@ -47,7 +47,7 @@ type Entry struct {
 }
 
 // OrderOf reads a broker's log from an offset on. The calls are the partition's, oldest first.
-func OrderOf(a *Audit, broker api.NodeID, tp api.TP, l *log.Log, from int64, calls []Call) Order {
+func (a *Audit) OrderOf(broker api.NodeID, tp api.TP, l *log.Log, from int64, calls []Call) Order {
 	writes := slices.DeleteFunc(a.writesIn(tp, 0, math.MaxInt64),
 		func(w *Write) bool { return w.Cluster != broker.Cluster() || !a.keptIn(w, l) })
 	o := Order{Read: entriesOf(l, from, writes), Presence: make([]Presence, len(calls))}
@@ -93,7 +93,7 @@ func OrderOf(a *Audit, broker api.NodeID, tp api.TP, l *log.Log, from int64, cal
 
 // HarmOfWrite tells whether the latest write at an offset repeats an earlier one of its process or
 // was overtaken by one, and where that one begins. The kind is empty otherwise.
-func HarmOfWrite(a *Audit, cluster int, tp api.TP, offset int64) (kind Kind, earlier int64) {
+func (a *Audit) HarmOfWrite(cluster int, tp api.TP, offset int64) (kind Kind, earlier int64) {
 	if w := a.writeAt(cluster, tp, offset); w != nil {
 		return w.harm, w.related
 	}

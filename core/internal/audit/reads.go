@@ -75,7 +75,7 @@ func (a *Audit) Rewound(group string, tp api.TP, cause Cause) {
 }
 
 // CommitLost notes that a group's coordinator has an older offset than the group has committed.
-func CommitLost(a *Audit, cluster int, group string, tp api.TP) {
+func (a *Audit) CommitLost(cluster int, group string, tp api.TP) {
 	for i := range a.readers {
 		if r := &a.readers[i]; r.Cluster == cluster && r.Group == group && r.tp == tp {
 			r.cause, r.ID = Cause{Reason: commitLost}, 0
@@ -89,13 +89,8 @@ func (a *Audit) hasReceived(at groupPartition, l *log.Log, offset int64) bool {
 	return a.reads(at.group, at.tp, a.epochID(at.cluster, at.tp, epoch)).has(offset)
 }
 
-// Delivered is DeliveredWith for a caller that knows nothing of how offsets are synced.
-func (a *Audit) Delivered(now api.Time, c *Consumer, tp api.TP, got *record.Record, epoch int32) {
-	DeliveredWith(a, nil, now, c, tp, got, epoch)
-}
-
-// DeliveredWith notes that a consumer got a record.
-func DeliveredWith(a *Audit, sync SyncLookup, now api.Time, c *Consumer, tp api.TP,
+// Delivered notes that a consumer got a record.
+func (a *Audit) Delivered(sync SyncLookup, now api.Time, c *Consumer, tp api.TP,
 	got *record.Record, epoch int32) {
 	isNew := a.reads(c.Group, tp, a.epochID(c.Cluster, tp, epoch)).add(got.Offset, got.Offset+1) > 0
 	var cause Cause

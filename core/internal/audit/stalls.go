@@ -63,15 +63,12 @@ type flowState struct {
 	// obstacles are those of the present wait, the latest one last. Clones share the list.
 	obstacles []heldBy
 	longest   Stall
-	stood     []Period // the stalls that have ended
 	// latest is the last obstacle that had a reason, seen at latestAt.
 	latest   Obstacle
 	latestAt api.Time
 	// slowest is the longest wait for an acknowledgement, and slowAt the end of the last long one.
 	slowest Stall
 	slowAt  api.Time
-	// rejection is the error of the latest send of the running process, if it failed.
-	rejection errcode.Code
 	// held is the present wait, and waits are earlier ones. Clones share the list.
 	held       Wait
 	waits      []Wait
@@ -96,9 +93,7 @@ func (a *Audit) flow(f Flow) *flowState {
 // SendDone notes that an application has heard of a record. An error is no progress.
 func (a *Audit) SendDone(now api.Time, f Flow, code errcode.Code, expired bool) {
 	if code == errcode.None {
-		s := a.flow(f)
-		s.progress(now)
-		s.rejection = errcode.None
+		a.flow(f).progress(now)
 		return
 	}
 	a.Failed++
@@ -109,7 +104,6 @@ func (a *Audit) SendDone(now api.Time, f Flow, code errcode.Code, expired bool) 
 		if now <= s.held.To.Add(api.Second) {
 			s.held.To = now
 		}
-		s.rejection = code
 		s.pausedAt, s.resumedAt = 0, 0
 	}
 }
@@ -141,19 +135,8 @@ func (a *Audit) Abandoned(producer string) {
 	for i := range a.flows {
 		if s := &a.flows[i]; !s.Reads && s.Client == producer {
 			s.end()
-			s.rejection = errcode.None
 		}
 	}
-}
-
-// Rejection returns the error of a producer's latest send to any partition.
-func (a *Audit) Rejection(producer string) errcode.Code {
-	for i := range a.flows {
-		if s := &a.flows[i]; s.Client == producer && s.rejection != errcode.None {
-			return s.rejection
-		}
-	}
-	return errcode.None
 }
 
 // Waiting notes a client that has waited from one time up to another, the last span of it behind
@@ -218,9 +201,6 @@ func (s *flowState) end() {
 		if h.span > most {
 			most, ended.Obstacle = h.span, h.Obstacle
 		}
-	}
-	if ended.Length >= StallLeast {
-		s.remember(ended)
 	}
 	again := ended.Obstacle == s.longest.Obstacle
 	if ended.Length >= StallLeast && again {
@@ -313,14 +293,14 @@ func (a *Audit) WrittenFrom(cluster int, tp api.TP, offset int64) (n int64) {
 }
 
 // IsWritten reports whether a broker has acknowledged a record that is not yet lost.
-func IsWritten(a *Audit, cluster int, tp api.TP, offset int64, epoch int32) bool {
+func (a *Audit) IsWritten(cluster int, tp api.TP, offset int64, epoch int32) bool {
 	return slices.ContainsFunc(a.written, func(r writtenRange) bool {
 		return r.isIn(cluster, tp, epoch) && !r.unanswered && r.From <= offset && offset < r.To
 	})
 }
 
 // LongestAnswer is the longest time that a batch has taken to be acknowledged.
-func LongestAnswer(a *Audit) api.Span { return a.longestAnswer }
+func (a *Audit) LongestAnswer() api.Span { return a.longestAnswer }
 
 // DamageGrewAt is when the latest damaged or long delayed record was found, or 0.
 func (a *Audit) DamageGrewAt() (at api.Time) {

@@ -47,7 +47,7 @@ func (a *Audit) FailedYetWritten(logOf func(cluster int, tp api.TP) *log.Log) (n
 
 // SentAgain returns the offsets at which a log has the key and value of a record that was reported
 // as failed and is in it too, from a later call of the same producer.
-func SentAgain(a *Audit, cluster int, tp api.TP, l *log.Log) (offsets []int64) {
+func (a *Audit) SentAgain(cluster int, tp api.TP, l *log.Log) (offsets []int64) {
 	failed := map[content]*Write{}
 	from := l.EndOffset
 	for _, w := range a.failedWrites {

@@ -18,7 +18,7 @@ type unseen struct {
 }
 
 // NoteMarkers is for the batches that a leader has committed, if Served is not told of them.
-func NoteMarkers(a *Audit, cluster int, tp api.TP, l *log.Log, from, to int64) {
+func (a *Audit) NoteMarkers(cluster int, tp api.TP, l *log.Log, from, to int64) {
 	a.history(cluster, tp).noteMarkers(l, from, to)
 }
 

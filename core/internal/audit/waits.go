@@ -7,6 +7,9 @@ import (
 	"highwater/core/api"
 )
 
+// Period is a stretch of time.
+type Period struct{ From, To api.Time }
+
 // Wait is a time in which one obstacle has kept a flow from any progress. A Stall can have several
 // obstacles in turn, so only a Wait has a cause that holds for all its length.
 type Wait struct {
@@ -24,7 +27,7 @@ const waitsKept = 8
 func (w Wait) Length() api.Span { return api.Span(w.To - w.From) }
 
 // Held notes that a flow has waited for a period, behind an obstacle that is zero if it is unknown.
-func Held(a *Audit, f Flow, p Period, o Obstacle) {
+func (a *Audit) Held(f Flow, p Period, o Obstacle) {
 	s := a.flow(f)
 	if !f.Reads { // a group's progress is known only by the second, as is its wait
 		p.From = max(p.From, s.progressAt)
@@ -72,16 +75,17 @@ func (s *flowState) allWaits() []Wait {
 	return list
 }
 
-// WaitsOf lists those of all flows, also the ones that go on.
-func WaitsOf(a *Audit) (list []Wait) {
+// Waits lists those of all flows, also the ones that go on.
+func (a *Audit) Waits() (list []Wait) {
 	for i := range a.flows {
 		list = append(list, a.flows[i].allWaits()...)
 	}
 	return list
 }
 
-// Delivered notes that a group has got records, which ends its wait even if no sample shows that.
-func Delivered(a *Audit, f Flow) {
+// FlowDelivered notes that a group has got records, which ends its wait even if no sample shows
+// that.
+func (a *Audit) FlowDelivered(f Flow) {
 	for i := range a.flows {
 		if s := &a.flows[i]; s.Flow == f {
 			s.endWait(s.held.To)
@@ -91,11 +95,11 @@ func Delivered(a *Audit, f Flow) {
 
 // Lingered notes that linger.ms has kept the oldest batch of a flow up to a moment, which is no
 // stall.
-func Lingered(a *Audit, f Flow, until api.Time) { a.flow(f).lingeredTo = until }
+func (a *Audit) Lingered(f Flow, until api.Time) { a.flow(f).lingeredTo = until }
 
 // WasClosed reports whether the last process of a member that has ended was closed, and did not
 // crash.
-func WasClosed(a *Audit, member api.NodeID) bool { return slices.Contains(a.closed, member) }
+func (a *Audit) WasClosed(member api.NodeID) bool { return slices.Contains(a.closed, member) }
 
 func (a *Audit) noteEnd(member api.NodeID, crashed bool) {
 	a.closed = slices.DeleteFunc(slices.Clone(a.closed),

@@ -9,7 +9,7 @@ import (
 
 // Wiped lists the acknowledged records that no log has, and that FindLosses has yet to count. Each
 // cause names only the broker that wrote them.
-func Wiped(a *Audit, logsOf func(api.TP) []*log.Log) (list []Damage) {
+func (a *Audit) Wiped(logsOf func(api.TP) []*log.Log) (list []Damage) {
 	for _, r := range a.written {
 		logs, kept := logsOf(r.TP), r.From
 		for _, l := range logs {
