@@ -60,7 +60,8 @@ func TestTextKeepsSecrets(t *testing.T) {
 	r := play(t, "deleted-comes-back")
 	diverged := r.Stops[len(r.Stops)-2].Step // the closing task begins by rewriting the key
 	d, err = inspector.Open(left(t, r, diverged, 1),
-		inspector.Options{Texts: assets.Files(), Lang: "en", Theme: "light", Clipboard: copyTo(&text)})
+		inspector.Options{Texts: assets.Files(), Lang: "en", Theme: "light",
+			Clipboard: copyTo(&text)})
 	require.NoError(t, err)
 	require.NoError(t, d.Beside(left(t, r, diverged, 3)))
 	d.Wait()
