@@ -183,12 +183,3 @@ func (s *snapshot) valueLabel(p *lesson.Param, v string) string {
 	}
 	return v
 }
-
-func (s *Session) tryTitle() string {
-	for _, p := range s.obeyedParams() {
-		if !p.Unlisted {
-			return s.renamed(p.Title)
-		}
-	}
-	return ""
-}

@@ -218,8 +218,8 @@ func (s *snapshot) variantChoices() []Choice {
 		if v.Unlisted && v.ID != s.run().Variant {
 			continue
 		}
-		out = append(out, Choice{ID: v.ID, Label: v.Title.In(string(s.lang)), Line: "variant " +
-			v.ID, Unlisted: v.Unlisted,
+		out = append(out, Choice{ID: v.ID, Label: v.Title.In(string(s.lang)),
+			Line: "variant " + v.ID,
 			On: v.ID == s.run().Variant &&
 				len(notOf(s.run().Lesson, v, s.run().Settings)) == len(s.run().Settings)})
 	}

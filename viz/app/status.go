@@ -65,13 +65,11 @@ type Status struct {
 	Why      []reasons.Answer `json:"why"`
 	Question *Question        `json:"question,omitempty"`
 
-	TryTitle   string    `json:"tryTitle"`   // the lesson's one thing to change
-	Try        []Control `json:"try"`        // its values
+	Try        []Control `json:"try"`        // values of the lesson's parameter
 	QuestTitle string    `json:"questTitle"` // what a search may find, is doing, or has found
 	Quests     []Control `json:"quests"`
 	Quest      *Quest    `json:"quest,omitempty"` // the search that is to go on
 	Transport  []Control `json:"transport"`       // start, back, play, forward, end
-	Speeds     []Control `json:"speeds"`          // 1/4 to 8
 	Settings   []Control `json:"settings"`        // language, theme, motion
 	Verbs      []Control `json:"verbs"`           // what can be done to the selected thing now
 
@@ -169,8 +167,6 @@ type Choice struct {
 	Label string `json:"label"`
 	Line  string `json:"line"`
 	On    bool   `json:"on"`
-	// Unlisted marks a variant that is offered only while it is open.
-	Unlisted bool `json:"unlisted,omitempty"`
 }
 
 // StopItem is one stop of the lesson.

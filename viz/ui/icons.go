@@ -19,12 +19,9 @@ const (
 	Help
 	Share
 	Menu
-	Expand
 	Split
 	Check
 	Cross
-	Clock
-	Broom
 	Undo
 	Plus
 	Minus
@@ -107,7 +104,7 @@ func (k Kit) more(i Icon, c draw.Pt, size float32, ink draw.RGBA) {
 		for _, p := range [3]draw.Pt{at(-0.6, 0), at(0.6, -0.68), at(0.6, 0.68)} {
 			k.Circle(p, 0.28*h, draw.Fill(ink))
 		}
-	case Expand, Whole:
+	case Whole:
 		k.Line(line, at(0.25, -0.85), at(0.85, -0.85), at(0.85, -0.25))
 		k.Line(line, at(-0.25, 0.85), at(-0.85, 0.85), at(-0.85, 0.25))
 		k.Line(line, at(0.8, -0.8), at(0.2, -0.2))
@@ -115,15 +112,9 @@ func (k Kit) more(i Icon, c draw.Pt, size float32, ink draw.RGBA) {
 	case Split:
 		k.Rect(draw.B(c.X-0.95*h, c.Y-0.8*h, 0.8*h, 1.6*h), line.Round(2))
 		k.Rect(draw.B(c.X+0.15*h, c.Y-0.8*h, 0.8*h, 1.6*h), line.Round(2))
-	case Clock:
-		k.Circle(c, 0.9*h, line)
-		k.Line(line, at(0, -0.55), at(0, 0), at(0.4, 0.25))
 	case Undo:
 		k.Line(line, at(-0.55, -0.75), at(-0.9, -0.3), at(-0.35, -0.05))
 		k.Line(line, at(-0.85, -0.3), at(0.1, -0.45), at(0.7, -0.1), at(0.75, 0.45), at(0.3, 0.8),
 			at(-0.3, 0.8))
-	case Broom:
-		k.Line(line, at(0.8, -0.9), at(0, 0.05))
-		k.Poly(draw.Fill(ink), at(-0.25, -0.25), at(0.3, 0.25), at(-0.15, 0.95), at(-0.95, 0.2))
 	}
 }

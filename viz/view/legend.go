@@ -28,30 +28,21 @@ const (
 	SymbolReset
 	SymbolOpen
 	SymbolAborted
-	SymbolReread
 	SymbolTransactional
 	SymbolEmpty
 	SymbolRemoved
 	SymbolMCCO
 	SymbolMXFO
 	SymbolFolded
-	SymbolCompacted
 	SymbolBelowStart
 	SymbolDeleted
-	SymbolRequest
-	SymbolRead
-	SymbolTimer
 	SymbolGroup
 	SymbolUncommitted
 	SymbolLSO
 	SymbolHW
 	SymbolLEO
-	SymbolFollower
 	SymbolActive
 	SymbolSegmentLimit
-	SymbolRecord
-	SymbolOrigin
-	SymbolPartition
 	SymbolDuplicate // this one and those after it come first in a legend
 	SymbolReadTwice
 	SymbolSkipped
@@ -60,16 +51,40 @@ const (
 	symbolCount
 )
 
-var symbolTexts = [symbolCount]string{"legend.rejected", "legend.lost", "legend.unflushed",
-	"legend.missed", "legend.stale",
-	"legend.misplaced", "legend.tombstone", "legend.commit", "legend.abort",
-	"legend.reset", "legend.open", "legend.aborted", "legend.reread", "legend.transactional",
-	"replicas.emptied", "legend.compacted", "legend.mcco", "legend.mxfo", "legend.folded",
-	"legend.compacted", "legend.below-start", "legend.deleted", "legend.request", "legend.read",
-	"legend.timer", "legend.group", "legend.uncommitted", "legend.lso", "legend.hw", "legend.leo",
-	"legend.follower", "legend.active", "legend.segment-limit", "legend.record", "legend.origin",
-	"legend.partition", "cell.duplicate", "legend.reread", "cell.skipped", "legend.committed",
-	"link.cut"}
+var symbolTexts = [symbolCount]string{
+	SymbolRejected:      "legend.rejected",
+	SymbolLost:          "legend.lost",
+	SymbolUnflushed:     "legend.unflushed",
+	SymbolMissed:        "legend.missed",
+	SymbolStale:         "legend.stale",
+	SymbolMisplaced:     "legend.misplaced",
+	SymbolTombstone:     "legend.tombstone",
+	SymbolCommit:        "legend.commit",
+	SymbolAbort:         "legend.abort",
+	SymbolReset:         "legend.reset",
+	SymbolOpen:          "legend.open",
+	SymbolAborted:       "legend.aborted",
+	SymbolTransactional: "legend.transactional",
+	SymbolEmpty:         "replicas.emptied",
+	SymbolRemoved:       "legend.compacted",
+	SymbolMCCO:          "legend.mcco",
+	SymbolMXFO:          "legend.mxfo",
+	SymbolFolded:        "legend.folded",
+	SymbolBelowStart:    "legend.below-start",
+	SymbolDeleted:       "legend.deleted",
+	SymbolGroup:         "legend.group",
+	SymbolUncommitted:   "legend.uncommitted",
+	SymbolLSO:           "legend.lso",
+	SymbolHW:            "legend.hw",
+	SymbolLEO:           "legend.leo",
+	SymbolActive:        "legend.active",
+	SymbolSegmentLimit:  "legend.segment-limit",
+	SymbolDuplicate:     "cell.duplicate",
+	SymbolReadTwice:     "legend.reread",
+	SymbolSkipped:       "cell.skipped",
+	SymbolCommitted:     "legend.committed",
+	SymbolCut:           "link.cut",
+}
 
 // Explain adds a symbol that has just been drawn to the legend.
 func (in *Input) Explain(s Symbol) { in.drawn[s] = true }
@@ -243,16 +258,10 @@ func (s Symbol) draw(k ui.Kit, b draw.Box) {
 	switch s {
 	case SymbolCut:
 		logview.CutLink(k, draw.P(b.X, m.Y), draw.P(b.Right(), m.Y))
-	case symbolCount, SymbolPartition:
+	case symbolCount:
 	case SymbolRejected:
 		k.Circle(m, r, draw.Fill(t.Gone.Edge).MayCross())
 		k.Icon(ui.Cross, m, r, t.Pale)
-	case SymbolRequest:
-		k.Circle(m, r, t.Flight.Style(1.2, 0).MayCross())
-		k.Triangle(draw.P(m.X, m.Y+r*0.6), draw.Down, r, draw.Fill(t.Flight.Edge))
-	case SymbolRead:
-		k.Circle(m, r, t.Flight.Style(1.2, 0).MayCross())
-		k.Triangle(draw.P(m.X, m.Y-r*0.6), draw.Up, r, draw.Fill(t.Flight.Edge))
 	case SymbolTombstone:
 		logview.Null(k, m, r-2)
 	case SymbolCommit:
@@ -272,22 +281,14 @@ func (s Symbol) draw(k ui.Kit, b draw.Box) {
 		k.Rect(b.Pad(0, r-1.5), draw.Fill(t.Flight.Edge))
 	case SymbolUnflushed:
 		k.Rect(b.Pad(0, r-2), draw.Fill(t.Wait.Edge))
-	case SymbolCompacted:
-		k.Circle(m, 3, draw.Fill(t.Line.Mix(t.Wood, 0.4)))
-	case SymbolTimer:
-		k.Circle(m, r-1, draw.Edge(t.Flight.Edge, 2))
 	case SymbolGroup, SymbolCommitted:
 		logview.Pointer{X: m.X, Committed: s == SymbolCommitted}.Draw(k, b)
-	case SymbolReread:
-		k.Triangle(draw.P(b.X+2, m.Y), draw.Left, 9, draw.Fill(t.Wait.Edge))
 	case SymbolLSO:
 		logview.Watermark{Level: logview.LSO, X: m.X}.Line(k, b)
 	case SymbolHW:
 		logview.Watermark{Level: logview.HW, X: m.X}.Line(k, b)
 	case SymbolLEO:
 		logview.Watermark{Level: logview.LEO, X: m.X}.Line(k, b)
-	case SymbolFollower:
-		k.Rect(b.Pad(0, 4.5), draw.Fill(t.Line.Mix(t.Wood, 0.4)).Round(2))
 	case SymbolSegmentLimit:
 		k.Rect(b.Pad(5, 0), draw.Fill(t.Ink))
 	default:
@@ -306,8 +307,6 @@ func (s Symbol) style(t *theme.Theme) draw.Style {
 		return t.Grey().Style(1, 3)
 	case SymbolActive:
 		return draw.Fill(t.Card).Edged(t.Wood, 1).Round(3).Dashed(3, 2)
-	case SymbolOrigin:
-		return t.Site(0).Style(1.2, 3)
 	}
 	return t.Flight.Style(1.2, 3)
 }

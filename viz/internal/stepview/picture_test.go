@@ -161,9 +161,9 @@ func TestAScreenLearnsWhichMessagesAreTold(t *testing.T) {
 	assert.Equal(t, []bool{true, false}, []bool{v.Tells(4), v.Tells(3)})
 	assert.Equal(t, []bool{true, false}, []bool{v.TellsRequest(40), v.TellsRequest(4)})
 	assert.Equal(t, []bool{true, false, false}, []bool{v.HasTold(3), v.HasTold(4), v.HasTold(0)})
-	assert.True(t, v.Hides(9))
+	assert.True(t, v.HidesMessages())
 	var none *View
-	assert.False(t, none.Tells(4) || none.Hides(4) || none.Takes(newKit(), toBroker))
+	assert.False(t, none.Tells(4) || none.HidesMessages() || none.Takes(newKit(), toBroker))
 }
 
 func TestHowAMessageIsDrawn(t *testing.T) {

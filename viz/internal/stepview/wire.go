@@ -113,10 +113,9 @@ func (v *View) TellsRequest(id int64) bool {
 	return v.has(func(m Message) bool { return m.Request == id })
 }
 
-// Hides reports whether a screen must leave out a message in flight. That is so for every message
-// while steps are shown, because the steps draw the messages that they tell of. The View may be
-// nil.
-func (v *View) Hides(int64) bool { return v != nil }
+// HidesMessages reports whether a screen must leave out the messages in flight. That is so while
+// steps are shown, because they draw the messages that they tell of. The View may be nil.
+func (v *View) HidesMessages() bool { return v != nil }
 
 // HasDrawnTested declares that the latest group is the Tested batch, which later enters its log.
 func (v *View) HasDrawnTested(k ui.Kit) {

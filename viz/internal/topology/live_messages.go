@@ -137,10 +137,20 @@ func (f *flow) drawMessages() {
 		f.drawRequests(p, f.logs[0])
 		return
 	}
-	for _, m := range f.live.flying() {
-		if f.in.Steps.Hides(m.ID) {
-			continue
+	if !f.in.Steps.HidesMessages() {
+		f.drawInFlight()
+	}
+	for _, step := range f.live.Recent {
+		for _, e := range step.Events {
+			if e.Kind == event.Lost && e.Why == why.DroppedByCommand {
+				f.drawLostEvent(&e)
+			}
 		}
+	}
+}
+
+func (f *flow) drawInFlight() {
+	for _, m := range f.live.flying() {
 		drawn := 0 // of its records
 		for _, l := range f.logs {
 			isAnswer := m.Request.Kind == api.Produce && m.From == l.id &&
@@ -151,13 +161,6 @@ func (f *flow) drawMessages() {
 			for _, r := range f.cargo(m, l) {
 				f.drawCargo(m, l, &r, drawn)
 				drawn++
-			}
-		}
-	}
-	for _, step := range f.live.Recent {
-		for _, e := range step.Events {
-			if e.Kind == event.Lost && e.Why == why.DroppedByCommand {
-				f.drawLostEvent(&e)
 			}
 		}
 	}

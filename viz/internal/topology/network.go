@@ -151,7 +151,7 @@ func (s *scene) requests() {
 func (s *scene) message(m *network.Message) {
 	path, ok := s.route(m.From, m.To)
 	isUnderWay := !m.Arrived && m.Sent <= s.now && s.now <= m.Due
-	if !ok || !isUnderWay || s.in.Steps.Hides(m.ID) {
+	if !ok || !isUnderWay || s.in.Steps.HidesMessages() {
 		return
 	}
 	progress := theme.Clamp(float32(s.now-m.Sent) / float32(max(m.Due-m.Sent, 1)))

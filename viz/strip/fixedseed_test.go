@@ -1,3 +1,0 @@
-package strip
-
-import _ "highwater/internal/testutil/fixedseed"
