@@ -7,14 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestAReleasedRenameOfSitesNamesTheClusters(t *testing.T) {
-	for keys, name := range map[string]string{"rename=word:site%3Dregion": "Region",
-		"lang=ru&rename=word:площадка%3Dрегион": "Регион"} {
-		s := bareScene(t, "lesson=pause-resume&at=copied&"+keys)
-		assert.Regexp(t, name+".A", figureText(s, wideFigure))
-	}
-}
-
 func TestACoordinatedTombstoneExpiresAndThenWaits(t *testing.T) {
 	const scene = "lesson=deleted-comes-back&scene=key-returns&at=back&variant="
 	for _, width := range []float32{phoneFigure, wideFigure} {

@@ -33,16 +33,6 @@ func IsStem(text string) bool {
 
 // Respell changes the words of a text that begin with an old stem, and keeps a capital letter.
 func (p Pairs) Respell(text string) string {
-	if p == "" {
-		return text
-	}
-	if p.namesSites() {
-		text = p.respellAsSites(text)
-	}
-	return p.respellWords(text)
-}
-
-func (p Pairs) respellWords(text string) string {
 	for pair := range strings.FieldsSeq(string(p)) {
 		from, to, _ := strings.Cut(pair, "=")
 		text = replace(replace(text, from, to), capitalised(from), capitalised(to))

@@ -16,17 +16,3 @@ func TestOnlyTheBeginningOfAWordOfProseIsRespelled(t *testing.T) {
 		assert.Equal(t, want, pairs.Respell(text))
 	}
 }
-
-func TestTheFormerWordForAClusterStillRenamesIt(t *testing.T) {
-	for _, c := range []struct{ rename, text, want string }{
-		{"word:site=region", "Cluster A copies to cluster B.", "Region A copies to region B."},
-		{"word:site=region", "Cluster Mirroring, `cluster A`", "Cluster Mirroring, `cluster A`"},
-		{"word:site=region word:cluster=farm", "Cluster A is a cluster", "Region A is a farm"},
-		{"word:площадка=регион", "Кластер\u00a0A", "Регион\u00a0A"},
-		{"word:площадк=стойк", "Кластер B, в кластере A", "Стойка B, в стойке A"},
-		{"word:площадк=стойк", "из кластера A в кластер B", "из стойки A в стойку B"},
-		{"word:log=journal", "Cluster A", "Cluster A"},
-	} {
-		assert.Equal(t, c.want, Pairs("").With(c.rename).Respell(c.text), c.rename)
-	}
-}
