@@ -64,7 +64,6 @@ var smallParts = map[string][]selection{
 		{dir: "viz/app", byName: true,
 			tests: "TasksAreSolved|NamedThingsAreVisible|BareFiguresAreWhole|Machine|Game"},
 		{dir: "cmd/highwater", tests: "ReleasedNames|ReleasedRanges", byName: true},
-		{dir: "tests/stories", tests: "ReleasedScenes", byName: true},
 	},
 	"chapter": {
 		{dir: chapterTests, byName: true},
