@@ -158,7 +158,7 @@ func parts() []string {
 	seen := map[string]bool{}
 	for _, name := range assets.LessonNames() {
 		l, err := openLesson(name)
-		if err == nil && course.Builtin().OfPart(l.Part) == nil { // a chapter has its title
+		if err == nil && course.Builtin().Find(l.Part) == nil { // a chapter has its title
 			seen[l.Part] = true
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"highwater/core/inspect"
 	"highwater/core/lesson"
 	"highwater/internal/course/lessonsearch"
-	"highwater/internal/course/published"
+	"highwater/internal/course/migrate"
 	"highwater/viz/i18n"
 )
 
@@ -25,8 +25,8 @@ func findLessons(out io.Writer, query, lang string) (int, error) {
 		lang = "ru"
 	}
 	lang = cmp.Or(lang, "en")
-	_, _, isRetired := published.Retired(query)
-	if !isFile && !isRetired && !slices.Contains(assets.LessonNames(), query) {
+	query = migrate.Successor(query)
+	if !isFile && !slices.Contains(assets.LessonNames(), query) {
 		return searchLessons(out, query, lang)
 	}
 	if err := printSheet(out, query, lang); err != nil {

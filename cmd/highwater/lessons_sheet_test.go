@@ -82,12 +82,13 @@ func TestLessonsInRussianAreRussianThroughout(t *testing.T) {
 }
 
 func TestASheetListsWhatCanBeNamed(t *testing.T) {
-	_, out, _ := runWith("lessons", "machine-producer")
+	const machines = "../../tests/testdata/machines/"
+	_, out, _ := runWith("lessons", machines+"plain-producer.lesson")
 	assert.Regexp(t, `Moves: lose-response.*\n +Suggested move: lose-response\n +Objects: .*`+
 		`request.*\n +As it runs: .*response(?s:.*)Names: .*alice`, out)
 	_, out, _ = runWith("lessons", "basics")
 	assert.Regexp(t, `Names: .*alice.*\n.*: orders`, out)
-	_, out, _ = runWith("lessons", "machine-compaction")
+	_, out, _ = runWith("lessons", machines+"plain-compaction.lesson")
 	assert.Regexp(t, `Suggested move: off \(b3\)(?s:.*)After the move delete: .*tombstone`, out)
 	_, out, _ = runWith("lessons", "failback")
 	assert.Regexp(t, `Only at compared: .*part:match \[B knows`, out)

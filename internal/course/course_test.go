@@ -61,12 +61,3 @@ func TestParse(t *testing.T) {
 		assert.ErrorContains(t, err, want)
 	}
 }
-
-func TestASceneHasTheNamesOfAllItsPredecessors(t *testing.T) {
-	routes, err := Parse("chapter c\nlesson a\nretold a/one>a/two\nretold a/two>b/three")
-	require.NoError(t, err)
-	assert.Equal(t, []string{"b/three", "a/two", "a/one"}, routes.NamesOf("b/three"))
-	assert.Equal(t, []string{"a/one"}, routes.NamesOf("a/one"))
-	_, err = Parse("chapter c\nlesson a\nretold one>two")
-	assert.ErrorContains(t, err, "write: retold")
-}

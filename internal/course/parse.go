@@ -61,12 +61,6 @@ func (rs *Routes) declare(keyword string, args []string) error {
 			return errors.New("write: moved ANCHOR>ADDRESS")
 		}
 		r.Moved = append(r.Moved, Moved{Anchor: anchor, To: to})
-	case "retold":
-		was, now, _ := strings.Cut(args[0], ">")
-		if !strings.Contains(was, "/") || !strings.Contains(now, "/") {
-			return errors.New("write: retold LESSON/SCENE>LESSON/SCENE")
-		}
-		r.retold = append(r.retold, retelling{was: was, now: now})
 	case "hook":
 		named := rs.Find(args[0])
 		if named == nil || named.Picture == (Stop{}) || rs.Hook() != nil {

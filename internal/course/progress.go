@@ -3,6 +3,8 @@ package course
 import (
 	"slices"
 	"strings"
+
+	"highwater/internal/course/migrate"
 )
 
 // Place is where a lesson stands on its route, in words. Only programs follow its steps.
@@ -13,9 +15,6 @@ type Place struct {
 	Lessons  []string `json:"lessons"`  // the required ones
 	Next     Step     `json:"next"`
 	Optional []Step   `json:"optional"` // the lessons that Next skips
-	// Before and Opening are never set.
-	Before  []Step `json:"before,omitempty"`
-	Opening bool   `json:"opening,omitempty"`
 }
 
 // Step leads to a lesson.
@@ -54,7 +53,7 @@ func (p *Progress) RecordScene(scene string) {
 // CountRead counts the scenes that have been read, under any of their names.
 func (p *Progress) CountRead(scenes []string) (read int) {
 	for _, scene := range scenes {
-		if slices.ContainsFunc(Builtin().NamesOf(scene), p.hasRead) {
+		if slices.ContainsFunc(migrate.NamesOfScene(scene), p.hasRead) {
 			read++
 		}
 	}
@@ -65,19 +64,4 @@ func (p *Progress) CountRead(scenes []string) (read int) {
 func (p *Progress) hasRead(scene string) bool {
 	lesson, _, _ := strings.Cut(scene, "/")
 	return slices.Contains(p.Scenes, scene) || p.Done(lesson)
-}
-
-// NamesOf lists a scene and all its predecessors, as LESSON/SCENE.
-func (rs Routes) NamesOf(scene string) []string {
-	names := []string{scene}
-	for i := 0; i < len(names); i++ {
-		for _, r := range rs {
-			for _, retold := range r.retold {
-				if retold.now == names[i] && !slices.Contains(names, retold.was) {
-					names = append(names, retold.was)
-				}
-			}
-		}
-	}
-	return names
 }

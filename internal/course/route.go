@@ -1,16 +1,15 @@
 package course
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"sync"
 
 	"highwater/assets"
+	"highwater/internal/base/link"
 )
 
-// DefaultLesson is the lesson of `highwater-desktop -at STOP` without -lesson, as in every
-// release.
+// DefaultLesson is the lesson of `highwater-desktop -at STOP` without -lesson.
 const DefaultLesson = "segments"
 
 // Sandbox is the lesson that follows the last chapter.
@@ -27,8 +26,7 @@ type Route struct {
 	Lessons          []Lesson
 	Moved            []Moved
 
-	hook   bool
-	retold []retelling
+	hook bool
 }
 
 // Lesson is a lesson's place on a route.
@@ -44,9 +42,6 @@ type Moved struct {
 	Anchor string
 	To     string // an address in the anchor's language
 }
-
-// retelling names a scene of an earlier release and its successor, both as LESSON/SCENE.
-type retelling struct{ was, now string }
 
 // Stop is a stop of a lesson.
 type Stop struct{ Lesson, ID string }
@@ -97,13 +92,6 @@ func (rs Routes) After(r *Route) *Route {
 	return nil
 }
 
-// formerParts are the values of part= in released lesson files that have joined a chapter.
-var formerParts = map[string]string{"replicas": "replication", "corruption": "compaction-bug",
-	"coordination": "compaction-bug"}
-
-// OfPart returns the chapter that a lesson file names in part=, or nil.
-func (rs Routes) OfPart(part string) *Route { return rs.Find(cmp.Or(formerParts[part], part)) }
-
 // Names lists the routes' ids for a message.
 func (rs Routes) Names() string {
 	var ids []string
@@ -144,7 +132,7 @@ func (r *Route) TitleKey() string { return "route.title-" + r.ID }
 func (r *Route) AboutKey() string { return "route.about-" + r.ID }
 
 // Link opens a lesson on this route.
-func (r *Route) Link(lesson string) string { return "#lesson=" + lesson + "&route=" + r.ID }
+func (r *Route) Link(lesson string) string { return link.To(lesson).With("route", r.ID).String() }
 
 // Index is the lesson's position in Lessons, or -1.
 func (r *Route) Index(lesson string) int {

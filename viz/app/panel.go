@@ -231,7 +231,7 @@ func (s *snapshot) variantChoices() []Choice {
 
 // part is the heading of a group of lessons.
 func (s *snapshot) part(key string) string {
-	if chapter := course.Builtin().OfPart(key); chapter != nil {
+	if chapter := course.Builtin().Find(key); chapter != nil {
 		return s.say(chapter.TitleKey())
 	}
 	if key == "" || !s.texts.Has("part."+key) {

@@ -119,3 +119,22 @@ func Successor(lessonID string) string {
 	}
 	return lessonID
 }
+
+// Retired lists the retired lessons that lead to one of today's.
+func Retired(lessonID string) []string {
+	if s := sections()[lessonID]; s != nil {
+		return s[0].was
+	}
+	return nil
+}
+
+// Former lists a lesson's old names of one kind in names.txt, so that a site can keep their
+// addresses.
+func Former(lessonID, kind string) (names []string) {
+	for _, e := range sections()[lessonID] {
+		if e.kind == kind {
+			names = append(names, e.was...)
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return strings.Contains(name, "/") })
+}

@@ -125,7 +125,10 @@ func TestTheTableLeadsFromGoneNamesToTodays(t *testing.T) {
 		last := map[string]int{}
 		for _, e := range s {
 			for _, was := range e.was {
-				if e.kind == "spares" {
+				if e.kind == "stills" {
+					_, hasGone := s.spot("stop", was)
+					assert.True(t, hasGone || has(t, id, "stop", was), "%s: still %s", id, was)
+				} else if e.kind == "spares" {
 					assert.True(t, hasObject(t, id, e.now, was), "%s %s lacks %s", id, e.now, was)
 				} else if e.kind != "name" || s.object("", was) != nil {
 					assert.False(t, has(t, id, e.kind, was), "%s has the %s %s", id, e.kind, was)

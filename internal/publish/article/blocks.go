@@ -13,19 +13,22 @@ import (
 	"github.com/yuin/goldmark/text"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 )
 
 // keys are those of a block. Play checks them in this order.
 var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
 	"hide", "control", "steps", "follow", "ui", "theme", "lang", "id", "caption", "alt", "lines",
-	"ask", "task", "release", "prompt", "section", "after", "claims", "corrects", "fold", "error",
+	"ask", "task", "prompt", "section", "after", "claims", "corrects", "fold", "error",
 	"refinement", "instead", "clause", "translator", "checksum", "reason", "plays", "still",
 	"moments"}
 
 // choices are the values of the keys that do not depend on the lesson.
 var choices = map[string][]string{
 	"ui": {"bare"}, "theme": {"auto", "light", "dark"}, "lang": {"en", "ru"},
-	"lines": {"titles"}, "steps": {"on"}, "plays": {"through"}, "release": releaseChoices(),
+	"lines": {"titles"}, "steps": {"on"}, "plays": {"through"},
+	migrate.ReleaseKey: migrate.Releases(),
 }
 
 // Figure is one fenced block. Play fills in the exported fields, except the first three.
@@ -59,14 +62,16 @@ type Figure struct {
 	sharedNames []string
 	// repeatsNotice is set if an earlier figure has said whose system this one shows.
 	repeatsNotice bool
+	// isFormer is set if its block or its prose was written for a story that the book has dropped.
+	isFormer bool
+	story    migrate.Story
 
-	lang    string
-	played  *lesson.Lesson // nil if the lesson could not be played
-	source  lessonSource
-	link    string   // empty if the block has mistakes
-	stops   []string // of the range; nil if the lesson could not be played
-	file    string   // the published lesson file, unless the lesson is built in
-	version int      // of the lesson file that the link opens
+	lang   string
+	played *lesson.Lesson // nil if the lesson could not be played
+	source lessonSource
+	link   link.Link // empty if the block has mistakes
+	stops  []string  // of the range; nil if the lesson could not be played
+	file   string    // the published lesson file, unless the lesson is built in
 	exercise
 	drawing
 }
@@ -195,7 +200,7 @@ func (f *Figure) setOption(key string, o option) {
 	stop, tone := splitLineKey(key)
 	isLine := strings.HasPrefix(key, linePrefix)
 	switch earlier, given := f.options[key]; {
-	case !isLine && !slices.Contains(keys, key) && !questionKey.MatchString(key):
+	case !isLine && !limited && !slices.Contains(keys, key) && !questionKey.MatchString(key):
 		f.problems.add(o.line, "unknown key %.40q; expected %s, line STOP", key,
 			strings.Join(keys, ", "))
 	case isLine && !figureID.MatchString(stop): // it becomes the name of an attribute

@@ -2,7 +2,6 @@ package article
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -70,14 +69,11 @@ func decidedStops(runs []*lesson.Run, param string) (ids []string) {
 	return ids
 }
 
-var controlKey = regexp.MustCompile(`&control=[^&]*`)
-
 // controlMoves reports whether two values draw different pictures, apart from the slider itself.
 func (f *Figure) controlMoves(s *app.Session, choices []string) bool {
-	link := controlKey.ReplaceAllString(f.link, "") + "&control=none"
 	var first []string
 	for _, choice := range choices {
-		pictures, err := f.picturesOfStops(s, link, choice)
+		pictures, err := f.picturesOfStops(s, f.link.With("control", "none"), choice)
 		if err != nil || first != nil && !slices.Equal(first, pictures) {
 			return true // a value that removes a stop changes the figure too
 		}

@@ -2,7 +2,6 @@ package article
 
 import (
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -78,23 +77,23 @@ func (c *cueLink) read(d *Document) {
 
 // readKeys reports whether the link has the form of a cue.
 func (c *cueLink) readKeys() bool {
-	query, err := url.ParseQuery(c.fragment[1:])
+	query, err := c.keys()
 	choices := 0
-	for key, values := range query {
-		if len(values) != 1 || values[0] == "" {
+	for key, value := range query.All() {
+		if value == "" {
 			return false
 		}
 		name, isSetting := strings.CutPrefix(key, settingPrefix)
 		switch {
 		case key == "cue":
-			c.Stop = values[0]
+			c.Stop = value
 		case key == "from":
-			c.From = values[0]
+			c.From = value
 		case key == "move":
-			c.move = values[0]
+			c.move = value
 			choices++
 		case isSetting:
-			c.Choice = choiceOf(name + "=" + values[0])
+			c.Choice = choiceOf(name + "=" + value)
 			choices++
 		case key != "figure":
 			return false

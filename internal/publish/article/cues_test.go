@@ -68,7 +68,7 @@ func TestAStillCanShowAnotherValueThanTheFigureOpensWith(t *testing.T) {
 		}
 		drawAll(d)
 		f := d.Figures[0]
-		assert.NotContains(t, f.link, "set.state")
+		assert.False(t, f.link.Has("set.state"))
 		return string(f.files[f.stills[0].name]), nil
 	}
 	usual, err := stillOf("id: orders")

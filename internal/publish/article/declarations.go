@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/internal/base/brokerids"
+	"highwater/internal/base/link"
 	"highwater/internal/base/stems"
 	"highwater/internal/publish/inventory"
 	"highwater/viz/app"
@@ -61,20 +62,20 @@ func (d *Document) Alone(f *Figure) string {
 func listItems(value string) []string { return strings.Fields(strings.ReplaceAll(value, ",", " ")) }
 
 // checkWithNames is Figure.check, with the document's names.
-func (d *Document) checkWithNames(f *Figure, s *app.Session) (link string, err error) {
-	link = f.check(s)
+func (d *Document) checkWithNames(f *Figure, s *app.Session) (link.Link, error) {
+	own := f.check(s)
 	if len(f.problems) > 0 || d.names.value == "" || len(f.sharedNames) > 0 {
-		return link, nil
+		return own, nil
 	}
-	if err := d.shareNames(f, s, link); err != nil {
-		return "", err
+	if err := d.shareNames(f, s, own); err != nil {
+		return link.Link{}, err
 	}
 	return f.check(s), nil
 }
 
 // shareNames adds to a figure's rename those of the document's names that it shows. Its own pairs
 // win, and brokers that already have other numbers keep them. The session is at the figure's link.
-func (d *Document) shareNames(f *Figure, s *app.Session, link string) error {
+func (d *Document) shareNames(f *Figure, s *app.Session, l link.Link) error {
 	own := f.options["rename"]
 	isSettled := func(name string) bool {
 		if strings.HasPrefix(name, brokerids.Prefix) {
@@ -93,7 +94,7 @@ func (d *Document) shareNames(f *Figure, s *app.Session, link string) error {
 	if len(among(s.History().Names())) == 0 {
 		return nil
 	}
-	list, err := inventory.Of(s, link)
+	list, err := inventory.Of(s, l.String())
 	if err != nil {
 		return err
 	}

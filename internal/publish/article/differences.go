@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
-	"highwater/internal/course/published"
 	"highwater/internal/publish/claims"
 	"highwater/viz/i18n"
 )
@@ -41,13 +40,6 @@ func (d *Document) Differences() (list []string) {
 				rules = append(rules, d.say(key))
 			}
 			list = append(list, d.note(f, "author.weakened", "rules", strings.Join(rules, "; ")))
-		}
-		if f.IsKept() {
-			key := "author.released"
-			if published.VersionOf(f.played) < published.Version {
-				key = "author.retired"
-			}
-			list = append(list, d.note(f, key, "lesson", f.Lesson, "release", f.version))
 		}
 		if f.Section() != "" || f.value("claims") != "" {
 			continue

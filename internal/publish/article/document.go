@@ -215,6 +215,7 @@ func parse(d *Document) (*Document, error) {
 	}
 	for i, f := range d.Figures {
 		d.findHolder(f, d.Figures[:i])
+		d.migrateBlock(f)
 		f.contradicts = slices.ContainsFunc(listItems(f.value("corrects")), d.makesClaim)
 	}
 	d.findFiguresOfCues()

@@ -15,6 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/base/markup"
 	"highwater/internal/publish/picture"
 	"highwater/viz/app"
@@ -73,7 +74,7 @@ func (d *Document) drawFigures(o Options) {
 	cache := cmp.Or(o.Cache, &Cache{})
 	cache.Drawn = 0
 	figures := slices.DeleteFunc(slices.Clone(d.Figures), func(f *Figure) bool {
-		return f.link == ""
+		return !f.hasLink()
 	})
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
@@ -126,11 +127,11 @@ func (f *Figure) draw(o Options) error {
 	if err := f.drawMoments(s, o); err != nil || f.isOnlyMoments(o.Images) {
 		return err
 	}
-	link := f.drawnLink()
+	drawn := f.drawnLink()
 	if o.Images != "" && !f.machine {
-		link = f.withoutMoves(link)
+		drawn = withoutMoves(drawn)
 	}
-	if err := s.OpenLink(link); err != nil {
+	if err := s.OpenLink(drawn.String()); err != nil {
 		return err
 	}
 	for !s.History().Lesson.ClockRuns && s.Study(1) { // the thresholds of its slider
@@ -145,17 +146,17 @@ func (f *Figure) draw(o Options) error {
 		f.caption = s.Status().Description
 	}
 	if o.Images != "" {
-		return f.drawImage(s, link, o)
+		return f.drawImage(s, drawn, o)
 	}
 	if err := f.drawStills(s, o); err != nil || o.NoRecordings {
 		return err
 	}
-	return f.record(s, link+f.paceKey(), o)
+	return f.record(s, f.paced(drawn).String(), o)
 }
 
 // drawnLink opens the figure in its language and its first theme.
-func (f *Figure) drawnLink() string {
-	return f.link + "&lang=" + f.lang + "&theme=" + cmp.Or(f.forcedTheme(), "light")
+func (f *Figure) drawnLink() link.Link {
+	return f.link.With("lang", f.lang).With("theme", cmp.Or(f.forcedTheme(), "light"))
 }
 
 // themes are in the order of a <picture>. The last stands for a forced theme too.
@@ -166,19 +167,13 @@ func (f *Figure) themes() []string {
 	return []string{"dark", "light"}
 }
 
-var showKey = regexp.MustCompile(`&show=[^&]*`)
-
 // withoutMoves hides the moves and other parts in a figure's link, even if its block shows them.
-func (f *Figure) withoutMoves(link string, others ...string) string {
+func withoutMoves(l link.Link, others ...string) link.Link {
 	parts := append([]string{"moves"}, others...)
-	link = showKey.ReplaceAllString(hideKey.ReplaceAllString(link, ""), "")
-	shown := slices.DeleteFunc(listItems(f.published("show")),
+	shown := slices.DeleteFunc(listItems(l.Get("show")),
 		func(part string) bool { return slices.Contains(parts, part) })
-	if len(shown) > 0 {
-		link += linkPart{key: "show", value: strings.Join(shown, ",")}.String()
-	}
-	hidden := strings.TrimPrefix(f.published("hide")+","+strings.Join(parts, ","), ",")
-	return link + linkPart{key: "hide", value: hidden}.String()
+	hidden := append(listItems(l.Get("hide")), parts...)
+	return l.WithOptional("show", strings.Join(shown, ",")).With("hide", strings.Join(hidden, ","))
 }
 
 func (f *Figure) drawStills(s *app.Session, o Options) error {
@@ -222,7 +217,7 @@ func figureHeight(s *app.Session, width float32) float32 {
 }
 
 // drawImage draws a plain image, which can follow neither the page's theme nor its width.
-func (f *Figure) drawImage(s *app.Session, link string, o Options) error {
+func (f *Figure) drawImage(s *app.Session, drawn link.Link, o Options) error {
 	image := picture.Options{Format: o.Images, Width: narrowWidth, Scale: 2, Opaque: true,
 		Coarse: true, OnlyWatched: true}
 	if o.Wide {
@@ -237,7 +232,8 @@ func (f *Figure) drawImage(s *app.Session, link string, o Options) error {
 	if f.compares {
 		f.caption += " (" + strings.Join(image.Comparison.Results(), "; ") + ")"
 	} else if f.value("scene") != "" && f.value("control") == "" {
-		if err := s.OpenLink(link + "&control=none"); err != nil { // nobody could press it
+		unpressed := drawn.With("control", "none") // nobody could press it
+		if err := s.OpenLink(unpressed.String()); err != nil {
 			return err
 		}
 	}

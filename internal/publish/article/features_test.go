@@ -50,7 +50,8 @@ func TestWideImages(t *testing.T) {
 }
 
 func TestAnImageWarnsOfAControlWithNothingToCompare(t *testing.T) {
-	d := played(t, fenced("lesson: failover\ncontrol: late"), Options{Images: "png"})
+	d := played(t, fenced("lesson: failover\nscene: blackout\ncontrol: first"),
+		Options{Images: "png"})
 	assert.Empty(t, d.Warnings(), "it shows two values")
 	d = played(t, fenced("lesson: deleted-comes-back\ncontrol: outage\nat: deleted"),
 		Options{Images: "png"})
@@ -59,9 +60,10 @@ func TestAnImageWarnsOfAControlWithNothingToCompare(t *testing.T) {
 }
 
 func TestAStillImageOfAMachineSaysHowToPlayIt(t *testing.T) {
+	const plain = "../../../tests/testdata/machines/plain-replication.lesson"
 	for _, c := range []struct{ lesson, images, advice string }{
 		{"machine-acks", "png", "-images gif"},
-		{"machine-replication", "gif", "highwater shot -link"},
+		{plain, "gif", "highwater shot -link"},
 	} {
 		d := played(t, fenced("lesson: "+c.lesson), Options{Images: c.images})
 		assert.Contains(t, strings.Join(d.Warnings(), "\n"), c.advice)
@@ -77,7 +79,7 @@ func TestAnImageOfASceneWithOneOutcomeHasNoControl(t *testing.T) {
 }
 
 func TestHidingWhatIsNotDrawnIsAWarning(t *testing.T) {
-	const figure = "lesson: idempotence\nat: repeat\nhide: "
+	const figure = "lesson: idempotence\nat: once\nhide: "
 	warnings := played(t, fenced(figure+"followers"), Options{Images: "png"}).Warnings()
 	require.Len(t, warnings, 1)
 	assert.Contains(t, warnings[0], "hide: followers changes nothing")

@@ -28,7 +28,7 @@ func TestImagesLeaveNoBracesAndNoLinksToThem(t *testing.T) {
 
 func TestAnImageLeadsBackOnlyToAWebAddress(t *testing.T) {
 	for address, want := range map[string]string{
-		`"https://example.org/a(b)?p=1&q"`: "https%3A%2F%2Fexample.org%2Fa%28b%29%3Fp%3D1%26q",
+		`"https://example.org/a(b)?p=1&q"`: "https%3A//example.org/a%28b%29%3Fp%3D1%26q",
 		"javascript:alert(1)":              "",
 		"/post/":                           "",
 	} {

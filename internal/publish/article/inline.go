@@ -7,7 +7,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/lesson"
-	"highwater/internal/course/published"
+	"highwater/internal/course/migrate"
 )
 
 // Inline is a whole lesson that a block holds.
@@ -48,12 +48,11 @@ func (d *Document) findHolder(f *Figure, before []*Figure) {
 		return
 	}
 	named := f.options["lesson"]
-	_, _, isRetired := published.Retired(named.value)
 	for _, earlier := range slices.Backward(before) {
 		switch {
 		case earlier.inline == "" || named.value == "" || earlier.held().ID != named.value:
 			continue
-		case isRetired || slices.Contains(assets.LessonNames(), named.value):
+		case slices.Contains(assets.LessonNames(), migrate.Successor(named.value)):
 			d.warn(named.line, "%s is the built-in lesson; to show the one on %s, give that "+
 				"another id", named.value, d.lineName(earlier.inlineAt))
 		default:

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/base/markup"
 )
 
@@ -33,12 +34,12 @@ func splitLineKey(key string) (stop, tone string) {
 
 func (f *Figure) hasLines() bool { return f.value("lines") != "" || len(f.lineKeys()) > 0 }
 
-// paceKey is the part of a link that gives the lines time to be read.
-func (f *Figure) paceKey() string {
+// paced gives the lines of a figure's link time to be read.
+func (f *Figure) paced(l link.Link) link.Link {
 	if f.hasLines() {
-		return "&lines=on"
+		return l.With("lines", "on")
 	}
-	return ""
+	return l
 }
 
 // lineReplacesOutcome reports whether the outcome would only repeat the line. That of a scene is
@@ -52,9 +53,6 @@ func (f *Figure) lineReplacesOutcome() bool {
 func (f *Figure) published(key string) string {
 	if key == "from" || key == "at" {
 		return cmp.Or(f.value(key), f.value("task"))
-	}
-	if key == "link" {
-		return strings.Replace(f.releaseKey(), "&", "#", 1)
 	}
 	if implied := f.impliedHidden(); key == "hide" && implied != nil {
 		return strings.TrimPrefix(f.value(key)+", "+strings.Join(implied, ", "), ", ")

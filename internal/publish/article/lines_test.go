@@ -96,7 +96,7 @@ func TestTheOutcomeAndTheNotesCanBeHidden(t *testing.T) {
 }
 
 func TestARemarkAboutTheModelGoesToTheAuthorAndTheReader(t *testing.T) {
-	const figure = "lesson: unclean-source\nat: decided\n"
+	const figure = "lesson: unclean-source\nvariant: article\nat: verdict\n"
 	plain := played(t, fenced(figure), Options{Images: "png"})
 	assert.Contains(t, strings.Join(plain.Differences(), "\n"), "a rule changed on purpose")
 	hidden := played(t, fenced(figure+"hide: notes"), Options{Images: "png"})

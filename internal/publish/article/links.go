@@ -1,7 +1,7 @@
 package article
 
 import (
-	"net/url"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,6 +9,8 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
+
+	"highwater/internal/base/link"
 )
 
 // stopLink is a link in the text that moves a figure: #at=STOP or #at=STOP&figure=ID. With
@@ -19,6 +21,38 @@ type stopLink struct {
 	aside    string         // as in Figure
 	markup   []text.Segment // without these, only its words are left
 	node     ast.Node       // nil if it is written in HTML
+	isLed    bool           // its fragment is no longer the one in the source
+}
+
+// proseSigns mean more in the prose than in a link: a name such as #42 needs no escape there, and a
+// plus is a space.
+var proseSigns = strings.NewReplacer("#", "%23", "+", "%20")
+
+func (l stopLink) keys() (link.Link, error) {
+	return link.Parse(proseSigns.Replace(l.fragment[1:]))
+}
+
+// query leaves out a key that cannot be read, which checkLink reports.
+func (l stopLink) query() link.Link {
+	keys, _ := l.keys()
+	return keys
+}
+
+// lead gives the link other keys.
+func (l *stopLink) lead(keys link.Link) {
+	l.fragment, l.isLed = keys.Readable(), true
+	if n, isMarkdown := l.node.(*ast.Link); isMarkdown {
+		n.Destination = []byte(l.fragment)
+	}
+}
+
+// addressEdit writes the link's fragment into the source.
+func (l stopLink) addressEdit() edit {
+	tail, form := l.markup[len(l.markup)-1], "](%s)"
+	if l.node == nil {
+		form = ` href="%s"`
+	}
+	return edit{start: tail.Start, stop: tail.Stop, text: fmt.Sprintf(form, l.fragment)}
 }
 
 var (
@@ -81,14 +115,12 @@ func (d *Document) fragmentLinks(n ast.Node) (links []stopLink) {
 // checkLink requires a figure that can follow the link. A figure whose lesson could not be played
 // gets the benefit of the doubt, so that one mistake gives one message.
 func (d *Document) checkLink(l stopLink) {
-	query, err := url.ParseQuery(l.fragment[1:])
-	stop, id := query.Get("at"), query.Get("figure")
-	query.Del("at")
-	query.Del("figure")
+	query, err := l.keys()
+	stop, id, others := query.Get("at"), query.Get("figure"), query.Without("at", "figure")
 	if l.isTerm() {
-		query.Del("object")
+		others = others.Without("object")
 	}
-	if err != nil || stop == "" && !l.isTerm() || len(query) > 0 {
+	if err != nil || stop == "" && !l.isTerm() || others.Fragment() != "" {
 		d.problems.add(l.line, "link %.80q: expected #at=STOP or #at=STOP&figure=ID, or a "+
 			"Markdown link to #object=NAME", l.fragment)
 		return

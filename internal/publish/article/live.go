@@ -63,14 +63,14 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 			return nil, err
 		}
 	}
-	if f.link == "" {
+	if !f.hasLink() {
 		return nil, d.named(slices.Clone(f.problems))
 	}
 	d.gatherMomentsOf(f)
 	// A window draws no moments above a figure, so the figure itself must show its outcome.
 	playsThrough := f.value("plays") != "" || len(f.ownMoments) > 0
-	l := &Live{Session: session, Link: f.link + f.paceKey() + "&lang=" + f.lang, Source: f.Source,
-		IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
+	l := &Live{Session: session, Link: f.paced(f.link).With("lang", f.lang).String(),
+		Source: f.Source, IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
 		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
 		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), AsksFirst: f.asksFirst(),
 		IsStepped: f.IsStepped(), PlaysThrough: playsThrough, WhatIf: f.whatIf,
@@ -86,6 +86,9 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 
 // Err checks the links into the figures that have been opened, and returns all Problems, or nil.
 func (d *Document) Err() error {
+	for i := range d.links {
+		d.leadLink(&d.links[i])
+	}
 	for _, l := range d.links {
 		d.checkLink(l)
 	}

@@ -5,18 +5,17 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
 	"github.com/yuin/goldmark/ast"
 
-	"highwater/internal/course/published"
+	"highwater/internal/base/link"
 )
 
 // elementKeys become attributes of the element as they are written.
 var elementKeys = []string{"id", "variant", "set", "rename", "scene", "from", "to", "at", "show",
-	"hide", "control", "theme", "link", "steps", "follow", "plays", "still"}
+	"hide", "control", "theme", "steps", "follow", "plays", "still"}
 
 // Markdown returns the source with the figures in place of their blocks. Root is the address of
 // the directory with Files, and ends in a slash. Call it only if Play succeeded.
@@ -57,6 +56,9 @@ func (d *Document) Markdown(root string) []byte {
 		edits = append(edits, d.replaceBlock(f, paragraphs))
 	}
 	for _, l := range d.links {
+		if l.isLed && d.images == "" && !l.isTerm() {
+			edits = append(edits, l.addressEdit())
+		}
 		for i, part := range l.markup {
 			if d.images == "" && l.isTerm() {
 				tags := []string{styled(l.node, d.termStart(l)), termEnd}
@@ -130,7 +132,8 @@ type plainImage struct {
 func (d *Document) imageMarkup(f *Figure, image plainImage) string {
 	address := ""
 	if d.Site != "" && !f.needsItsFile() {
-		address = f.lessonAddress(d.Site, d.wayBack())
+		back, _ := d.ownAddress() // the lesson's page leads there; see web/js/post.js
+		address = f.lessonAddress(d.Site, back)
 	}
 	if d.Habr {
 		return image.sized(address)
@@ -172,29 +175,22 @@ func (f *Figure) needsItsFile() bool { return f.isOwn() && !f.isHistory() }
 
 // lessonAddress opens the whole lesson on a site, in the figure's run and at its still. A history
 // opens on its table, or at the start of the followed record's steps.
-func (f *Figure) lessonAddress(site string, back linkPart) string {
-	page, keys := f.Lesson, ""
+func (f *Figure) lessonAddress(site, back string) string {
+	page, keys := f.Lesson, link.Link{}.WithOptional("at", f.Still)
 	if f.isHistory() {
-		page, keys = "open", "&lesson="+f.Lesson+"&history="+f.played.History.Link
+		page, keys = "open", link.To(f.Lesson).With("history", f.played.History.Link)
 		if f.value("follow") != "" {
-			keys += "&steps=start"
+			keys = keys.With("steps", "start")
 		}
 	} else if f.IsStepped() {
-		keys = linkPart{key: "at", value: f.lastStop}.String() + "&steps=start"
-	} else if f.Still != "" {
-		keys = linkPart{key: "at", value: f.Still}.String()
+		keys = keys.With("at", f.lastStop).With("steps", "start")
 	}
-	if f.version < published.Version {
-		keys += linkPart{key: "v", value: strconv.Itoa(f.version)}.String()
-	}
-	for _, p := range f.linkParts() {
-		if p.key == "variant" || p.key == "rename" || p.key == "follow" ||
-			strings.HasPrefix(p.key, "set.") {
-			keys += p.String()
-		}
-	}
+	keys = keys.Merge(f.link.Filter(func(key string) bool {
+		return key == "variant" || key == "rename" || key == "follow" ||
+			strings.HasPrefix(key, settingPrefix)
+	}))
 	site = strings.NewReplacer("(", "%28", ")", "%29", " ", "%20").Replace(site)
-	return site + f.lang + "/" + page + "/" + strings.Replace(keys+back.String(), "&", "#", 1)
+	return keys.With("back", back).On(site + f.lang + "/" + page + "/").String()
 }
 
 // Resembles reports whether a file looks like the result of Markdown for some version of the

@@ -34,7 +34,7 @@ type drawnMoment struct {
 
 // openMoment brings a session to a moment of the figure, without the moves and the notice.
 func (f *Figure) openMoment(s *app.Session, m Moment) error {
-	if err := s.OpenLink(f.withoutMoves(f.drawnLink(), partNotice)); err != nil {
+	if err := s.OpenLink(withoutMoves(f.drawnLink(), partNotice).String()); err != nil {
 		return err
 	}
 	if err := choose(s, m.Choice); err != nil {

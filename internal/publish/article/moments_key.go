@@ -39,13 +39,15 @@ func (f *Figure) readOwnMoments() {
 }
 
 // checkOwnMoments needs a session at the figure's link, and leaves it there.
-func (f *Figure) checkOwnMoments(s *app.Session) error {
-	for _, m := range f.ownMoments {
-		if err := f.checkMoment(s, m); err != nil {
+func (d *Document) checkOwnMoments(f *Figure, s *app.Session) error {
+	for i := range f.ownMoments {
+		m := &f.ownMoments[i]
+		m.Stop = d.leadStop(f, f.options["moments"].line, "moments", m.Stop)
+		if err := f.checkMoment(s, *m); err != nil {
 			f.problems.add(f.options["moments"].line, "moments: the figure %v", err)
-			return s.OpenLink(f.link) // one mistake gives one message
+			return f.open(s) // one mistake gives one message
 		}
-		if err := s.OpenLink(f.link); err != nil {
+		if err := f.open(s); err != nil {
 			return err
 		}
 	}

@@ -20,7 +20,7 @@ func lastFigure(t *testing.T, post string) *app.Session {
 	f := d.Figures[len(d.Figures)-1]
 	s, err := new(Sessions).open(f.source, assets.Texts)
 	require.NoError(t, err)
-	require.NoError(t, s.OpenLink(f.link+"&lang="+f.lang))
+	require.NoError(t, s.OpenLink(f.link.With("lang", f.lang).String()))
 	return s
 }
 

@@ -29,7 +29,8 @@ func TestAPageSaysEachNoticeOnceWhereEveryReaderSeesIt(t *testing.T) {
 	for _, b := range blocks {
 		text += b.heading + "\n\n" + fenced(b.keys)
 	}
-	d, _ := unplayed(t, text)
+	d, err := Parse("post.md", []byte(text))
+	require.NoError(t, err)
 	require.NoError(t, d.prepare(new(allLessons(t))))
 	for i, b := range blocks {
 		assert.Equal(t, b.hidden, d.Figures[i].published("hide"), "block %d", i+1)
@@ -53,7 +54,8 @@ func TestAChaptersBlocksHideARepeatedNoticeThemselves(t *testing.T) {
 			}
 			live, err := d.Open(i, o)
 			require.NoError(t, err)
-			alone := strings.NewReplacer("&hide=notice", "", ",notice", "").Replace(f.link)
+			alone := f.link.WithOptional("hide",
+				strings.Trim(strings.ReplaceAll(f.link.Get("hide"), partNotice, ""), ", "))
 			require.NotEqual(t, f.link, alone)
 			assert.True(t, f.looksTheSame(live.Session, alone, ""),
 				"%s:%d needs hide: notice", name, f.line)

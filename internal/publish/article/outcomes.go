@@ -29,7 +29,7 @@ func (d *Document) checkOutcomes(f *Figure, s *app.Session) error {
 			f.problems.add(o.line, "still: the figure %v", err)
 			delete(f.options, "still") // one mistake gives one message
 		}
-		if err := s.OpenLink(f.link); err != nil {
+		if err := f.open(s); err != nil {
 			return err
 		}
 	}
@@ -37,12 +37,11 @@ func (d *Document) checkOutcomes(f *Figure, s *app.Session) error {
 		if c.Figure < 0 || d.Figures[c.Figure] != f {
 			continue
 		}
-		d.checkCue(c, f, s)
-		if err := s.OpenLink(f.link); err != nil {
+		if err := d.leadCue(c, f, s); err != nil {
 			return err
 		}
 	}
-	return f.checkOwnMoments(s)
+	return d.checkOwnMoments(f, s)
 }
 
 // choose sets the control to one of its listed values, since only those are recorded. An empty

@@ -124,7 +124,10 @@ func checkBlocksOfPlans(t *testing.T, blocks []map[string]string) {
 		posts[block["plan"]] += fenced(strings.Join(lines, "\n"))
 	}
 	for plan, post := range posts {
-		d, o := unplayed(t, post)
+		d, err := Parse("post.md", []byte(post))
+		require.NoError(t, err)
+		o := allLessons(t)
+		o.Lang, o.NoWarnings = "en", true
 		assert.NoError(t, d.Check(o), plan)
 		assert.Len(t, d.Figures, strings.Count(post, "\nlesson: "), plan)
 	}

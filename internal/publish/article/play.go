@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/url"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -16,8 +15,8 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/course/lessonfile"
-	"highwater/internal/course/published"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
 )
@@ -52,6 +51,15 @@ type Options struct {
 	Progress func(line string)
 }
 
+func (o Options) builtin(id string) (app.Source, bool) {
+	for _, source := range o.Lessons {
+		if source.Name == id+".lesson" {
+			return source, true
+		}
+	}
+	return app.Source{}, false
+}
+
 // Play checks every block and link, and draws the figures that have no mistakes. If there are
 // mistakes, its error is Problems.
 func (d *Document) Play(o Options) error {
@@ -76,7 +84,8 @@ func (d *Document) prepare(o *Options) error {
 	}
 	d.SetTexts(texts, o.Lang)
 	d.texts, d.notesLang, d.images = texts, cmp.Or(o.Lang, "en"), o.Images
-	return d.chooseReleases(*o)
+	d.shortenNotices(*o)
+	return nil
 }
 
 // Check is Play without the drawing.
@@ -109,11 +118,12 @@ func (d *Document) Check(o Options) error {
 	if err := group.Wait(); err != nil {
 		return err
 	}
+	err := d.Err()
 	d.gatherMoments()
 	if o.Lang == "" {
 		d.warnOfLanguage()
 	}
-	return d.Err()
+	return err
 }
 
 // Files returns what Play has made, by paths relative to the root of the assets.
@@ -190,32 +200,46 @@ func (d *Document) checkLesson(figures []*Figure, o Options) (*app.Session, erro
 		if own && o.Images == "" {
 			f.file = hashedName("lessons", l.ID, ".lesson", []byte(source.published))
 		}
-		link, err := d.checkWithNames(f, s)
-		if err != nil {
-			return nil, err
-		}
-		f.checkLines()
-		if len(f.problems) == 0 {
-			f.readExercise(s)
-		}
-		if len(f.problems) == 0 {
-			f.link, f.version = link, published.VersionOf(s.History().Lesson)
-			if err := d.checkOutcomes(f, s); err != nil {
-				return nil, err
-			}
-			if err := f.findWhatIf(s); err != nil {
-				return nil, err
-			}
-			if err := d.takeInventory(f, s, o); err != nil {
-				return nil, err
-			}
-			if err := d.review(f, s, o); err != nil {
+		for read, again := len(f.problems), true; again; again = d.leaveOutMisfits(f, read) {
+			if err := d.checkFigure(f, s, o); err != nil {
 				return nil, err
 			}
 		}
 	}
 	return s, nil
 }
+
+// checkFigure gives the figure its link, unless its block has mistakes.
+func (d *Document) checkFigure(f *Figure, s *app.Session, o Options) error {
+	checked, err := d.checkWithNames(f, s)
+	if err != nil {
+		return err
+	}
+	f.checkLines()
+	if len(f.problems) == 0 {
+		f.readExercise(s)
+	}
+	if len(f.problems) > 0 {
+		return nil
+	}
+	f.link = checked
+	if err := d.checkOutcomes(f, s); err != nil {
+		return err
+	}
+	if err := f.findWhatIf(s); err != nil {
+		return err
+	}
+	if err := d.takeInventory(f, s, o); err != nil {
+		return err
+	}
+	return d.review(f, s, o)
+}
+
+// hasLink reports whether the figure has been checked, and can be opened.
+func (f *Figure) hasLink() bool { return f.link.Has("lesson") }
+
+// open takes a session to the figure's link.
+func (f *Figure) open(s *app.Session) error { return s.OpenLink(f.link.String()) }
 
 func isLessonFile(name string) bool { return strings.EqualFold(filepath.Ext(name), ".lesson") }
 
@@ -292,9 +316,11 @@ type linkPart struct {
 	line       int
 }
 
-func (p linkPart) String() string {
-	escape := func(s string) string { return strings.ReplaceAll(url.QueryEscape(s), "+", "%20") }
-	return "&" + escape(p.key) + "=" + escape(p.value)
+func withParts(l link.Link, parts []linkPart) link.Link {
+	for _, p := range parts {
+		l = l.With(p.key, p.value)
+	}
+	return l
 }
 
 func (f *Figure) linkParts() (parts []linkPart) {
@@ -341,27 +367,22 @@ func endsInQuantity(pair string) bool {
 
 // check finds the figure's stops, and returns its link. If the session refuses that link, check
 // adds the keys one by one to learn which of them are wrong.
-func (f *Figure) check(s *app.Session) string {
-	link, parts := "#ui=bare&lesson="+f.Lesson+f.releaseKey(), f.linkParts()
-	open := func(link string) error {
-		err := s.OpenLink(link + "&lang=en") // the language of the messages
+func (f *Figure) check(s *app.Session) link.Link {
+	valid, parts := link.Link{}.With("ui", "bare").With("lesson", f.Lesson), f.linkParts()
+	open := func(l link.Link) error {
+		err := s.OpenLink(l.With("lang", "en").String()) // the language of the messages
 		if err == nil {
 			figure := s.FigureReport()
 			f.stops, f.Still = append([]string{}, figure.StopIDs()...), figure.Still
 		}
 		return err
 	}
-	whole := link
-	for _, p := range parts {
-		whole += p.String()
-	}
-	if open(whole) == nil {
-		f.checkRelease(s.History().Lesson)
+	if whole := withParts(valid, parts); open(whole) == nil {
 		return whole
 	}
-	if err := open(link); err != nil {
+	if err := open(valid); err != nil {
 		f.problems.add(f.lessonLine(), "%v", err)
-		return ""
+		return link.Link{}
 	}
 	lost := false // the stops depend on the variant and the parameters
 	for _, p := range parts {
@@ -369,17 +390,17 @@ func (f *Figure) check(s *app.Session) string {
 			p.key == "steps" && len(f.problems) > 0 { // it needs the range that was meant
 			continue
 		}
-		if err := open(link + p.String()); err != nil {
+		if err := open(valid.With(p.key, p.value)); err != nil {
 			f.problems.add(p.line, "%s", explain(s.History().Lesson, f, p, err))
 			lost = lost || p.key == "variant" || strings.HasPrefix(p.key, "set.")
 		} else {
-			link += p.String()
+			valid = valid.With(p.key, p.value)
 		}
 	}
 	if lost {
 		f.stops = nil
 	}
-	return link
+	return valid
 }
 
 // explain prefers the lesson's own message, which lists the valid names, to that for a link.

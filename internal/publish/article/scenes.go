@@ -48,7 +48,7 @@ func (f *Figure) warnOfTask(name string, run *lesson.Run) {
 
 // warnOfDropped warns of the named parts for which even the highest figure on a phone has no room.
 func (f *Figure) warnOfDropped(name string, s *app.Session) error {
-	if err := s.OpenLink(f.link + "&lang=" + f.lang); err != nil {
+	if err := s.OpenLink(f.link.With("lang", f.lang).String()); err != nil {
 		return err
 	}
 	height := s.FigureHeight(narrowWidth)
@@ -61,5 +61,5 @@ func (f *Figure) warnOfDropped(name string, s *app.Session) error {
 				"put fewer brokers on stage", strings.Join(dropped, ", "))
 		}
 	}
-	return s.OpenLink(f.link)
+	return f.open(s)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/link"
 	"highwater/viz/app"
 )
 
@@ -15,18 +16,17 @@ func (f *Figure) warnOfSettings(name string, s *app.Session, choices []string) e
 	if len(pairs) == 0 || f.task != nil || f.machine {
 		return nil
 	}
-	if err := s.OpenLink(f.link); err != nil {
+	if err := f.open(s); err != nil {
 		return err
 	}
 	run, control := s.History(), s.FigureReport().Control
 	for _, pair := range pairs {
-		param, value, _ := strings.Cut(pair, "=")
+		param, _, _ := strings.Cut(pair, "=")
 		isWarnedOf := run.Lesson.Ignores(run.Variant.ID, param)
 		if isWarnedOf || control != nil && control.Name == param {
 			continue
 		}
-		without := strings.Replace(f.link, linkPart{key: "set." + param, value: value}.String(),
-			"", 1)
+		without := f.link.Without(settingPrefix + param)
 		differs := func(choice string) bool { return !f.looksTheSame(s, without, choice) }
 		if !differs("") && !slices.ContainsFunc(choices, differs) {
 			f.warnAt(name, "set", "set: %.80s changes nothing at this figure's stops; remove it",
@@ -38,10 +38,10 @@ func (f *Figure) warnOfSettings(name string, s *app.Session, choices []string) e
 
 // looksTheSame reports whether another link has the figure's stops, pictures and lines, after a
 // command that may be empty.
-func (f *Figure) looksTheSame(s *app.Session, other, command string) bool {
+func (f *Figure) looksTheSame(s *app.Session, other link.Link, command string) bool {
 	var looks [2][]string
-	for i, link := range []string{f.link, other} {
-		pictures, err := f.picturesOfStops(s, link, command)
+	for i, l := range []link.Link{f.link, other} {
+		pictures, err := f.picturesOfStops(s, l, command)
 		if err != nil {
 			return false // it lacks a stop
 		}

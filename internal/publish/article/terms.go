@@ -3,7 +3,6 @@ package article
 import (
 	"cmp"
 	"fmt"
-	"net/url"
 	"slices"
 	"strings"
 
@@ -15,11 +14,6 @@ import (
 
 // A term is a link to #object=NAME. It becomes words that are tied to a part of a figure, by
 // web/embed/terms.js, and are plain text without that script.
-
-func (l stopLink) query() url.Values {
-	query, _ := url.ParseQuery(l.fragment[1:]) // checkLink reports its error
-	return query
-}
 
 func (l stopLink) isTerm() bool { return l.node != nil && l.query().Has("object") }
 
@@ -44,7 +38,10 @@ func (f *Figure) object(term string) inventory.Object {
 }
 
 // Tie tells a term of the figure what it points at.
-func (l *Live) Tie(term *Link) { term.Object = l.figure.object(term.Term) }
+func (l *Live) Tie(term *Link) {
+	name, _ := l.figure.story.Object(term.Term)
+	term.Object = l.figure.object(name)
+}
 
 // Kind decides the glyph of a term, also before it has been tied.
 func (l *Link) Kind() string { return subject.KindOf(cmp.Or(l.Object.Name, l.Term)) }
@@ -132,10 +129,10 @@ func (d *Document) takeInventory(f *Figure, s *app.Session, o Options) (err erro
 		return nil
 	}
 	if !checksRename && o.TrustsTerms {
-		f.list, err = inventory.Glance(s, f.link, f.lang)
+		f.list, err = inventory.Glance(s, f.link.String(), f.lang)
 		return err
 	}
-	f.list, err = inventory.Of(s, f.link)
+	f.list, err = inventory.Of(s, f.link.String())
 	if err != nil {
 		return err
 	}
@@ -164,6 +161,9 @@ func (d *Document) checkTerm(l stopLink) {
 	case f == nil:
 		d.problems.add(l.line, "link %.80q: the article has no figure", l.fragment)
 	case f.list == nil: // it could not be played, which has been reported
+	case !f.hasObject(name) && f.isFormer:
+		f.warnOn(d.Name, l.line, "link %.80q: today's story has no object %.40q, so the words "+
+			"point at nothing; it has %s", l.fragment, name, f.objectsLike(name))
 	case !f.hasObject(name):
 		d.problems.add(l.line, "link %.80q: the figure on %s has no object %.40q; it has %s",
 			l.fragment, d.lineName(f.line), name, f.objectsLike(name))

@@ -284,6 +284,9 @@ func (r blockReader) link(n *ast.Link) *Link {
 		return &Link{Address: string(util.UnescapePunctuations(n.Destination)), Figure: -1}
 	}
 	term, f := l.query().Get("object"), r.figureOf(l)
-	return &Link{Term: term, Object: f.object(term), Stop: l.query().Get("at"),
-		Figure: slices.Index(r.Figures, f)}
+	stop := l.query().Get("at")
+	if f != nil { // it may not have been checked yet
+		stop, _ = f.story.Stop(stop)
+	}
+	return &Link{Term: term, Object: f.object(term), Stop: stop, Figure: slices.Index(r.Figures, f)}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/viz/app"
 )
 
@@ -42,8 +43,11 @@ func (f *Figure) warn(warnings []*lesson.Error) {
 
 // warnAt warns of the value of a block's key, in the file with a name.
 func (f *Figure) warnAt(name, key, format string, args ...any) {
-	err := fmt.Errorf(format, args...)
-	f.warn([]*lesson.Error{{File: name, Line: cmp.Or(f.options[key].line, f.line), Err: err}})
+	f.warnOn(name, cmp.Or(f.options[key].line, f.line), format, args...)
+}
+
+func (f *Figure) warnOn(name string, line int, format string, args ...any) {
+	f.warn([]*lesson.Error{{File: name, Line: line, Err: fmt.Errorf(format, args...)}})
 }
 
 // review looks for what is suspicious in a figure without mistakes. The session is at its link.
@@ -59,13 +63,13 @@ func (d *Document) review(f *Figure, s *app.Session, o Options) error {
 	if o.NoWarnings {
 		return nil
 	}
-	if err := s.OpenLink(f.link); err != nil {
+	if err := f.open(s); err != nil {
 		return err
 	}
 	if err := d.warnOfParts(f, s); err != nil {
 		return err
 	}
-	if err := s.OpenLink(f.link); err != nil {
+	if err := f.open(s); err != nil {
 		return err
 	}
 	for _, ignored := range s.History().IgnoredSettings() {
@@ -146,12 +150,9 @@ func (d *Document) warnOfParts(f *Figure, s *app.Session) error {
 	named := strings.FieldsFunc(f.value("show")+","+f.value("hide"), separates)
 	warnings := f.played.MissingParts(named)
 	if hidden := f.value("hide"); hidden != "" && len(warnings) == 0 {
-		implied := ""
-		if parts := f.impliedHidden(); parts != nil {
-			implied = "&hide=" + strings.Join(parts, ",")
-		}
+		implied := strings.Join(f.impliedHidden(), ",")
 		with, err := f.picturesOfStops(s, f.link)
-		without, errWithout := f.picturesOfStops(s, hideKey.ReplaceAllString(f.link, implied))
+		without, errWithout := f.picturesOfStops(s, f.link.WithOptional("hide", implied))
 		if err := cmp.Or(err, errWithout); err != nil {
 			return err
 		}
@@ -166,13 +167,11 @@ func (d *Document) warnOfParts(f *Figure, s *app.Session) error {
 	return nil
 }
 
-var hideKey = regexp.MustCompile(`&hide=[^&]*`)
-
 // picturesOfStops describes the wide picture of a link at each of the figure's stops, after
 // some commands.
-func (f *Figure) picturesOfStops(s *app.Session, link string,
+func (f *Figure) picturesOfStops(s *app.Session, l link.Link,
 	commands ...string) (pictures []string, err error) {
-	if err := s.OpenLink(link); err != nil {
+	if err := s.OpenLink(l.String()); err != nil {
 		return nil, err
 	}
 	for _, command := range commands {

@@ -26,12 +26,6 @@ func (d *Document) ownAddress() (address string, line int) {
 	return u.String(), line
 }
 
-// wayBack is the key with which a lesson's page leads back to the post; see web/js/post.js.
-func (d *Document) wayBack() linkPart {
-	address, _ := d.ownAddress()
-	return linkPart{key: "back", value: address}
-}
-
 func (d *Document) wayBackWarnings() []string {
 	address, line := d.ownAddress()
 	if line == 0 || address != "" || d.images == "" || d.Site == "" {

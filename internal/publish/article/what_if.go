@@ -58,7 +58,7 @@ func (f *Figure) findWhatIf(s *app.Session) error {
 			}
 		}
 	}
-	return s.OpenLink(f.link)
+	return f.open(s)
 }
 
 // branchesIn lists those that the steps offer at the figure's end, with the session's value.

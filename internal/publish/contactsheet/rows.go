@@ -1,12 +1,11 @@
 package contactsheet
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"highwater/internal/base/link"
 	"highwater/internal/base/subject"
-	"highwater/internal/course/published"
 	"highwater/internal/publish/inventory"
 )
 
@@ -28,8 +27,8 @@ func (s *Sheet) List(of func(link string) (*inventory.List, error)) error {
 			if scene.Block == "" {
 				continue
 			}
-			list, err := of(fmt.Sprintf("#ui=bare&v=%d&lesson=%s&variant=%s&%s", published.Version,
-				s.Lesson, v.ID, scene.Keys.Encode()))
+			figure := link.To(s.Lesson).With("ui", "bare").With("variant", v.ID)
+			list, err := of(figure.Merge(scene.Keys).String())
 			if err != nil {
 				return err
 			}

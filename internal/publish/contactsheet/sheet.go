@@ -1,11 +1,11 @@
 package contactsheet
 
 import (
-	"net/url"
 	"slices"
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/base/markup"
 	"highwater/internal/publish/claims"
 )
@@ -48,7 +48,7 @@ type Scene struct {
 	// tasks. It is empty if the scene has none of these.
 	Block string
 	// Keys say the same as the first block, for a link.
-	Keys url.Values
+	Keys link.Link
 }
 
 // Stop is a moment that a figure can show.
@@ -174,8 +174,8 @@ func (s *Scene) writeBlocks(head string) {
 		switch {
 		case stop.task != "":
 			blocks = append(blocks, fenced(head+comment(stop.task)+"task: "+stop.ID+"\n"))
-			if s.Keys == nil {
-				s.Keys = url.Values{"from": {stop.ID}, "at": {stop.ID}}
+			if s.Keys.Fragment() == "" {
+				s.Keys = s.Keys.With("from", stop.ID).With("at", stop.ID)
 			}
 		case stop.question != "" && slices.ContainsFunc(s.Stops[:i], inStory) &&
 			slices.ContainsFunc(s.Stops[i+1:], inStory):
@@ -190,15 +190,11 @@ func fenced(keys string) string { return "```highwater\n" + keys + "```" }
 func comment(text string) string { return "# " + strings.Join(strings.Fields(text), " ") + "\n" }
 
 // keysUpTo name the scene that ends at a stop.
-func keysUpTo(stop *lesson.Stop) url.Values {
+func keysUpTo(stop *lesson.Stop) link.Link {
 	if stop.Scene.Name != "" {
-		return url.Values{"scene": {stop.Scene.Name}}
+		return link.Link{}.With("scene", stop.Scene.Name)
 	}
-	keys := url.Values{"to": {stop.ID}}
-	if stop.Slider != "" {
-		keys.Set("control", stop.Slider)
-	}
-	return keys
+	return link.Link{}.With("to", stop.ID).WithOptional("control", stop.Slider)
 }
 
 func (s *Scene) storyKeys() (text string) {

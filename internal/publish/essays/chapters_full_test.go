@@ -25,8 +25,5 @@ func TestAChapterIsAnArticleWithoutMistakes(t *testing.T) {
 		}
 		require.NoError(t, doc.Check(options))
 		assert.Empty(t, doc.Warnings())
-		for _, f := range doc.Figures {
-			assert.False(t, f.IsKept(), "the book tells today's stories:\n%s", f.Source)
-		}
 	})
 }

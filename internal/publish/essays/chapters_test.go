@@ -208,7 +208,7 @@ func TestAReaderOfAnEarlierBookKeepsEveryMark(t *testing.T) {
 		for _, scene := range scenesOfSections(doc) {
 			progress := course.Progress{Scenes: []string{scene}}
 			assert.True(t, progress.CountRead(scenes) > 0 || slices.Contains(dropped, scene),
-				"routes.txt needs: retold %s>LESSON/SCENE", scene)
+				"the migrations' names.txt needs a successor of %s", scene)
 		}
 	}
 }

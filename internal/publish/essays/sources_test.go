@@ -17,7 +17,6 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/producer"
 	"highwater/core/world"
-	"highwater/internal/course/published"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )
@@ -39,8 +38,7 @@ func openMoment(t *testing.T, place string) (m moment) {
 	s, err := app.New(app.Options{Lessons: []app.Source{{Name: words[0], Text: string(text)}},
 		Texts: assets.Texts, Chrome: app.Plate, Motion: "none"})
 	require.NoError(t, err)
-	keys := append(words[2:], "lesson="+words[0], "at="+words[1], "ui=bare", "lang=en",
-		"v="+strconv.Itoa(published.Version))
+	keys := append(words[2:], "lesson="+words[0], "at="+words[1], "ui=bare", "lang=en")
 	require.NoError(t, s.OpenLink("#"+strings.Join(keys, "&")), place)
 	run := s.History()
 	require.Empty(t, run.Failed, place)

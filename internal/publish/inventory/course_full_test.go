@@ -15,25 +15,10 @@ import (
 
 	"highwater/core/trace"
 	"highwater/internal/base/subject"
-	"highwater/internal/testutil/released"
 	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )
-
-func TestReleasedObjectsStayNameable(t *testing.T) {
-	type figure struct{ Figure, Objects string }
-	s := session(t)
-	for _, want := range released.Read[figure](t, "objects.json",
-		"../"+released.Dir8989d5c7, "../"+released.Dir67625bfe) {
-		list, err := Of(s, bare+want.Figure)
-		require.NoError(t, err, want.Figure)
-		for name := range strings.FieldsSeq(want.Objects) {
-			_, found := list.Find(name)
-			assert.True(t, found, "%s has lost %s", want.Figure, name)
-		}
-	}
-}
 
 // figuresOf returns the links of the open lesson's scenes, or of its machine.
 func figuresOf(s *app.Session) (links []string) {

@@ -2,11 +2,11 @@ package inventory
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"time"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 )
 
 // explore looks where run does not: between the stops of a scene, after the moves of a task, and
@@ -147,16 +147,14 @@ func (t tour) watchDares(worlds int) error {
 }
 
 // withGame adds the link of a game with moves. It replaces an earlier moment of the same game.
-func withGame(games []string, link string) []string {
-	moves := movesKey.FindString(link)
-	if moves == "" {
+func withGame(games []string, game string) []string {
+	movesOf := func(game string) string { return link.MustParse(game).Get("moves") }
+	if movesOf(game) == "" {
 		return games
 	}
-	isSame := func(game string) bool { return movesKey.FindString(game) == moves }
-	return append(slices.DeleteFunc(games, isSame), link)
+	isSame := func(earlier string) bool { return movesOf(earlier) == movesOf(game) }
+	return append(slices.DeleteFunc(games, isSame), game)
 }
-
-var movesKey = regexp.MustCompile(`&moves=[^&]+`)
 
 // scrub goes along the time bar of a game in one world.
 func (t tour) scrub(link string, world int) error {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/internal/base/brokerids"
+	"highwater/internal/base/link"
 	"highwater/viz/app"
 )
 
@@ -30,20 +31,26 @@ type List struct {
 }
 
 // Of lists the bare figure that a link opens, and leaves the session at that link.
-func Of(s *app.Session, link string) (*List, error) {
+func Of(s *app.Session, address string) (*List, error) {
 	// In Russian, no word of a sentence can pass for a name, as "orders" does in English.
-	return take(s, link, "ru", false)
+	return take(s, address, "ru", false)
 }
 
 // Glance is a quicker Of, which is enough to tie terms but not to check them. It sees the figure
 // only on a wide screen, with its own value, and in the language in which it is about to be shown.
-func Glance(s *app.Session, link, lang string) (*List, error) { return take(s, link, lang, true) }
+func Glance(s *app.Session, address, lang string) (*List, error) {
+	return take(s, address, lang, true)
+}
 
-func take(s *app.Session, link, lang string, partial bool) (*List, error) {
+func take(s *app.Session, address, lang string, partial bool) (*List, error) {
+	figure, err := link.Parse(address)
+	if err != nil {
+		return nil, err
+	}
 	l, before := &List{drawn: map[string]Object{}, Partial: partial}, s.FigureReport()
 	shown := newWording()
-	t := tour{Session: s, link: link + "&theme=light&lang=" + lang, width: wide,
-		keepsValue: partial}
+	t := tour{Session: s, link: figure.With("theme", "light").With("lang", lang).String(),
+		width: wide, keepsValue: partial}
 	t.see = func(at sight) error {
 		l.noteObjects(at)
 		if partial {
@@ -52,7 +59,7 @@ func take(s *app.Session, link, lang string, partial bool) (*List, error) {
 		shown.note(s, at)
 		return l.readParts(t, at.Frame)
 	}
-	err := t.run()
+	err = t.run()
 	if err == nil && !partial {
 		t.width, t.keepsValue = phone, true
 		err = t.run()
@@ -64,7 +71,8 @@ func take(s *app.Session, link, lang string, partial bool) (*List, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := s.OpenLink(link + "&lang=" + before.Lang + "&theme=" + before.Theme); err != nil {
+	figure = figure.With("lang", before.Lang).With("theme", before.Theme)
+	if err := s.OpenLink(figure.String()); err != nil {
 		return nil, err
 	}
 	l.readLesson(s)

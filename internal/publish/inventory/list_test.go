@@ -2,6 +2,7 @@ package inventory
 
 import (
 	"io/fs"
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -25,6 +26,11 @@ func session(t *testing.T) *app.Session {
 		require.NoError(t, err)
 		sources = append(sources, app.Source{Name: name + ".lesson", Text: string(text)})
 	}
+	for _, name := range []string{"plain-producer.lesson", "plain-compaction.lesson"} {
+		text, err := os.ReadFile("../../../tests/testdata/machines/" + name)
+		require.NoError(t, err)
+		sources = append(sources, app.Source{Name: name, Text: string(text)})
+	}
 	s, err := app.New(app.Options{Lessons: sources, Texts: assets.Texts, Chrome: app.Plate,
 		DeferParsing: true, Theme: "light", Motion: "none"})
 	require.NoError(t, err)
@@ -34,16 +40,17 @@ func session(t *testing.T) *app.Session {
 func TestAFigureListsWhatItCanDraw(t *testing.T) {
 	s := session(t)
 	for figure, want := range map[string][]string{
-		"machine-producer":           {"request", "response", "producer"},
-		"machine-compaction":         {"tombstone"},
-		"machine-storage":            {"segment", "tombstone"},
-		"reorder&scene=round-trips":  {"request", "response"},
-		"price-of-safety&scene=pile": {"tombstone", "part:pile"},
-		"offsets-mm2&scene=batches":  {"cluster:1", "mirror", "part:batch", "part:mirrormaker"},
-		"stuck-lso&scene=frozen":     {"lso"},
-		"retention&scene=too-late":   {"bookmark"},
-		"your-producer&scene=loss":   {"part:cut"},
-		"epoch-ratchet&scene=stall":  {"part:losses"}, // only between two stops
+		"plain-producer":                  {"request", "response", "producer"},
+		"plain-compaction":                {"tombstone"},
+		"machine-cleanup":                 {"segment", "tombstone"},
+		"reorder&scene=one-or-five":       {"request", "response"},
+		"price-of-safety&scene=full-disk": {"tombstone"},
+
+		"offsets-mm2&scene=batches": {"cluster:1", "mirror", "part:batch", "part:mirrormaker"},
+		"stuck-lso&scene=frozen":    {"lso"},
+		"retention&scene=too-late":  {"bookmark"},
+		"your-producer&scene=loss":  {"part:cut"},
+		"epoch-ratchet&scene=stall": {"part:losses"}, // only between two stops
 	} {
 		list, err := Of(s, bare+figure)
 		require.NoError(t, err)
@@ -96,27 +103,22 @@ func TestALabelIsNoKey(t *testing.T) {
 
 func TestAMachineListsTheNamesOfItsTrafficAndMoves(t *testing.T) {
 	s := session(t)
-	list, err := Of(s, bare+"machine-producer&rename=alice=K")
+	list, err := Of(s, bare+"plain-producer&rename=alice=K")
 	require.NoError(t, err)
 	assert.Subset(t, list.Names, []string{"K", "bob", "shop", "broker:1"})
 	assert.Contains(t, list.Moves, "lose-response")
-
-	list, err = Of(s, bare+"machine-basics")
-	require.NoError(t, err)
-	assert.Subset(t, list.Names, []string{"carol", "value:paid"})
-	assert.NoError(t, s.OpenLink(bare+"machine-basics&rename=value:placed=paid"), "as released")
 }
 
 func TestATermHasOneStopOrAStandIn(t *testing.T) {
 	s := session(t)
 	for _, c := range []struct{ figure, term, stop, standIn string }{
-		{figure: "failback&scene=return", term: "mirror", stop: "aligned"},
-		{figure: "failback&scene=return&at=cut", term: "mirror", stop: "cut"},
-		{figure: "failback&scene=return", term: "part:match", stop: "price"},
-		{figure: "first-mirror&variant=article&scene=components", term: "part:fetcher",
-			stop: "components"},
-		{figure: "machine-storage", term: "tombstone", standIn: "move:delete"},
-		{figure: "machine-producer", term: "response", standIn: "part:route"},
+		{figure: "failback&scene=homecoming", term: "mirror", stop: "matched"},
+		{figure: "failback&scene=homecoming&at=trimmed", term: "mirror", stop: "trimmed"},
+		{figure: "failback&scene=homecoming", term: "part:match", stop: "compared"},
+		{figure: "first-mirror&variant=article&scene=in-the-broker", term: "part:fetcher",
+			stop: "opened"},
+		{figure: "plain-compaction", term: "tombstone", standIn: "move:delete"},
+		{figure: "plain-producer", term: "response", standIn: "part:route"},
 	} {
 		for _, partial := range []bool{false, true} {
 			list, err := take(s, bare+c.figure, "ru", partial)
@@ -154,15 +156,17 @@ func TestATermLightsAllOfItsObjectAndNoMore(t *testing.T) {
 		figure, term, words string
 		count               int
 	}{
-		{figure: "retention&scene=all-expired", term: "segment", count: 4, words: `\.deleted`},
-		{figure: "failover&variant=article&scene=stop", term: "marker", count: 2, words: "RESET"},
-		{figure: "mcco-mtro&variant=article&scene=round", term: "mtro", count: 2, words: "MTRO"},
+		{figure: "retention&scene=empty-log", term: "segment", count: 4, words: `\.deleted`},
+		{figure: "failover&variant=article&scene=five-steps", term: "marker", count: 2,
+			words: "ABORT"},
+		{figure: "mcco-mtro&variant=article&scene=two-phases", term: "mtro", count: 2,
+			words: "MTRO"},
 		{figure: "lost-response&scene=duplicate", term: "offset:2", count: 1, words: "paid"},
 		{figure: "lost-response&scene=duplicate", term: "log:order_events", count: 1,
 			words: "paid"},
-		{figure: "codecs&variant=article&scene=four-codecs", term: "segment:0", count: 1},
+		{figure: "codecs&variant=article&scene=each-codec", term: "segment:0", count: 1},
 		{figure: "beyond-idempotence&scene=stranger", term: "sequence:1", count: 2, words: "1"},
-		{figure: "epoch-ratchet&variant=article&scene=lead&lang=ru", term: "part:epoch-ruler",
+		{figure: "epoch-ratchet&variant=article&scene=head-start&lang=ru", term: "part:epoch-ruler",
 			count: 1, words: `порог:.16`},
 		{figure: "new-leader&scene=leader-change", term: "broker", count: 3, words: "MTRO"},
 		{figure: "first-mirror&scene=copy", term: "record", count: 8, words: "carol"},
@@ -235,7 +239,7 @@ func TestAMachineListsBothWorldsAndRepeatedMoves(t *testing.T) {
 
 func TestARenameReachesAButtonThatDoesNotMarkItsKey(t *testing.T) {
 	s := session(t)
-	require.NoError(t, s.OpenLink(bare+"machine-compaction&rename=alice=kim"))
+	require.NoError(t, s.OpenLink(bare+"plain-compaction&rename=alice=kim"))
 	var titles []string
 	for _, move := range s.History().Stops[0].Moves {
 		titles = append(titles, move.Title.EN)

@@ -1,24 +1,28 @@
 package picture
 
 import (
+	"os"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course/published"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )
 
 func machine(t *testing.T, name string) *app.Session {
-	start := name
-	if _, _, isRetired := published.Retired(name); isRetired { // its link brings its file
-		start = "machine-acks"
+	s := plate(t, "machine-acks")
+	if strings.HasPrefix(name, "plain-") { // an author's machine without cards
+		text, err := os.ReadFile("../../../tests/testdata/machines/" + name + ".lesson")
+		require.NoError(t, err)
+		require.NoError(t, s.OpenLesson(app.Source{Name: name, Text: string(text)}))
+	} else {
+		s = plate(t, name)
 	}
-	s := plate(t, start)
 	require.NoError(t, s.OpenLink("#ui=bare&motion=full&lesson="+name))
 	require.NoError(t, s.Do("play"))
 	return s
@@ -51,10 +55,9 @@ func pressedButtons(t *testing.T, s *app.Session) (buttons []string, frames int)
 
 func TestAMachineIsPlayedAgainWithEachPressInView(t *testing.T) {
 	for name, moves := range map[string][]string{
-		"machine-replication": {"move slow on=b2", "move acks-all", "move off on=b1"},
-		"machine-basics":      {"move send-bob on=shop", "move seek on=0", "move off on=billing"},
-		"machine-compaction":  {"move off on=b3", "move wind", "move on on=b3"},
-		"machine-producer":    {"move lose-response"},
+		"plain-replication": {"move slow on=b2", "move acks-all", "move off on=b1"},
+		"plain-compaction":  {"move off on=b3", "move wind", "move on on=b3"},
+		"plain-producer":    {"move lose-response"},
 	} {
 		s := machine(t, name)
 		for _, move := range moves {
@@ -77,7 +80,7 @@ func TestAMachineIsPlayedAgainWithEachPressInView(t *testing.T) {
 }
 
 func TestALongPauseOfAMachineIsShortened(t *testing.T) {
-	s := machine(t, "machine-replication")
+	s := machine(t, "plain-replication")
 	for _, command := range []string{"wait 1m", "move off on=b1"} {
 		require.NoError(t, s.Do(command))
 	}

@@ -94,7 +94,8 @@ func TestARecordingShowsWhatTheSimulatorDraws(t *testing.T) {
 	}
 	for lesson, keys := range map[string]string{
 		"deleted-comes-back": "from=deleted&to=back&lang=ru", "lost-response": "to=retry",
-		"failover": "from=decided&to=moved", "retention": "at=taken", "transactions": "show=all",
+		"failover": "from=chosen&to=reopened", "retention": "at=dropped",
+		"transactions":    "show=all",
 		"consumer-groups": "at=reread",
 	} {
 		scripts, first := record(t, lesson, keys)

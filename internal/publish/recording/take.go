@@ -52,7 +52,7 @@ type Stop struct {
 	Waits bool `json:"waits,omitempty"`
 	// Forks is set if the reader has several moves to choose from.
 	Forks bool `json:"forks,omitempty"`
-	// Concludes is that of bare.Stop. Earlier releases have it at no stop.
+	// Concludes is that of bare.Stop.
 	Concludes bool `json:"concludes,omitempty"`
 }
 
@@ -75,8 +75,7 @@ type Control struct {
 	// value is chosen ByMoves.
 	Handle  *bare.Handle `json:"handle,omitempty"`
 	ByMoves bool         `json:"byMoves,omitempty"`
-	// Stills is the file with the Stills of a control that is dragged. Earlier releases wrote one
-	// for each position.
+	// Stills is the file with the Stills of a control that is dragged.
 	Stills string `json:"stills,omitempty"`
 }
 

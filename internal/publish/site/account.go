@@ -20,7 +20,6 @@ type account struct {
 	Workbench               bool
 	Wide, Tall, Card        picture // only a partial site has cards
 	lesson                  *lesson.Lesson
-	dropped                 []moment           // the stops that only the released file has
 	runs                    []contactsheet.Run // of each variant
 }
 
@@ -32,7 +31,6 @@ type moment struct {
 	Alt       string // the picture in words
 	Asks      bool   // it is the lesson's question
 	Advises   bool   // it is the advice for production
-	version   int    // as in still
 }
 
 // Tale is the lesson without its question and without the stop where the reader is on his own.
@@ -109,7 +107,7 @@ func (s site) moment(draw *studio, p still) (m moment, err error) {
 		return m, err
 	}
 	st := session.Status()
-	m = moment{ID: p.stop, version: p.version, Caption: rich(st.Caption), Plain: plain(st.Caption),
+	m = moment{ID: p.stop, Caption: rich(st.Caption), Plain: plain(st.Caption),
 		Alt: st.Description, Asks: st.Question != nil, Advises: st.Heading != ""}
 	return m, nil
 }

@@ -13,12 +13,8 @@ import (
 	"strings"
 )
 
-const (
-	// seriesFile, among the assets, lists the articles that use them.
-	seriesFile = "highwater-articles.json"
-	// singleFile is what release bc47ebae wrote instead: a line with Source and one with Markdown.
-	singleFile = "highwater-article.txt"
-)
+// seriesFile, among the assets, lists the articles that use them.
+const seriesFile = "highwater-articles.json"
 
 // post is what one article needs from a directory of assets.
 type post struct {
@@ -44,8 +40,6 @@ func readSeries(dir string) (all series, err error) {
 	switch {
 	case err != nil || names == nil:
 		return nil, err
-	case slices.Contains(names, singleFile):
-		return readSingle(dir, names)
 	case !slices.Contains(names, seriesFile):
 		return nil, fmt.Errorf("%s holds the files of a site; choose another -o or -assets", dir)
 	}
@@ -65,31 +59,7 @@ func readSeries(dir string) (all series, err error) {
 	return all, nil
 }
 
-var (
-	imagesFolder   = regexp.MustCompile(`^images-\w+/$`)
-	figureFile     = regexp.MustCompile(`^(?:figures/|lessons/|\d+-)`)
-	lessonPageFile = regexp.MustCompile(`^en/([^/]+)/index\.html$`)
-)
-
-// readSingle learns what the article of an earlier release needs from the names of its files.
-func readSingle(dir string, names []string) (series, error) {
-	text, err := os.ReadFile(filepath.Join(dir, singleFile))
-	if err != nil {
-		return nil, err
-	}
-	source, markdown, _ := strings.Cut(strings.ReplaceAll(string(text), "\r", ""), "\n")
-	p := post{Source: source, Markdown: strings.TrimSuffix(markdown, "\n")}
-	for _, name := range names {
-		page := lessonPageFile.FindStringSubmatch(name)
-		switch {
-		case figureFile.MatchString(name):
-			p.Files = append(p.Files, name)
-		case page != nil && !slices.Contains(reservedIDs, page[1]):
-			p.Lessons, p.Extras = append(p.Lessons, page[1]), allExtras
-		}
-	}
-	return series{p}, nil
-}
+var imagesFolder = regexp.MustCompile(`^images-\w+/$`)
 
 // take separates the article with some output from the others. A new one has no Source.
 func (all series) take(markdown string) (own post, others series) {

@@ -128,21 +128,3 @@ func TestASeriesSharesItsAssets(t *testing.T) {
 	require.NoError(t, b.write("one", "basics", hosted))
 	require.NoError(t, b.write("two", "basics", hosted))
 }
-
-func TestTheAssetsOfReleaseBc47ebaeAreTakenOver(t *testing.T) {
-	b := blog{t: t, dir: t.TempDir(), bundle: stubBundle(t)}
-	old := site{}
-	for _, name := range []string{"embed.js", "a/main.old.js", "en/open/index.html",
-		"en/reorder/index.html", "figures/reorder-0.svg"} {
-		old.page(name, []byte("old"))
-	}
-	old.page(singleFile, []byte("one.md\r\n../one/index.md\r\n"))
-	require.NoError(t, old.write(b.assets()))
-	require.NoError(t, put(b.dir, "one/index.md", []byte("old")))
-
-	require.NoError(t, b.write("two", "basics", ""))
-	assert.Regexp(t, "en/reorder/index.html.*figures/reorder-0.svg", listed(t, b.assets()))
-	assert.NotRegexp(t, "main.old|"+singleFile, listed(t, b.assets()))
-	require.NoError(t, b.write("one", "basics", ""))
-	assert.NotContains(t, listed(t, b.assets()), "reorder")
-}

@@ -3,7 +3,6 @@ package site
 import (
 	"fmt"
 	"html/template"
-	"slices"
 	"strings"
 
 	"highwater/internal/publish/article"
@@ -55,7 +54,6 @@ func (s site) addAuthors(t *template.Template, base sheet) error {
 		if err != nil {
 			return err
 		}
-		p.Cards = slices.DeleteFunc(p.Cards, func(a account) bool { return !isListed(a.ID) })
 		return s.render(t, p, folder+"index.html")
 	}, folder+"index.html")
 }

@@ -13,8 +13,6 @@ import (
 
 	fastgzip "github.com/klauspost/compress/gzip"
 	"golang.org/x/sync/errgroup"
-
-	"highwater/internal/course/published"
 )
 
 // NoticesFile holds the third-party licences, in a bundle and in the sites built from it.
@@ -23,8 +21,7 @@ const NoticesFile = "THIRD-PARTY-NOTICES.txt"
 // bundled are the files of a checkout that readSources needs.
 var bundled = []string{"web/*.html", "web/*.js", "web/*/*.*", "docs/*.md", "docs/article.*",
 	"assets/fonts/*.ttf", "assets/lessons/*.*", "assets/texts/*.txt",
-	keptDir + "/" + published.Archives, referenceDir + "/*.md", searchSource, mirroringSource,
-	changelogSource}
+	referenceDir + "/*.md", searchSource, mirroringSource, changelogSource}
 
 // MakeBundle compiles the web modules of the current checkout and returns a reproducible zip file
 // with everything needed to build the site without Go.

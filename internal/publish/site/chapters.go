@@ -12,6 +12,7 @@ import (
 	"highwater/assets"
 	"highwater/internal/base/cast"
 	"highwater/internal/course"
+	"highwater/internal/course/migrate"
 	"highwater/internal/publish/article"
 )
 
@@ -33,7 +34,7 @@ func (c chapter) Scenes() string { return c.Marks(c.Outline.Scenes()) }
 func (chapter) Marks(scenes []string) string {
 	var marks []string
 	for _, scene := range scenes {
-		marks = append(marks, strings.Join(course.Builtin().NamesOf(scene), ","))
+		marks = append(marks, strings.Join(migrate.NamesOfScene(scene), ","))
 	}
 	return strings.Join(marks, " ")
 }
@@ -65,7 +66,7 @@ type chapterPage struct {
 // Rich marks up a heading.
 func (sheet) Rich(text string) template.HTML { return rich(text) }
 
-// addChapters renders the chapters of one language. The routes' former end pages lead to them.
+// addChapters renders the chapters of one language. The page of each route leads to its chapter.
 func (s site) addChapters(t *template.Template, base sheet) error {
 	list, err := base.chapters()
 	if err != nil {

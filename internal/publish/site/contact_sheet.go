@@ -57,7 +57,7 @@ func (s site) addSceneStills(draw *studio, p still, runs []contactsheet.Run) err
 		}
 		for _, width := range sceneWidths {
 			f, err := draw.file(".svg", func() ([]byte, error) {
-				return draw.bare(p, scene.Keys.Encode(), float32(width))
+				return draw.bare(p, scene.Keys, float32(width))
 			})
 			if err != nil {
 				return err

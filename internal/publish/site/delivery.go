@@ -64,11 +64,10 @@ func (c Content) omitsDownload(name string) bool {
 func (s site) addDownloads(src sources, a *hashed) (err error) {
 	files := modules{}
 	maps.Copy(files, src.modules)
-	kept := s.addKeptLessons(src)
-	if err := s.addFigureContent(src, kept, a); err != nil {
+	if err := s.addFigureContent(src, a); err != nil {
 		return err
 	}
-	content := map[string]any{"lessons": src.lessons, "texts": playerTexts(src.texts), "kept": kept}
+	content := map[string]any{"lessons": src.lessons, "texts": playerTexts(src.texts)}
 	files[lessonsFile], err = json.Marshal(content)
 	if err != nil {
 		return err

@@ -43,15 +43,16 @@ func (d documents) title(source string) string {
 	return plain(strings.TrimPrefix(first, "# "))
 }
 
-func (d documents) articleLink(name, lang string) link {
-	return link{lang, d.title(articleSource(name, lang)), path.Join(lang, "articles", name) + "/"}
+func (d documents) articleLink(name, lang string) titledPage {
+	return titledPage{Lang: lang, Title: d.title(articleSource(name, lang)),
+		Href: path.Join(lang, "articles", name) + "/"}
 }
 
 // documentPage is the data of web/document.html.
 type documentPage struct {
 	sheet
 	Title     string
-	Languages []link
+	Languages []titledPage
 	Body      template.HTML
 	source    string // of a page of the manual
 

@@ -4,8 +4,6 @@ import (
 	"encoding/json"
 	"slices"
 	"strings"
-
-	"highwater/internal/course/published"
 )
 
 // A recorded figure does not download lessonsFile, but its own lesson and the texts of its
@@ -16,7 +14,7 @@ func singleLessonFile(id string) string { return id + ".lesson.gz" }
 func languageFile(lang string) string { return "texts-" + lang + ".json.gz" }
 
 // addFigureContent adds those files. That of a language also has the names of the lessons' files.
-func (s site) addFigureContent(src sources, kept map[string]string, a *hashed) error {
+func (s site) addFigureContent(src sources, a *hashed) error {
 	add := func(name string, value any) error {
 		body, err := json.Marshal(value)
 		if err != nil {
@@ -28,15 +26,14 @@ func (s site) addFigureContent(src sources, kept map[string]string, a *hashed) e
 	}
 	files := map[string]string{}
 	for _, l := range src.lessons {
-		id := published.IDOf(l.Name)
+		id := idOf(l)
 		if err := add(singleLessonFile(id), l); err != nil {
 			return err
 		}
 		files[id] = a.names[singleLessonFile(id)]
 	}
 	for _, lang := range languages {
-		content := map[string]any{"texts": textsIn(lang, playerTexts(src.texts)), "files": files,
-			"kept": kept}
+		content := map[string]any{"texts": textsIn(lang, playerTexts(src.texts)), "files": files}
 		if err := add(languageFile(lang), content); err != nil {
 			return err
 		}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/link"
 	"highwater/internal/course"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/publish/article"
@@ -15,7 +16,7 @@ import (
 // frontPage is the data of the front page, and of the pages beside it.
 type frontPage struct {
 	sheet
-	Languages []link
+	Languages []titledPage
 	Chapters  []chapter
 	Hook      chapter
 	Figure    *article.Figure
@@ -39,7 +40,7 @@ func sidePage(base sheet, name string) frontPage {
 	p := frontPage{sheet: base}
 	p.Up = "../../"
 	for _, lang := range languages {
-		p.Languages = append(p.Languages, link{lang, lang, path.Join(lang, name) + "/"})
+		p.Languages = append(p.Languages, titledPage{lang, lang, path.Join(lang, name) + "/"})
 	}
 	return p
 }
@@ -95,10 +96,14 @@ func (s site) addGlossary(t *template.Template, base sheet) error {
 }
 
 // MachineHref leads to the machine in which the reader causes the figure's failure.
-func (p frontPage) MachineHref() string { return p.Up + p.Hook.Href + "#" + article.HookMachine }
+func (p frontPage) MachineHref() string { return p.inHook(article.HookMachine) }
 
 // EvidenceHref leads to what real brokers did.
-func (p frontPage) EvidenceHref() string { return p.Up + p.Hook.Href + "#" + article.HookEvidence }
+func (p frontPage) EvidenceHref() string { return p.inHook(article.HookEvidence) }
+
+func (p frontPage) inHook(anchor string) string {
+	return link.Link{Page: p.Up + p.Hook.Href}.WithAnchor(anchor).String()
+}
 
 // FigureHTML is the figure's element, which has no text but the lesson's own.
 func (p frontPage) FigureHTML() template.HTML { return template.HTML(p.Figure.Element(p.Up)) }

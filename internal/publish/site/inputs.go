@@ -84,9 +84,8 @@ type sources struct {
 	plain      map[string][]byte // files that keep their name, by their path in the site
 	keeper     string            // the service worker
 	fonts      map[string][]byte
-	lessons    []app.Source      // without comments and expected output
-	indexed    []app.Source      // the built-in lessons in full, for the search index
-	kept       map[string][]byte // lesson files of past releases, by VERSION/ID.lesson
+	lessons    []app.Source // without comments and expected output
+	indexed    []app.Source // the built-in lessons in full, for the search index
 	docs       documents
 	texts      string
 	modules    modules      // only the loader, if compiler is set
@@ -157,11 +156,6 @@ func readSources(files fs.FS) (src sources, err error) {
 	if r.err != nil {
 		return src, r.err
 	}
-	src.kept, err = readKeptLessons(files)
-	if err != nil {
-		return src, err
-	}
-	src.addRetiredLessons()
 	src.docs, err = readDocuments(files)
 	if err != nil {
 		return src, err

@@ -18,6 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/internal/course/migrate"
 	"highwater/internal/testutil/suite"
 )
 
@@ -114,8 +115,9 @@ func sampled(name string) bool {
 	case parts[1] == "articles":
 		return parts[0] == "ru" && parts[2] == "producer"
 	}
-	isLesson := slices.Contains(assets.LessonNames(), parts[1]) || !isListed(parts[1])
-	return parts[1] == "reorder" || parts[1] == "machine-basics" || !isLesson
+	id := migrate.Successor(parts[1])
+	isLesson := slices.Contains(assets.LessonNames(), id)
+	return id == "reorder" || id == "machine-bookmark" || !isLesson
 }
 
 // servingTheSample is a server that need not play the other lessons: it has those of madeSite.

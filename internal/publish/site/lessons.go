@@ -26,7 +26,7 @@ type renderedLessons struct {
 // renderedLesson is a lesson in one language.
 type renderedLesson struct {
 	studio *studio
-	link
+	titledPage
 	id      string
 	folder  *lazyPart
 	account account // set when folder is built
@@ -50,6 +50,7 @@ func (l *renderedLesson) build(folder site, src sources, page *template.Template
 	if err == nil && src.address != "" && src.hasStills(lang) {
 		err = folder.addPreviews(page, l.studio, src.address, lang, l.account)
 	}
+	folder.copyToRetired(l)
 	return err
 }
 
@@ -111,9 +112,12 @@ func planLessons(src sources) (renderedLessons, error) {
 		studio := studios[i%out.studios]
 		for _, lang := range languages {
 			l := &renderedLesson{id: parsed.ID, studio: studio,
-				link: link{lang, plain(parsed.Title.In(lang)), path.Join(lang, parsed.ID) + "/"}}
+				titledPage: titledPage{Lang: lang, Title: plain(parsed.Title.In(lang)),
+					Href: path.Join(lang, parsed.ID) + "/"}}
 			l.folder = src.schedule.part(func(s site) error { return l.build(s, src, page, lang) })
-			out.files[l.Href] = &file{part: l.folder}
+			for _, folder := range append(l.retiredFolders(), l.Href) {
+				out.files[folder] = &file{part: l.folder}
+			}
 			out.byLang[lang] = append(out.byLang[lang], l)
 		}
 	}

@@ -19,27 +19,6 @@ const (
 	mirroringSource = "core/mirror/README.md" // follows the section of the known differences
 )
 
-// movedPages has the former pages of the manual, and where their text is now.
-var movedPages = map[string]string{
-	"articles":        "publishing.html",
-	"console":         "sandbox-reference.html#the-console",
-	"consumer-groups": "sandbox-reference.html#consumer-groups",
-	"directories":     "files.html",
-	"embedding":       "figures.html",
-	"evidence":        "files.html",
-	"explain":         "on-call.html#explaining-log-messages",
-	"failures":        "sandbox-reference.html#failures-and-maintenance",
-	"histories":       "sandbox.html",
-	"json":            "cli.html#json-output",
-	"links":           "figures.html#links",
-	"menus":           "sandbox-reference.html#menus",
-	"settings":        "files.html#topic-and-broker-settings",
-	"speed":           "measurements.html",
-
-	"upgrading":         "changelog.html",
-	"upgrading-earlier": "changelog.html",
-}
-
 const redirectPage = `<!DOCTYPE html>
 <html lang="en">
 <meta charset="utf-8">
@@ -51,20 +30,16 @@ const redirectPage = `<!DOCTYPE html>
 `
 
 // manualPages returns the names of the pages that are published as docs/NAME.html. Every site has
-// the pages that lessons link to. The whole site also has the authors' reference, the pages that
-// the accuracy page links to, and the targets of movedPages.
+// the pages that lessons link to. The whole site also has the guides, the references, and the pages
+// that the accuracy page links to.
 func (c Content) manualPages() []string {
 	names := []string{"differences", "mirroring", "search"}
 	if !c.partial() {
 		names = append(names, "reproduce", "lesson-reference", "scenes", "machines", "levels",
-			"screens", "commands", "facts")
-		for _, target := range movedPages {
-			name, _, _ := strings.Cut(target, ".html")
-			names = append(names, name)
-		}
+			"screens", "commands", "facts", "publishing", "sandbox", "sandbox-reference", "files",
+			"figures", "on-call", "cli", "measurements", "changelog")
 	}
-	slices.Sort(names)
-	return slices.Compact(names)
+	return slices.Sorted(slices.Values(names))
 }
 
 func (s site) addManual(t *template.Template, base sheet) error {
@@ -80,11 +55,6 @@ func (s site) addManual(t *template.Template, base sheet) error {
 		}
 		if err := base.schedule.add(s, build, target); err != nil {
 			return err
-		}
-	}
-	if !base.partial() {
-		for name, target := range movedPages {
-			s.page("docs/"+name+".html", fmt.Appendf(nil, redirectPage, target))
 		}
 	}
 	return nil

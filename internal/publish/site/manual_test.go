@@ -3,33 +3,12 @@
 package site
 
 import (
-	"net/http"
 	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
-
-func TestFormerPagesOfTheManualLeadToTheirText(t *testing.T) {
-	const former = "articles console consumer-groups directories embedding evidence explain " +
-		"failures json links menus mirroring screens search settings speed upgrading"
-	redirect := regexp.MustCompile(`content="0; url=([^"#]+)#?([^"]*)"`)
-	v, _ := serving(t, bundledBuilder(t, Content{}))
-	for name := range strings.FieldsSeq(former) {
-		status, page := fetch(t, v, "docs/"+name+".html")
-		want := "<h1"
-		if target := redirect.FindStringSubmatch(page); target != nil {
-			status, page = fetch(t, v, "docs/"+target[1])
-			if anchor := target[2]; anchor != "" {
-				want = `id="` + anchor + `"`
-			}
-		}
-		require.Equal(t, http.StatusOK, status, "%s: %.200s", name, page)
-		assert.True(t, strings.Contains(page, want), "%s lacks %s", name, want)
-	}
-}
 
 func TestReleasedAnchorsOfTheLessonReferenceLeadToTheirSections(t *testing.T) {
 	const anchors = `

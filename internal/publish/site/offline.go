@@ -8,8 +8,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-
-	"highwater/internal/course/published"
 )
 
 // keeper is the service worker that keeps the site on a reader's device. It lies at the root,
@@ -51,7 +49,7 @@ func (s site) addKeeper(src sources, a hashed, whole site) error {
 	}
 	var lessons []string
 	for _, l := range src.lessons {
-		lessons = append(lessons, published.IDOf(l.Name))
+		lessons = append(lessons, idOf(l))
 	}
 	list, err := json.Marshal(map[string]any{"build": a.build, "files": sorted(files),
 		"downloads": large, "pages": packed, "lessons": lessons,

@@ -52,14 +52,14 @@ func wordsModule(words map[string]map[string]string) (string, error) {
 	return "export const words = " + string(text) + ";\n", err
 }
 
-// link is a page of this site as others refer to it.
-type link struct{ Lang, Title, Href string }
+// titledPage is a page of this site as others refer to it.
+type titledPage struct{ Lang, Title, Href string }
 
 // lessonPage is what web/index.html is filled with: one lesson in one language.
 type lessonPage struct {
 	sheet
 	account
-	Languages []link
+	Languages []titledPage
 	Draft     string // path of the lesson's file, if the server follows its changes
 }
 
@@ -72,18 +72,20 @@ func (s site) addLessons(t *template.Template, base sheet) error {
 			p.Draft = (&url.URL{Path: "/" + file}).EscapedPath()
 		}
 		for _, lang := range languages {
-			p.Languages = append(p.Languages, link{lang, lang, path.Join(lang, l.id) + "/"})
+			p.Languages = append(p.Languages, titledPage{lang, lang, path.Join(lang, l.id) + "/"})
 		}
-		target := l.Href + "index.html"
-		build := func(s site) (err error) {
-			p.account, err = l.play()
-			if err != nil {
+		for _, folder := range append(l.retiredFolders(), l.Href) {
+			page, target := p, folder+"index.html"
+			build := func(s site) (err error) {
+				page.account, err = l.play()
+				if err != nil {
+					return err
+				}
+				return s.render(t, page, target)
+			}
+			if err := base.schedule.add(s, build, target); err != nil {
 				return err
 			}
-			return s.render(t, p, target)
-		}
-		if err := base.schedule.add(s, build, target); err != nil {
-			return err
 		}
 	}
 	empty := lessonPage{sheet: base,

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/link"
 	"highwater/internal/course"
 )
 
@@ -36,7 +37,10 @@ func rooted(address string) (string, error) {
 // addPreviews adds a link preview for every stop of a lesson, or only for those that pages show.
 func (s site) addPreviews(t *template.Template, draw *studio, url, lang string, a account) error {
 	page := url + path.Join(lang, a.ID) + "/"
-	for i, m := range slices.Concat(a.Moments, a.dropped) {
+	if !draw.content.Lean {
+		s.addFormerPages(draw, lang, a.ID)
+	}
+	for i, m := range a.Moments {
 		isChapters := slices.ContainsFunc(course.Builtin(), func(r *course.Route) bool {
 			return r.Picture == course.Stop{Lesson: a.ID, ID: m.ID}
 		})
@@ -52,7 +56,7 @@ func (s site) addPreviews(t *template.Template, draw *studio, url, lang string, 
 
 func (s site) addPreview(t *template.Template, draw *studio, p preview) error {
 	frame, err := draw.frame(still{lang: p.Lang, theme: "light", lesson: p.Lesson.ID,
-		stop: p.Moment.ID, version: p.Moment.version, shape: previewShape})
+		stop: p.Moment.ID, shape: previewShape})
 	if err != nil {
 		return err
 	}
@@ -69,9 +73,11 @@ func (s site) addPreview(t *template.Template, draw *studio, p preview) error {
 // oEmbed is what oembed.com specifies for a page that can be shown in another. The frame is taller
 // than a still, because it also holds the controls.
 func (p preview) oEmbed() map[string]any {
-	const form = `<iframe src="%s#at=%s&amp;ui=figure" title="%s" width="760" height="660" ` +
+	const form = `<iframe src="%s" title="%s" width="760" height="660" ` +
 		`loading="lazy" allow="fullscreen; clipboard-write"></iframe>`
-	frame := fmt.Sprintf(form, p.Page, p.Moment.ID, html.EscapeString(p.Lesson.Title))
+	figure := link.Link{Page: p.Page}.With("at", p.Moment.ID).With("ui", "figure")
+	frame := fmt.Sprintf(form, html.EscapeString(figure.String()),
+		html.EscapeString(p.Lesson.Title))
 	return map[string]any{
 		"version": "1.0", "type": "rich", "provider_name": "Highwater",
 		"title": p.Lesson.Title, "html": frame, "width": 760, "height": 660,

@@ -2,10 +2,9 @@ package site
 
 import (
 	"html/template"
-	"net/url"
-	"strings"
 
 	"highwater/core/amount"
+	"highwater/internal/base/link"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ops/advice"
 	"highwater/internal/ui/form"
@@ -34,7 +33,7 @@ func (p proceduresPage) Links(name string) []form.Link {
 
 // SceneAddress leads from the directory of a language to a scene, in the book if it can.
 func (p proceduresPage) SceneAddress(scene form.Scene) (string, error) {
-	keys, err := url.ParseQuery(strings.TrimPrefix(scene.Link, "#"))
+	keys, err := link.Parse(scene.Link)
 	place := lessonsearch.Place{Lesson: keys.Get("lesson"), Variant: keys.Get("variant"),
 		Stop: keys.Get("at")}
 	if s := p.guide.book.Find(place); s != nil && place.Stop != "" {

@@ -13,16 +13,12 @@ import (
 
 // TestQuietLessonsSayTheSame: they lack comments and output, and nothing that is told or done.
 func TestQuietLessonsSayTheSame(t *testing.T) {
-	texts, err := readKeptLessons(os.DirFS("../../.."))
+	names, err := filepath.Glob("../../../assets/lessons/*.lesson")
 	require.NoError(t, err)
-	require.NotEmpty(t, texts)
-	current, err := filepath.Glob("../../../assets/lessons/*.lesson")
-	require.NoError(t, err)
-	for _, name := range current {
-		texts[name], err = os.ReadFile(name)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		text, err := os.ReadFile(name)
 		require.NoError(t, err)
-	}
-	for name, text := range texts {
 		short := quiet(string(text))
 		assert.NotContains(t, "\n"+short, "\n#", name)
 		whole, err := lesson.Parse(name, text)

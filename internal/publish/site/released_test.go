@@ -13,17 +13,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/course/migrate"
 	"highwater/internal/testutil/released"
 )
 
 // stopsWithoutPages were published with stills only, because the default variant skips them.
 var stopsWithoutPages = []string{"aborted-becomes-committed/emptied",
-	"aborted-becomes-committed/second-commit", "unclean-source/truncated",
-	"unclean-source/recovery", "failover/running", "failover/unplugged", "failover/saved",
-	"failover/bumped", "failover/closed", "failover/forgotten", "failover/writable",
-	"epoch-ratchet/margin", "epoch-ratchet/ratchet", "epoch-ratchet/far", "epoch-ratchet/jumped",
-	"epoch-ratchet/near", "failover/step-0", "failover/step-1", "failover/step-2",
-	"failover/step-3", "failover/step-4", "failover/step-5"}
+	"aborted-becomes-committed/second-commit", "unclean-source/recovery", "epoch-ratchet/far",
+	"epoch-ratchet/jumped", "epoch-ratchet/near", "failover/step-0", "failover/step-1",
+	"failover/step-2", "failover/step-3", "failover/step-4", "failover/step-5"}
 
 func TestReleasedRoutes(t *testing.T) {
 	s := madeSite(t)
@@ -42,10 +40,14 @@ func TestReleasedRoutes(t *testing.T) {
 			routes = append(routes, path.Join(lang, page, "index.html"))
 		}
 		for _, l := range lessons {
-			files := []string{"index.html", "index.svg", "index.dark.svg", "stills.js",
-				"sheet.html"}
+			files := []string{"index.html", "index.svg", "index.dark.svg", "stills.js"}
+			if migrate.Successor(l.Lesson) == l.Lesson {
+				files = append(files, "sheet.html")
+			}
 			for _, stop := range l.Stops {
-				if !slices.Contains(stopsWithoutPages, l.Lesson+"/"+stop) {
+				if slices.Contains(migrate.Former(l.Lesson, "stop"), stop) {
+					files = append(files, stop+"/index.html")
+				} else if !slices.Contains(stopsWithoutPages, l.Lesson+"/"+stop) {
 					files = append(files, stop+"/index.html", stop+"/preview.png",
 						stop+"/oembed.json")
 				}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
+	"highwater/internal/base/link"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ops/pastesigns"
 	"highwater/viz/app"
@@ -52,7 +53,7 @@ func (p sheet) forms() (list []formSummary) {
 		list = append(list, formSummary{Pattern: f.Pattern, summary: summary{
 			Title:   p.texts.Say(lang, "box.form."+f.Kind),
 			Caption: p.texts.Say(lang, "box.form-about"),
-			Href:    p.Lang + "/#setup=" + f.Kind}})
+			Href:    link.Link{Page: p.Lang + "/"}.With("setup", f.Kind).String()}})
 	}
 	return list
 }

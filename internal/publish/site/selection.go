@@ -12,7 +12,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/internal/course"
 	"highwater/internal/course/lessonfile"
-	"highwater/internal/course/published"
+	"highwater/internal/course/migrate"
 	"highwater/viz/app"
 )
 
@@ -102,7 +102,10 @@ func (src *sources) choose(c Content) error {
 	case !c.partial():
 		return nil
 	}
-	names := slices.Clone(c.Lessons)
+	var names []string
+	for _, name := range c.Lessons {
+		names = append(names, migrate.Successor(name))
+	}
 	if slices.ContainsFunc(c.Files, isHistoryFile) {
 		names = append(names, course.DefaultLesson) // the player needs a lesson to start
 	}
@@ -120,7 +123,7 @@ func (src *sources) choose(c Content) error {
 		}
 	}
 	src.lessons = slices.DeleteFunc(src.lessons, func(l app.Source) bool {
-		return !slices.Contains(names, published.IDOf(l.Name))
+		return !slices.Contains(names, idOf(l))
 	})
 	delete(src.plain, "docs/article.html")
 	delete(src.plain, "docs/article.css")
@@ -131,10 +134,13 @@ func (src *sources) choose(c Content) error {
 	return errors.Join(problems...)
 }
 
-func (src *sources) lessonIndex(id string) int {
-	return slices.IndexFunc(src.lessons,
-		func(l app.Source) bool { return published.IDOf(l.Name) == id })
+func idOf(l app.Source) string { return strings.TrimSuffix(l.Name, ".lesson") }
+
+func hasID(id string) func(app.Source) bool {
+	return func(l app.Source) bool { return idOf(l) == id }
 }
+
+func (src *sources) lessonIndex(id string) int { return slices.IndexFunc(src.lessons, hasID(id)) }
 
 // addLessonFile replaces a built-in lesson with the same id.
 func (src *sources) addLessonFile(file string) error {

@@ -125,7 +125,7 @@ func TestASiteWithFewerStillsNamesOnlyThoseThatItHas(t *testing.T) {
 	_, list, _ := strings.Cut(string(s["en/lost-response/stills.js"].body), " = ")
 	require.NoError(t, json.NewDecoder(strings.NewReader(list)).Decode(&index))
 	require.NotEmpty(t, index.Stills)
-	for _, e := range append(index.Stills, index.Former...) {
+	for _, e := range index.Stills {
 		assert.NotNil(t, s["en/lost-response/"+stillName(e.Stop[0], e.Variant[0], "light")])
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"highwater/internal/course/published"
+	"highwater/internal/base/link"
 	"highwater/internal/publish/inventory"
 	"highwater/viz/app"
 	"highwater/viz/draw"
@@ -43,7 +43,6 @@ type still struct {
 	lang, theme  string
 	lesson, stop string // the first stop, if stop is empty
 	variant      string // the default, if empty
-	version      int    // of a kept file; 0 for the lesson itself
 	shape        shape
 }
 
@@ -51,7 +50,7 @@ type still struct {
 // it.
 type studio struct {
 	guide
-	ownFiles map[string]string // by lesson; they have no kept files
+	ownFiles map[string]string // by lesson
 	open     map[app.Chrome]*sitting
 	first    *app.Session // the others share its runs
 	content  Content
@@ -86,10 +85,9 @@ func (s *studio) at(p still) (*app.Session, error) {
 		s.open[p.shape.chrome] = in
 	}
 	lines := []string{"lang " + p.lang, "theme " + p.theme, "ui " + p.shape.ui}
-	link := fmt.Sprintf("#lesson=%s&variant=%s&v=%d", p.lesson, p.variant,
-		cmp.Or(p.version, published.Version))
-	if in.link != link || p.stop == "" {
-		lines, in.link = append(lines, "link "+link), link
+	run := link.To(p.lesson).With("variant", p.variant).String()
+	if in.link != run || p.stop == "" {
+		lines, in.link = append(lines, "link "+run), run
 	}
 	if p.stop != "" {
 		lines = append(lines, "seek stop="+p.stop)
@@ -114,14 +112,15 @@ func (s *studio) svg(p still) ([]byte, error) {
 }
 
 // bare is the still of the bare figure that some keys of a link describe.
-func (s *studio) bare(p still, keys string, width float32) ([]byte, error) {
+func (s *studio) bare(p still, keys link.Link, width float32) ([]byte, error) {
 	p.shape, p.theme, p.variant, p.stop = figureShape, "light", "", ""
 	session, err := s.at(p)
 	if err != nil {
 		return nil, err
 	}
 	s.open[p.shape.chrome].link = "" // the next still opens it afresh
-	if err := session.OpenLink("#ui=bare&lesson=" + p.lesson + "&" + keys); err != nil {
+	figure := link.To(p.lesson).With("ui", "bare").Merge(keys)
+	if err := session.OpenLink(figure.String()); err != nil {
 		return nil, err
 	}
 	var out bytes.Buffer

@@ -8,8 +8,8 @@ import (
 	"path"
 	"slices"
 
+	"highwater/internal/base/link"
 	"highwater/internal/course/lessonsearch"
-	"highwater/internal/course/published"
 	"highwater/internal/publish/contactsheet"
 )
 
@@ -31,7 +31,6 @@ type stillIndex struct {
 	Title  string       `json:"title"`
 	Dark   bool         `json:"dark"`
 	Stills []stillEntry `json:"stills"`
-	Former []stillEntry `json:"former,omitempty"` // of its kept files, newest first
 }
 
 // stillEntry has all names of a variant and a stop. The first of each make the file name.
@@ -39,7 +38,6 @@ type stillEntry struct {
 	Variant []string `json:"variant"`
 	Stop    []string `json:"stop"`
 	Caption string   `json:"caption"`
-	Version int      `json:"version,omitempty"` // of a kept file
 }
 
 // addStills draws every stop of every variant of a lesson, and notes the runs and stops. The
@@ -63,14 +61,14 @@ func (s site) addStills(draw *studio, p still, a *account) error {
 		Dark: draw.content.HasDarkStills()}
 	if draw.content.hasStills(p.lang) {
 		entries = draw.content.withStills(entries)
+		draw.addFormerNames(p.lesson, entries)
 		index.Stills = entries
-		err := errors.Join(s.addEntries(draw, p, entries), s.addSceneStills(draw, p, a.runs))
-		if err == nil && draw.ownFiles[p.lesson] == "" {
-			index.Former, err = s.addDroppedStills(draw, p, a)
-		}
+		err := errors.Join(s.addEntries(draw, p, entries), s.addMovedStills(draw, p, entries),
+			s.addSceneStills(draw, p, a.runs))
 		if err != nil {
 			return err
 		}
+		s.addFormerVariants(draw, p)
 	}
 	body, err := json.Marshal(index)
 	s.page(path.Join(p.lang, p.lesson, "stills.js"),
@@ -105,50 +103,11 @@ func (s *studio) stillEntries(p still) (entries []stillEntry, runs []contactshee
 			if i == 0 {
 				stopNames = append(stopNames, "")
 			}
-			entries = append(entries,
-				stillEntry{variantNames, stopNames, plain(stop.Say.In(p.lang)), p.version})
+			entries = append(entries, stillEntry{Variant: variantNames, Stop: stopNames,
+				Caption: plain(stop.Say.In(p.lang))})
 		}
 	}
 	return entries, runs, nil
-}
-
-// addDroppedStills keeps the addresses of the stops and variants that a lesson no longer has.
-func (s site) addDroppedStills(draw *studio, p still, a *account) (all []stillEntry, err error) {
-	versions, err := published.Dropped(a.lesson)
-	if err != nil {
-		return nil, err
-	}
-	for _, p.version = range versions {
-		entries, err := s.addKeptStills(draw, p, a)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, entries...)
-	}
-	return all, nil
-}
-
-func (s site) addKeptStills(draw *studio, p still, a *account) ([]stillEntry, error) {
-	entries, _, err := draw.stillEntries(p)
-	if err != nil {
-		return nil, err
-	}
-	for _, entry := range entries {
-		p.stop = entry.Stop[0]
-		stays := a.Places[lessonsearch.Place{Lesson: p.lesson, Stop: p.stop}]
-		isTaken := slices.ContainsFunc(a.dropped, func(m moment) bool { return m.ID == p.stop })
-		if stays || isTaken || entry.Variant[0] != "" {
-			continue
-		}
-		m, err := s.moment(draw, p)
-		if err != nil {
-			return nil, err
-		}
-		m.Title = m.Plain
-		a.dropped = append(a.dropped, m)
-	}
-	entries = draw.content.withStills(entries)
-	return entries, s.addEntries(draw, p, entries)
 }
 
 // withStills removes the entries that the site has no stills of.
@@ -157,40 +116,37 @@ func (c Content) withStills(entries []stillEntry) []stillEntry {
 		func(e stillEntry) bool { return c.FewerStills && e.Variant[0] != "" })
 }
 
-// addEntries draws stops in each theme, under those of their names that are not taken. The names
-// stay the same from build to build.
+// addEntries draws stops in each theme, under all their names. Those stay the same from
+// build to build.
 func (s site) addEntries(draw *studio, p still, entries []stillEntry) error {
 	for _, entry := range entries {
-		p.shape, p.variant, p.stop = figureShape, entry.Variant[0], entry.Stop[0]
-		if draw.content.FewerStills {
-			entry.Variant = entry.Variant[:1] // no copy under the variant's name
-		}
-		for _, p.theme = range draw.content.stillThemes() {
-			picture := p
-			names := slices.DeleteFunc(entry.fileNames(p),
-				func(n string) bool { return s[n] != nil })
-			if len(names) == 0 {
-				continue
-			}
-			f, err := draw.file(".svg", func() ([]byte, error) { return draw.svg(picture) })
-			if err != nil {
-				return err
-			}
-			for _, name := range names {
-				s[name] = new(f)
-			}
+		p.variant, p.stop = entry.Variant[0], entry.Stop[0]
+		if err := s.addEntry(draw, p, p.lesson, entry); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-func (e stillEntry) fileNames(p still) (names []string) {
-	for _, stop := range e.Stop {
-		for _, variant := range e.Variant {
-			names = append(names, path.Join(p.lang, p.lesson, stillName(stop, variant, p.theme)))
+// addEntry puts a picture into the folder of a lesson.
+func (s site) addEntry(draw *studio, p still, lesson string, entry stillEntry) error {
+	if draw.content.FewerStills {
+		entry.Variant = entry.Variant[:1] // no copy under the variant's name
+	}
+	for _, theme := range draw.content.stillThemes() {
+		picture := p
+		picture.shape, picture.theme = figureShape, theme
+		f, err := draw.file(".svg", func() ([]byte, error) { return draw.svg(picture) })
+		if err != nil {
+			return err
+		}
+		for _, stop := range entry.Stop {
+			for _, variant := range entry.Variant {
+				s[path.Join(p.lang, lesson, stillName(stop, variant, theme))] = new(f)
+			}
 		}
 	}
-	return names
+	return nil
 }
 
 // file draws a file now, or leaves it for the server to draw on request.
@@ -227,23 +183,14 @@ func (p sheet) summarize(lessons []account, place lessonsearch.Place) (summary, 
 		return summary{}, fmt.Errorf("there is no lesson %q", place.Lesson)
 	}
 	a := &lessons[i]
+	page := link.Link{Page: path.Join(lang, a.ID) + "/"}.WithOptional("at", place.Stop)
 	out := summary{Title: place.Heading(p.texts, lang, a.Title),
 		Caption: cmp.Or(plain(place.Summary.In(lang)), a.Claim),
-		Href:    path.Join(lang, a.ID) + "/"}
-	if place.Stop == "" {
-		if place.Variant != "" {
-			out.Href += "#variant=" + place.Variant
-		}
-		return out, nil
-	}
+		Href:    page.WithOptional("variant", place.Variant).String()}
 	stop := lessonsearch.Place{Lesson: place.Lesson, Variant: place.Variant, Stop: place.Stop}
-	if !a.Places[stop] {
+	if place.Stop != "" && !a.Places[stop] {
 		return out, fmt.Errorf("lesson %s has no stop %q in variant %q", a.ID, place.Stop,
 			cmp.Or(place.Variant, "default"))
-	}
-	out.Href += "#at=" + place.Stop
-	if place.Variant != "" {
-		out.Href += "&variant=" + place.Variant
 	}
 	return out, nil
 }
