@@ -46,8 +46,8 @@ func (b *Broker) Holds(now api.Time, r *Replica) []report.Decision {
 }
 
 // Keeps says why one record stays, even if it is neither obsolete nor expired. The answer is false
-// if nothing holds it but the time until the next check. The last argument is not used.
-func (b *Broker) Keeps(now api.Time, r *Replica, offset, _ int64) (report.Decision, bool) {
+// if nothing holds it but the time until the next check.
+func (b *Broker) Keeps(now api.Time, r *Replica, offset int64) (report.Decision, bool) {
 	for _, d := range b.Holds(now, r) {
 		if d.Offsets[0] == offset {
 			return d, d.Verdict != decision.AwaitsCheck && d.Verdict != decision.AwaitsPass

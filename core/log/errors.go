@@ -26,8 +26,6 @@ const (
 	ErrorInvalidTxnState
 	// ErrorSnapshot is CorruptSnapshotException.
 	ErrorSnapshot
-	// ErrorIndex is CorruptIndexException.
-	ErrorIndex
 	// ErrorIO is IOException: a checkpoint file that cannot be read.
 	ErrorIO
 	// ErrorKafka is KafkaException.
@@ -51,8 +49,6 @@ func (c ErrorClass) String() string {
 		return "InvalidTxnStateException"
 	case ErrorSnapshot:
 		return "CorruptSnapshotException"
-	case ErrorIndex:
-		return "CorruptIndexException"
 	case ErrorIO:
 		return "IOException"
 	case ErrorKafka:

@@ -83,7 +83,7 @@ func (ch *chooser) explainCell(result *Turn, l *fate.Log, cell *fate.Cell) {
 				ch.carries(t)
 		}))
 	case cell.State == fate.Readable && o.Harm == nil && cell.Missed == nil && !cell.IsRemote:
-		d, keeps := ch.end.Broker(l.Leader).Keeps(ch.end.Now, leader, cell.Offset, -1)
+		d, keeps := ch.end.Broker(l.Leader).Keeps(ch.end.Now, leader, cell.Offset)
 		if cell.Hold != nil || keeps && len(o.Section.Logs) == 1 {
 			stay := ch.stay(ch.end, &d, cell.Offset)
 			o.Stays, result.Test = append(o.Stays, stay), stay.Test
