@@ -12,7 +12,6 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/world"
-	"highwater/internal/course/published"
 )
 
 // TestReplicasOfALiveCluster: at the stops of the lessons on replicas every broker has the log end,
@@ -47,8 +46,6 @@ func TestReplicasOfALiveCluster(t *testing.T) {
 		{"in-sync-is-safe", "caught", "C7-in-sync-replica-is-safe/run1/02-b3-caught-up", nil},
 	} {
 		l, err := openLesson(x.lesson)
-		require.NoError(t, err)
-		l, err = published.For(l, published.Request{Stops: []string{x.stop}, Settings: x.own})
 		require.NoError(t, err)
 		r, err := l.Play("", x.own)
 		require.NoError(t, err)

@@ -104,7 +104,8 @@ func runExport(args []string, out io.Writer) (int, error) {
 	if err != nil {
 		return exitUsage, err
 	}
-	l, err := openLessonAt(e.lesson, e.variant, e.at)
+	bookNames{"lesson": &e.lesson, "variant": &e.variant, "at": &e.at}.makeCurrent(out, nil)
+	l, err := openLesson(e.lesson)
 	if err != nil {
 		return exitUsage, err
 	}

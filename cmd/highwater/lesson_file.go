@@ -53,7 +53,7 @@ func parseFile(path string, src []byte) (*lesson.Lesson, error) {
 // them, if there is one. A file that takes too long is played again only for a stop.
 func playUpToError(name, variant, stop string) (*lesson.Run, error) {
 	if !isLessonFile(name) {
-		l, err := openLessonAt(name, variant, stop)
+		l, err := openLesson(name)
 		if err != nil {
 			return nil, err
 		}

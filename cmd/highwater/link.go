@@ -10,6 +10,7 @@ import (
 
 	"highwater/core/inspect"
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/viz/app"
 )
 
@@ -36,7 +37,7 @@ func linkOverrides(f *flag.FlagSet) []string {
 
 // linkRequest is a link, and what the flags beside it ask for.
 type linkRequest struct {
-	link string
+	link link.Link
 	// file is the lesson file that the link needs, if any.
 	file      string
 	chrome    app.Chrome
@@ -49,8 +50,8 @@ type linkRequest struct {
 // open opens the link in a session like the page's, in which a history runs. A link that does not
 // carry its history's lines means a file's, and those are played strictly.
 func (r linkRequest) open() (*app.Session, error) {
-	isHistory := strings.Contains(r.link, "lesson="+lesson.LinesID+"&")
-	hasLines := isHistory && strings.Contains(r.link, "history=")
+	isHistory := r.link.Get("lesson") == lesson.LinesID
+	hasLines := isHistory && r.link.Has("history")
 	options := app.Options{Chrome: r.chrome, Workbench: hasLines || !isHistory}
 	s, err := newSessionWith(r.file, options)
 	if err != nil {
@@ -60,19 +61,15 @@ func (r linkRequest) open() (*app.Session, error) {
 		return s, followLink(s, r.link, r.overrides)
 	}
 	// The page's session plays the lines, so that it skips the same ones.
-	if err := followLink(s, withKeys(r.link, "&ui="), nil); err != nil {
+	if err := followLink(s, r.link.Without("ui"), nil); err != nil {
 		return nil, err
 	}
 	played, err := newSessionWith("", app.Options{Chrome: r.chrome, SharesWith: s})
 	if err != nil {
 		return nil, err
 	}
-	return played, followLink(played, withKeys(r.link, "&again=&fix=&guess=&view="), r.overrides)
+	return played, followLink(played, r.link.Without("again", "fix", "guess", "view"), r.overrides)
 }
-
-// withKeys appends keys to a link. Of two equal keys the later one counts, and an empty one is
-// absent.
-func withKeys(link, keys string) string { return strings.TrimSpace(link) + keys }
 
 // openToRead opens the link for run, which draws nothing and waits for nothing.
 func (r linkRequest) openToRead() (*app.Session, error) {
@@ -118,22 +115,30 @@ func warnOfSkippedLines(out io.Writer, s *app.Session) {
 // finishAttack makes the ghost's moves at once, if a link has set them playing. One with clock=
 // rests at that time.
 func finishAttack(s *app.Session) error {
-	if !s.History().Lesson.IsLevel() || s.Idle() || !strings.Contains(s.Link(), "&accident=") {
+	if !s.History().Lesson.IsLevel() || s.Idle() || !link.MustParse(s.Link()).Has("accident") {
 		return nil
 	}
 	return s.Do("machine next")
 }
 
-// followLink opens a link as the page does. The URL is only parsed, never fetched.
-func followLink(s *app.Session, link string, overrides []string) error {
-	link = strings.ReplaceAll(strings.TrimSpace(link), "&amp;", "&")
-	path, _, _ := strings.Cut(link, "#")
-	isNamed := strings.Contains(link, "lesson=") || strings.Contains(link, "#machine=")
-	if !isNamed && !strings.Contains(path, "/") {
-		return errors.New("-link: the link names no lesson; quote the whole URL")
+// parseLink reads the value of -link. The URL is only parsed, never fetched.
+func parseLink(text string) (link.Link, error) {
+	l, err := link.Parse(text)
+	if err != nil {
+		return l, fmt.Errorf("-link: %w", err)
 	}
-	link = strings.Replace(link, "&tour=on", "", 1) // nobody watches, so its moves are made at once
-	if err := s.OpenLink(link); err != nil {
+	if !l.Has("lesson") && !l.Has("machine") && !strings.Contains(l.Page, "/") {
+		return l, errors.New("-link: the link names no lesson; quote the whole URL")
+	}
+	return l, nil
+}
+
+// followLink opens a link as the page does.
+func followLink(s *app.Session, l link.Link, overrides []string) error {
+	if l.Get("tour") == "on" { // nobody watches, so its moves are made at once
+		l = l.Without("tour")
+	}
+	if err := s.OpenLink(l.String()); err != nil {
 		return fmt.Errorf("-link: %w", err)
 	}
 	for _, command := range append(overrides, "motion full") {
@@ -200,13 +205,11 @@ func runLink(out io.Writer, r linkRequest, until string) error {
 	if showsWhatIf(s) && until == "" { // only the original history has stops
 		return printWhatIf(out, s)
 	}
-	if until != "" {
-		_ = s.Do("seek stop=(" + until + ")") // opens the file that has it; printTrace reports none
-	}
 	status, history := s.Status(), s.History()
+	bookNames{"lesson": new(history.Lesson.ID), "at": &until}.makeCurrent(out, nil)
 	last := history.Timeline.Len()
 	// A link to a lesson as a whole opens at its first stop.
-	wholeLesson := status.StopIndex == 0 && status.Fork == nil && !strings.Contains(r.link, "at=")
+	wholeLesson := status.StopIndex == 0 && status.Fork == nil && !r.link.Has("at")
 	isRunningHistory := history.Lesson.History != nil && history.Lesson.ClockRuns
 	switch {
 	case until != "" || wholeLesson:

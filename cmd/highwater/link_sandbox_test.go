@@ -18,7 +18,7 @@ import (
 
 	"highwater/core/api"
 	linktext "highwater/internal/base/packed"
-	"highwater/internal/course/published"
+	"highwater/internal/course/migrate"
 	"highwater/internal/testutil/released"
 	"highwater/viz/app"
 )
@@ -157,8 +157,8 @@ func TestSeededLinksOfTheSandboxOpenAtTheirMoment(t *testing.T) {
 				r.act()
 				require.NoError(t, page.Do("pause"))
 				link := page.Link()
-				require.Contains(t, link, fmt.Sprint("&v=", published.Version))
-				opened, err := linkRequest{link: link}.openToRead()
+				require.Contains(t, link, fmt.Sprint("&v=", migrate.Version))
+				opened, err := readLink(link)
 				require.NoError(t, err, link)
 				require.Equal(t, page.Status().Compare, opened.Status().Compare, link)
 				require.Equal(t, page.Status().Turn != nil, opened.Status().Turn != nil, link)

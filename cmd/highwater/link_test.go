@@ -9,12 +9,18 @@ import (
 	"path/filepath"
 	"testing"
 
+	"highwater/internal/base/link"
 	linktext "highwater/internal/base/packed"
 	"highwater/viz/app"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
+
+// readLink opens a link as run does.
+func readLink(text string) (*app.Session, error) {
+	return linkRequest{link: link.MustParse(text)}.openToRead()
+}
 
 func TestRunLinkStopsAtItsMoment(t *testing.T) {
 	_, want, _ := runWith("run", "compaction", "-until", "pass", "-lang", "ru")
@@ -31,8 +37,7 @@ func TestRunLinkStopsAtItsMoment(t *testing.T) {
 
 func TestRunLinkPrintsTheBranchOfAWhatIf(t *testing.T) {
 	const history = "cluster\ntopic t\nproducer shop\nproduce shop t records=(a=1)"
-	s, err := linkRequest{link: "#lesson=lines&steps=start&history=" +
-		linktext.Pack(history)}.openToRead()
+	s, err := readLink("#lesson=lines&steps=start&history=" + linktext.Pack(history))
 	require.NoError(t, err)
 	for step := 1; s.Do("steps if=1") != nil; step++ {
 		require.Less(t, step, 10, "no step offers a fault")

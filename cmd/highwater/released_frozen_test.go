@@ -62,7 +62,7 @@ func workbenchSession(t *testing.T, file string) *app.Session {
 // open, if that is another.
 func storedValues(t *testing.T, s *app.Session, stored released.Stored) string {
 	open := func(l link.Link) {
-		require.NoError(t, followLink(s, l.String(), nil))
+		require.NoError(t, followLink(s, l, nil))
 		require.NoError(t, finishAttack(s))
 		require.NoError(t, closeReplay(s))
 	}

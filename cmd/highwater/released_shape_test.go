@@ -11,8 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
-	"highwater/internal/course/published"
+	"highwater/internal/base/link"
 	"highwater/internal/testutil/released"
 )
 
@@ -62,19 +61,17 @@ func TestReleasedRunFields(t *testing.T) {
 	assert.Contains(t, report["again"], "buttons")
 }
 
-// A link may hold any value of a parameter's range, so a range may only grow.
+// A link may hold any value that a parameter's range has had.
 func TestReleasedRanges(t *testing.T) {
 	type valueRange struct{ Lesson, Param, Low, High string }
+	s := workbenchSession(t, "")
 	for _, want := range released.Read[valueRange](t, "ranges.json",
 		released.Dir1ce5c472, released.Dir26caff11, released.Dir8989d5c7, released.Dir67625bfe) {
-		l, err := openLesson(want.Lesson)
-		require.NoError(t, err)
-		for _, value := range []string{want.Low, want.High} {
-			own := []lesson.Setting{{Name: want.Param, Value: value}}
-			file, err := published.For(l, published.Request{Settings: own})
-			require.NoError(t, err)
-			_, err = file.Settings("", file.Spelled(own))
-			assert.NoError(t, err, "%s: %s=%s", want.Lesson, want.Param, value)
-		}
+		t.Run(want.Lesson, func(t *testing.T) {
+			for _, value := range []string{want.Low, want.High} {
+				l := link.To(want.Lesson).With("set."+want.Param, value)
+				assert.NoError(t, s.OpenLink(l.String()))
+			}
+		})
 	}
 }

@@ -16,8 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
-	"highwater/internal/course/published"
+	"highwater/internal/base/link"
 	"highwater/internal/testutil/released"
 	"highwater/viz/app"
 )
@@ -27,7 +26,9 @@ func TestReleasedLinks(t *testing.T) {
 		t.Run(link.Name, func(t *testing.T) {
 			s, err := newSession(link.File, app.Canvas)
 			require.NoError(t, err)
-			require.NoError(t, followLink(s, "https://example.org/hw/"+link.Link, nil))
+			address, err := parseLink("https://example.org/hw/" + link.Link)
+			require.NoError(t, err)
+			require.NoError(t, followLink(s, address, nil))
 			again := s.Link()
 			link.CheckSession(t, s)
 			require.NoError(t, s.OpenLink(again), "shared again in today's format")
@@ -39,7 +40,7 @@ func TestReleasedLinks(t *testing.T) {
 // These keys and values are published, but no recorded link has them.
 func TestReleasedLinkKeys(t *testing.T) {
 	status := func(link string) app.Status {
-		s, err := linkRequest{link: link}.openToRead()
+		s, err := readLink(link)
 		require.NoError(t, err)
 		return s.Status()
 	}
@@ -240,72 +241,38 @@ func jsonBreaks(old, current any, path string) (breaks []string) {
 	return breaks
 }
 
+// Every name that a release had leads to a place in today's book, in the player and in a figure.
 func TestReleasedNames(t *testing.T) {
-	// The first directory's names are repeated in the second, with their former names.
-	const firstVersion = 3
-	type release struct {
-		version int
-		names   released.Lesson
+	byLesson := map[string][]link.Link{}
+	for _, row := range released.Read[released.Lesson](t, "names.json", released.Dirs...) {
+		byLesson[row.Lesson] = append(byLesson[row.Lesson], linksToNames(row)...)
 	}
-	byLesson := map[string][]release{}
-	for i, dir := range released.Dirs[1:] {
-		for _, row := range released.Read[released.Lesson](t, "names.json", dir) {
-			byLesson[row.Lesson] = append(byLesson[row.Lesson], release{firstVersion + i, row})
-		}
-	}
-	for id, releases := range byLesson {
+	for id, links := range byLesson {
 		t.Run(id, func(t *testing.T) {
-			l, err := openLesson(id)
-			require.NoError(t, err)
-			played := map[string]map[string][]lesson.Stop{} // by file
-			for _, r := range releases {
-				file, err := published.For(l, published.Request{Version: r.version})
-				require.NoError(t, err)
-				if played[file.Name] == nil {
-					played[file.Name] = map[string][]lesson.Stop{}
-					checkDefaultVariant(t, l, file)
+			s, tried := workbenchSession(t, ""), map[string]bool{}
+			for _, l := range links {
+				if !tried[l.String()] {
+					assert.NoError(t, s.OpenLink(l.With("ui", "player").String()), l.String())
+					assert.NoError(t, s.OpenLink(l.With("ui", "bare").String()), l.String())
 				}
-				checkReleasedNames(t, file, r.names, played[file.Name])
+				tried[l.String()] = true
 			}
 		})
 	}
 }
 
-func checkDefaultVariant(t *testing.T, rewritten, former *lesson.Lesson) {
-	now, _ := rewritten.Variant("")
-	was, _ := former.Variant("")
-	assert.Contains(t, []string{was.ID, ""}, now.ID, "the default variant")
-}
-
-// checkReleasedNames plays only the variants whose stops are not in played yet.
-func checkReleasedNames(t *testing.T, l *lesson.Lesson, want released.Lesson,
-	played map[string][]lesson.Stop) {
-	// An unlisted variant is never the default.
-	namelessDefault := len(want.Unlisted) > 0 && want.Unlisted[0] == want.Variants[0] &&
-		l.Variants[0].ID == ""
-	if len(want.Variants) == 0 || namelessDefault {
-		want.Variants = append(want.Variants, "")
-	} else {
-		assert.Equal(t, want.Variants[0], l.Variants[0].ID, "the default variant")
-	}
-	for _, variant := range want.Variants {
-		if played[variant] == nil {
-			_, stops, err := l.Run(variant)
-			require.NoError(t, err)
-			played[variant] = stops
-		}
-		for _, name := range slices.Concat(want.Stops, want.Former) {
-			named := func(s lesson.Stop) bool { return s.Named(name) }
-			assert.True(t, slices.ContainsFunc(played[variant], named),
-				"%s: stop %s", variant, name)
+func linksToNames(row released.Lesson) (links []link.Link) {
+	for _, variant := range append([]string{""}, row.Variants...) {
+		for _, stop := range slices.Concat(row.Stops, row.Former) {
+			links = append(links, link.To(row.Lesson).With("variant", variant).With("at", stop))
 		}
 	}
-	for name, values := range want.Params {
+	for name, values := range row.Params {
 		for _, value := range values {
-			_, err := l.Settings("", []lesson.Setting{{Name: name, Value: value}})
-			assert.NoError(t, err)
+			links = append(links, link.To(row.Lesson).With("set."+name, value))
 		}
 	}
+	return links
 }
 
 func TestReleasedInvocations(t *testing.T) {

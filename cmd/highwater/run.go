@@ -19,7 +19,7 @@ import (
 	"highwater/core/world"
 	"highwater/internal/base/markup"
 	"highwater/internal/course/lessonfile"
-	"highwater/internal/course/published"
+	"highwater/internal/course/migrate"
 	"highwater/internal/model/kafkacli"
 	"highwater/internal/publish/article"
 	"highwater/viz/i18n"
@@ -67,9 +67,7 @@ func openLesson(name string) (*lesson.Lesson, error) {
 	if isLessonFile(name) {
 		return openFile(name)
 	}
-	if file, text, isRetired := published.Retired(name); isRetired {
-		return lesson.Parse(file, []byte(text))
-	}
+	name = migrate.Successor(name)
 	src, err := fs.ReadFile(assets.Lessons(), name+".lesson")
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrInvalid) {
 		if found == nil {
@@ -82,16 +80,6 @@ func openLesson(name string) (*lesson.Lesson, error) {
 		return nil, err
 	}
 	return lesson.Parse(name+".lesson", src)
-}
-
-// openLessonAt is openLesson for a variant and a stop, which a rewritten lesson may have left to
-// its released file.
-func openLessonAt(name, variant, stop string) (*lesson.Lesson, error) {
-	l, err := openLesson(name)
-	if err != nil {
-		return nil, err
-	}
-	return published.For(l, published.Request{Variants: []string{variant}, Stops: []string{stop}})
 }
 
 // printLines prints each line of a file and what it gives, as the console does, and under what was
@@ -187,7 +175,7 @@ func runRun(args []string, out io.Writer) (int, error) {
 	debug.SetMemoryLimit(runMemory)
 	f := newFlags("run")
 	variant := f.String("variant", "", "variant")
-	link := f.String("link", "", "link copied from the page")
+	address := f.String("link", "", "link copied from the page")
 	until := f.String("until", "", "stop")
 	lang := f.String("lang", "en", "language of the sentences, ru or en")
 	asJSON := f.Bool("json", false, "print a sandbox's outcome as JSON")
@@ -207,12 +195,13 @@ func runRun(args []string, out io.Writer) (int, error) {
 	if *follow != "" && !*inSteps {
 		return exitUsage, errors.New("-follow needs -steps")
 	}
-	if *inSteps && *link != "" && *until != "" {
+	if *inSteps && *address != "" && *until != "" {
 		return exitUsage, errors.New("-steps with -link cannot be combined with -until")
 	}
-	if *link != "" {
-		request := linkRequest{link: *link, overrides: linkOverrides(f)}
-		if err = checkLinkArgs(rest, *variant); err == nil && *asJSON {
+	if *address != "" {
+		request := linkRequest{overrides: linkOverrides(f)}
+		request.link, err = parseLink(*address)
+		if err = cmp.Or(checkLinkArgs(rest, *variant), err); err == nil && *asJSON {
 			err = printIncident(out, request)
 		} else if err == nil && *inSteps {
 			err = printLinkSteps(out, request, *follow)
@@ -247,6 +236,7 @@ type runOptions struct {
 }
 
 func (o runOptions) runLesson(out io.Writer, name string) (int, error) {
+	bookNames{"lesson": &name, "variant": &o.variant, "at": &o.until}.makeCurrent(out, nil)
 	r, broken := playUpToError(name, o.variant, o.until)
 	return o.print(out, name, r, broken)
 }

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"net/url"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -17,7 +16,7 @@ import (
 	"unicode/utf8"
 
 	"highwater/assets"
-	"highwater/internal/course/published"
+	"highwater/internal/base/link"
 	"highwater/internal/publish/article"
 	"highwater/internal/publish/inventory"
 	"highwater/internal/publish/picture"
@@ -100,6 +99,8 @@ func runShot(args []string, out io.Writer) (int, error) {
 		return exitUsage, err
 	}
 	o.warnings = out
+	bookNames{"lesson": &o.lesson, "variant": &o.variant, "scene": &o.scene, "from": &o.from,
+		"to": &o.to, "at": &o.at, "rename": &o.rename}.makeCurrent(out, &o.params)
 	s, err := shotSession(o)
 	if err != nil {
 		return exitUsage, err
@@ -355,7 +356,8 @@ func shotSession(o *shotFlags) (*app.Session, error) {
 
 // frameFigure goes to the moment, and applies the flags that are keys of a link.
 func (o *shotFlags) frameFigure(s *app.Session) error {
-	keys := [][2]string{{"rename", o.rename}, {"show", o.show}, {"hide", o.hide}}
+	keys := link.Link{}.WithOptional("rename", o.rename).WithOptional("show", o.show).
+		WithOptional("hide", o.hide).WithOptional("from", o.from)
 	if o.isWholeHistory = o.asksForWholeHistory(s); o.isWholeHistory {
 		return nil
 	}
@@ -364,7 +366,7 @@ func (o *shotFlags) frameFigure(s *app.Session) error {
 			return err
 		}
 	}
-	link := s.Link()
+	shown := link.MustParse(s.Link())
 	if s.Status().Figure == nil {
 		if o.scene != "" {
 			return errors.New("-scene needs -ui bare")
@@ -378,29 +380,21 @@ func (o *shotFlags) frameFigure(s *app.Session) error {
 		if err := o.goTo(s); err != nil {
 			return err
 		}
-		link, keys = s.Link(), append(keys, [2]string{"from", o.from})
+		shown = link.MustParse(s.Link())
 	} else {
-		// Of two equal keys the later one counts, and an empty one is absent.
 		if o.link == "" || o.from+o.to+o.scene != "" {
-			link += "&from=&to=&at="
-		}
-		if o.link == "" {
-			link += "&v="
+			shown = shown.Without("from", "to", "at")
 		}
 		if o.scene != "" {
-			keys = append(keys, [][2]string{{"scene", o.scene}, {"control", "none"}}...)
+			keys = keys.With("scene", o.scene).With("control", "none")
 		}
-		keys = append(keys, [][2]string{{"from", o.from}, {"to", o.to}, {"at", o.at}}...)
+		keys = keys.WithOptional("to", o.to).WithOptional("at", o.at)
 	}
-	for _, key := range keys {
-		if key[1] != "" {
-			link += "&" + key[0] + "=" + strings.ReplaceAll(url.QueryEscape(key[1]), "+", "%20")
-		}
-	}
-	if err := s.OpenLink(link); err != nil || s.History().Displaced == nil {
+	framed := shown.Merge(keys).String()
+	if err := s.OpenLink(framed); err != nil || s.History().Displaced == nil {
 		return err
 	}
-	return findClash(s, link)
+	return findClash(s, framed)
 }
 
 // findClash reports a rename that takes a name which the picture shows. The session is left at the
@@ -415,11 +409,15 @@ func findClash(s *app.Session, link string) error {
 
 // openLink leaves a level's attack for a GIF to play.
 func (o *shotFlags) openLink() (*app.Session, error) {
-	if o.ui == "bare" && strings.Contains(o.link, "#") { // its stop then gives the range
-		o.link = withKeys(o.link, "&ui=bare")
+	l, err := parseLink(o.link)
+	if err != nil {
+		return nil, err
 	}
-	s, err := linkRequest{link: o.link, file: o.lesson, chrome: o.chrome(), overrides: o.overrides,
-		needsStops: o.at+o.from+o.to != "" || strings.Contains(o.link, "ui=bare")}.open()
+	if o.ui == "bare" && l.Fragment() != "" { // its stop then gives the range
+		l = l.With("ui", "bare")
+	}
+	s, err := linkRequest{link: l, file: o.lesson, chrome: o.chrome(), overrides: o.overrides,
+		needsStops: o.at+o.from+o.to != "" || l.Get("ui") == "bare"}.open()
 	if err != nil || filepath.Ext(o.out) == ".gif" {
 		return s, err
 	}
@@ -436,11 +434,7 @@ func (o *shotFlags) open() (*app.Session, error) {
 			return nil, err
 		}
 	}
-	l, err := published.For(s.History().Lesson, published.Request{Variants: []string{o.variant}})
-	if err == nil {
-		_, err = l.Settings(o.variant, nil)
-	}
-	if err != nil {
+	if _, err := s.History().Lesson.Settings(o.variant, nil); err != nil {
 		return nil, err
 	}
 	commands := o.overrides
@@ -472,7 +466,8 @@ func (o *shotFlags) goTo(s *app.Session) error {
 // goToTurn goes to one of a history's steps, and uses up -at.
 func (o *shotFlags) goToTurn(s *app.Session) error {
 	if s.Status().Turn == nil {
-		if err := s.OpenLink(s.Link() + "&from=start&to=end&steps=on"); err != nil {
+		allSteps := link.MustParse(s.Link()).Merge(link.MustParse("from=start&to=end&steps=on"))
+		if err := s.OpenLink(allSteps.String()); err != nil {
 			return err
 		}
 	}

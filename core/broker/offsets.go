@@ -136,7 +136,5 @@ func (b *Broker) holdsOffsets(tp api.TP) bool {
 // CheckOffsets schedules the first check for expired offsets that is not before a time. The checks
 // until then would find nothing, and are left out.
 func (b *Broker) CheckOffsets(now, due api.Time) {
-	if b.Config.OffsetsRetention() > 0 {
-		b.Tasks.offsets = min(b.Tasks.offsets, b.Config.OffsetsCheckAfter(max(due-1, now)))
-	}
+	b.Tasks.offsets = min(b.Tasks.offsets, b.Config.OffsetsCheckAfter(max(due-1, now)))
 }

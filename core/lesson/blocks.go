@@ -71,10 +71,10 @@ func checkContinuations(input []string, firstLine int, found *problems) {
 	for i, text := range input {
 		word, _, _ := strings.Cut(text, " ")
 		verb, known := line.Find(word)
-		// Older files may start a line of prose with one of these words.
-		later := []string{"feedback", "remedy", "outcome", "section", "incident", "scene", "move",
+		// A line of prose may start with one of these words.
+		ordinary := []string{"feedback", "remedy", "outcome", "section", "incident", "scene", "move",
 			"drill", "counter"}
-		if slices.Contains(later, word) {
+		if slices.Contains(ordinary, word) {
 			known = strings.Contains(text, "=")
 		}
 		// Likewise, and a level's block always has a list.

@@ -57,11 +57,7 @@ func (r *runner) setUpDrill(b *Block, ln line.Line) error {
 			r.drill.Param = p.Name
 		}
 	}
-	setup := drillSetup(workload, ln)
-	if !r.Lesson.ColdDrill {
-		setup = append(setup, workload.WarmUp()...)
-	}
-	for _, text := range setup {
+	for _, text := range append(drillSetup(workload, ln), workload.WarmUp()...) {
 		text, err := r.Lesson.fillCommand(text, r.Set) // the reader may have renamed the cast
 		if err != nil {
 			return err

@@ -32,13 +32,6 @@ type Lesson struct {
 	Differs string
 	// ClockRuns is set if the clock starts by itself at the lesson's stop.
 	ClockRuns bool
-	// KeepOffsets plays a file of an earlier release, in which offsets did not expire by default.
-	KeepOffsets bool
-	// ColdDrill sets a drill up without its warm-up, as the links of an earlier release have it.
-	ColdDrill bool
-	// Rewrites is the number of the release whose file has the stops, variants, parameters and
-	// names that this lesson has dropped, or 0.
-	Rewrites int
 	// History is nil unless LoadHistory has made the lesson.
 	History *History
 

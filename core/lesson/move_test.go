@@ -143,12 +143,10 @@ func TestADrillTakesItsWorkloadFromAParameter(t *testing.T) {
 	l, err := Parse("x", []byte(blocks("lesson id=x screen=mirror.|param load is=default.|"+
 		"param other is=1.|drill workload=$load tool=KIP-1279|say at=x.")))
 	require.NoError(t, err)
-	l.ColdDrill = true
 	run, err := l.Play("", []Setting{{Name: "load", Value: "rate:2000"}})
 	require.NoError(t, err)
 	drill := run.Stops[0].Drill
 	assert.Equal(t, "load tool:KIP-1279/rate:2000", drill.Param+" "+drill.Workload.String())
-	assert.Less(t, run.Timeline.World(run.Stops[0].Step).Now.Since(), 2*api.Minute, "no warm-up")
 	_, err = l.Settings("", []Setting{{Name: "load", Value: "rate:0"}})
 	assert.ErrorContains(t, err, "from 1 to")
 }

@@ -123,7 +123,6 @@ func build(l *Lesson, found *problems) (*Lesson, error) {
 	l.checkRunningClock(found)
 	l.checkRounds(found)
 	l.rules = l.rulesChecksum()
-	l.upgradeReleasedSandbox()
 	if err := l.refusal(found); err != nil {
 		return nil, err
 	}
@@ -281,7 +280,6 @@ func (l *Lesson) takeStory(b *Block, ln line.Line) error {
 		l.ID, l.Part = ln.Value("id"), ln.Value("part")
 		l.Screen, l.Title, l.Find = ln.Value("screen"), say, ln.Value("find")
 		l.Study, l.Differs = ln.Value("study"), ln.Value("differs")
-		l.Rewrites = int(ln.Number("rewrites", 0))
 		l.declaresClock = ln.Value("clock") == "running"
 		l.ClockRuns = l.declaresClock
 		l.offersOnlyWritten = ln.Value(whatIfVerb) == "written"

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-
-	"highwater/internal/base/subject"
 )
 
 // partsOf returns the parts that a screen has.
@@ -33,9 +31,6 @@ func sortedParts() []string {
 			names = append(names, p.name)
 		}
 	}
-	for _, part := range subject.MergedParts {
-		names = append(names, part.Released)
-	}
 	slices.Sort(names)
 	return slices.Compact(names)
 }
@@ -54,7 +49,6 @@ func (l *Lesson) MissingParts(names []string) (warnings []error) {
 
 // hasPart reports whether the lesson's screen has a part, or that of one of its scenes.
 func (l *Lesson) hasPart(name string) bool {
-	name = subject.CurrentParts([]string{name})[0]
 	return slices.ContainsFunc(append([]string{l.Screen}, l.sceneScreens...),
 		func(screen string) bool { return slices.Contains(partsOf(screen), name) })
 }

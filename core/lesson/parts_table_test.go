@@ -1,12 +1,10 @@
 package lesson
 
 import (
-	"bytes"
 	"fmt"
 	"strings"
 	"testing"
 
-	"highwater/internal/base/subject"
 	"highwater/internal/testutil/golden"
 )
 
@@ -22,10 +20,5 @@ func TestTheReferenceListsEveryPart(t *testing.T) {
 			screens = ""
 		}
 	}
-	table = append(table, "\nReleased names keep working:"...)
-	for _, part := range subject.MergedParts {
-		table = fmt.Appendf(table, " `%s` means `%s`;", part.Released, part.Current)
-	}
-	table = append(bytes.TrimSuffix(table, []byte(";")), ".\n"...)
 	golden.Section(t, "../../docs/reference/screens.md", "parts", string(table))
 }

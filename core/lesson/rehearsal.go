@@ -104,7 +104,7 @@ type checkpoint struct {
 
 func newRehearsal(l *Lesson) *rehearsal {
 	own := *l // taking a command again may change it
-	r := newRunner(Run{Lesson: &own}, trace.Journal{Lesson: l.ID, KeepOffsets: l.KeepOffsets})
+	r := newRunner(Run{Lesson: &own}, trace.Journal{Lesson: l.ID})
 	r.isRehearsal = true
 	return &rehearsal{start: checkpoint{runner: r, timeline: r.player.Timeline()}}
 }

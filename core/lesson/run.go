@@ -118,7 +118,7 @@ func (l *Lesson) play(until, variant string, own []Setting, similar *trace.Timel
 	}
 	own = l.Spelled(own)
 	chosen, _ := l.Variant(variant)
-	j := trace.Journal{Lesson: l.ID, Variant: chosen.ID, KeepOffsets: l.KeepOffsets}
+	j := trace.Journal{Lesson: l.ID, Variant: chosen.ID}
 	for _, s := range own {
 		j.Set = append(j.Set, s.Name+"="+s.Value)
 	}

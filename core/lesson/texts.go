@@ -14,8 +14,8 @@ const (
 	hintsMax   = 9
 )
 
-// newField reads a line that begins with reply, cured, next, line or holds, which older files may
-// use as prose. It returns that word, the number of an answer and the language, or an empty word.
+// newField reads a line that begins with reply, cured, next, line or holds, which may also be
+// prose. It returns that word, the number of an answer and the language, or an empty word.
 func newField(text string) (word, number, lang string) {
 	head, _, found := strings.Cut(spaced(text), ":")
 	word, rest, _ := strings.Cut(head, " ")
@@ -127,8 +127,8 @@ func (r *textReader) begin(target *string, text string, indent int) error {
 	return nil
 }
 
-// readNewField reads a line with reply, holds, next, line or cured. Where released versions took
-// such a line as the rest of a text, it stays that.
+// readNewField reads a line with reply, holds, next, line or cured. In a block that has no use for
+// it, such a line is the rest of a text.
 func (r *textReader) readNewField(text string, indent int) (taken bool, err error) {
 	word, number, lang := newField(text)
 	if word == "" {

@@ -20,16 +20,13 @@ func storyVerbs() []Verb {
 		{Name: "lesson", Group: OnStory,
 			Help: "Starts a lesson file, or opens a lesson by name. differs= selects the list " +
 				"of differences from the real system to show. clock=running makes it a live " +
-				"scenario. rewrites= is the release whose file has the names that a built-in " +
-				"lesson has dropped. whatif=written offers no general faults in its steps. " +
-				"version= is accepted and ignored.",
+				"scenario. whatif=written offers no general faults in its steps.",
 			Args: []Spec{optional(at(must("lesson", IsName))), {Name: "id", Kind: IsName},
 				{Name: "part", Kind: IsName},
 				screenSpec(),
 				{Name: "find", Kind: IsName}, {Name: "study", Kind: IsName},
 				choice("differs", "apache-kafka", "redpanda", "kip-1279"),
-				choice("clock", "running"), {Name: "rewrites", Kind: IsNumber, Min: 1, Max: 999},
-				choice("whatif", "written"), {Name: "version", Kind: IsText}}},
+				choice("clock", "running"), choice("whatif", "written")}},
 		{Name: "claim", Group: OnStory,
 			Help: "States the lesson's takeaway in one or two sentences."},
 		paramVerb(), sceneVerb(),

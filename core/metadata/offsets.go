@@ -6,7 +6,7 @@ import (
 	"highwater/core/api"
 )
 
-// OffsetsRetention is offsets.retention.minutes, or 0 if committed offsets never expire.
+// OffsetsRetention is offsets.retention.minutes.
 func (c *Config) OffsetsRetention() api.Span {
 	return api.Span(c.OffsetsRetentionMinutes) * api.Minute
 }

@@ -39,9 +39,6 @@ func (s *step) makeCluster(c *world.Command) error {
 		return &line.Error{Key: line.ErrTogether, Got: "shown", Want: "cluster"}
 	}
 	k := metadata.DefaultConfig()
-	if s.keepOffsets {
-		k.OffsetsRetentionMinutes = 0
-	}
 	k.Latency, k.Settings = c.Span, c.Settings
 	k.Compaction, k.Dropped, k.Mirror.Without = c.Compaction, c.Dropped, c.Lax
 	k.Log.Rules.PlainInTxn = c.Compaction != coordinate.Kafka

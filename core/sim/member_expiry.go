@@ -35,7 +35,7 @@ func expires(o consumer.Offset) bool { return o.Committed >= 0 && !o.Pending }
 func (s *step) scheduleExpiry(g *consumer.Group) {
 	config := s.w.Clusters[g.Cluster].Config
 	retention := config.OffsetsRetention()
-	if retention == 0 || len(g.Sessions) > 0 {
+	if len(g.Sessions) > 0 {
 		return
 	}
 	g.Expiry.EmptySince = cmp.Or(g.Expiry.EmptySince, s.w.Now)

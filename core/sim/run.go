@@ -23,8 +23,6 @@ type Run struct {
 	Work int64
 	// History remembers what was acknowledged, what could be read, and who led.
 	History check.History
-	// KeepOffsets makes clusters keep committed offsets unless offsets.retention.minutes is set.
-	KeepOffsets bool
 	// Observer is nil unless core/trace plays steps again to look inside them. A clone has none.
 	Observer *observe.Observer
 	// Pulse, unless it is nil, is told the time before each timer or message. A clone has none.

@@ -35,8 +35,7 @@ type step struct {
 	// draining is the producer whose application waits for its results.
 	draining api.NodeID
 	// retriesAt is the time to which a jump postpones retries, or 0.
-	retriesAt   api.Time
-	keepOffsets bool // Run.KeepOffsets
+	retriesAt api.Time
 	// jumping says that the step is a jump, whose end does not date its events.
 	jumping bool
 	// thinning slows the background traffic of a jump that keeps it on.
@@ -61,7 +60,7 @@ func Do(r *Run, c world.Command) (event.Step, error) {
 	if len(r.W.Clusters) == 0 && c.Verb != world.MakeCluster {
 		return event.Step{}, &line.Error{Key: line.ErrFirst, Want: "cluster brokers=1"}
 	}
-	s := step{w: r.W, sent: &r.Sent, keepOffsets: r.KeepOffsets, jumping: c.Verb == world.Jump,
+	s := step{w: r.W, sent: &r.Sent, jumping: c.Verb == world.Jump,
 		observer: r.Observer, pulse: r.Pulse, worked: &r.Work}
 	if c.Verb == world.WaitFor {
 		if err := r.beginWait(c); err != nil {

@@ -23,8 +23,6 @@ type Journal struct {
 	// Set are the lesson's parameters as name=value that differ from the variant's.
 	Set   []string
 	Lines []Entry
-	// KeepOffsets is sim.Run.KeepOffsets. It comes from the lesson, and is not printed.
-	KeepOffsets bool
 }
 
 // Entry is one line with its moment: it was given when the timeline had At steps. RunOn is no line
@@ -37,7 +35,7 @@ type Entry struct {
 	RunOn bool
 }
 
-// runOn is how a world goes on by itself, and how journals of version 1 wrote it: as a line.
+// runOn is how a world goes on by itself.
 const runOn = "wait 40s until=quiet"
 
 // Command is the line that an entry other than a clock step runs.
@@ -89,7 +87,6 @@ func ParseJournal(text string) (Journal, error) {
 	if err := j.parseHead(head); err != nil {
 		return Journal{}, err
 	}
-	old := strings.HasPrefix(head, "highwater 1")
 	for n, line := range strings.Split(strings.TrimSuffix(rest, "\n"), "\n") {
 		if line == "" && rest == "" {
 			break
@@ -105,10 +102,6 @@ func ParseJournal(text string) (Journal, error) {
 		if err != nil {
 			return Journal{}, fmt.Errorf("journal line %d: %w", n+2, err)
 		}
-		n := len(j.Lines)
-		if old && e.Text == runOn && n > 0 && !j.Lines[n-1].RunOn && j.Lines[n-1].Text != runOn {
-			e = Entry{At: e.At, RunOn: true}
-		}
 		j.Lines = append(j.Lines, e)
 	}
 	return j, nil
@@ -119,8 +112,8 @@ func (j *Journal) parseHead(head string) error {
 	if len(words) < 2 || words[0] != "highwater" {
 		return fmt.Errorf("journal line 1: expected %q first", "highwater 2")
 	}
-	if words[1] != "1" && words[1] != "2" {
-		return fmt.Errorf("journal of version %.20q: this program reads 1 and 2", words[1])
+	if words[1] != "2" {
+		return fmt.Errorf("journal of version %.20q: this program reads 2", words[1])
 	}
 	for _, w := range words[2:] {
 		switch last := len(j.Set) - 1; {

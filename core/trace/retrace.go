@@ -36,7 +36,7 @@ type retracing struct {
 // it takes.
 func (p *Player) Retrace(earlier *Timeline) {
 	p.retracing = retracing{on: true}
-	if p.Len() == 0 && earlier.journal.KeepOffsets == p.t.journal.KeepOffsets {
+	if p.Len() == 0 {
 		p.retracing.earlier = earlier
 	}
 }

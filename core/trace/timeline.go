@@ -55,9 +55,7 @@ func (e parsedEntry) waits() bool { return e.command == nil || e.command.Verb ==
 // Empty returns the timeline without a step.
 func Empty(j Journal) *Timeline {
 	j.Lines = nil
-	run := sim.NewRun()
-	run.KeepOffsets = j.KeepOffsets
-	return &Timeline{journal: j, snaps: []snap{{run: run}}}
+	return &Timeline{journal: j, snaps: []snap{{run: sim.NewRun()}}}
 }
 
 // Len returns the number of steps.

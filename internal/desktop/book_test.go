@@ -171,7 +171,7 @@ func TestEveryFigureOpensAsLinesThatLeadToTheSameWorld(t *testing.T) {
 				link := f.player.LessonLink().String()
 				require.NoError(t, u.openLink(link))
 				u.do("steps off")
-				want, keepsOffsets := shown(), u.session.Timeline().Journal().KeepOffsets
+				want := shown()
 				u.showPage(p)
 				view := figureView{Player: f.player}
 				view.column, view.page = &column{App: u.App}, p
@@ -180,7 +180,7 @@ func TestEveryFigureOpensAsLinesThatLeadToTheSameWorld(t *testing.T) {
 				if assert.NotNil(t, u.session.Status().Workbench, link) {
 					assert.Equal(t, want.Now, shown().Now, link)
 					assert.Equal(t, want.Counters(), shown().Counters(), link)
-					assert.True(t, keepsOffsets || want.Hash() == shown().Hash(), link)
+					assert.Equal(t, want.Hash(), shown().Hash(), link)
 				}
 				u.showPage(p)
 			}

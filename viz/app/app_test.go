@@ -2,7 +2,9 @@ package app
 
 import (
 	"io/fs"
+	"os"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 
@@ -40,14 +42,18 @@ var shared struct {
 // sharedRuns is enough for every variant and slider of every lesson.
 const sharedRuns = 1024
 
-// open starts a session with the lessons that ship. A test's first session uses the runs that
-// earlier tests have played. Any further one, with which the test may compare it, plays its own,
-// and so does a benchmark's.
+// open starts a session with the lessons that ship, and with an author's machine if it starts with
+// one. A test's first session uses the runs that earlier tests have played. Any further one, with
+// which the test may compare it, plays its own, and so does a benchmark's.
 func open(t testing.TB, o Options) *Session {
 	o.Lessons, o.Texts, o.DeferParsing = sources(t), assets.Texts, true
+	own, notOwn := os.ReadFile("../../tests/testdata/machines/" + o.Start + ".lesson")
+	if notOwn == nil {
+		o.Lessons = append(o.Lessons, Source{Name: o.Start + ".lesson", Text: string(own)})
+	}
 	library, err := newLibrary(o)
 	require.NoError(t, err)
-	if test, isTest := t.(*testing.T); isTest && test != shared.lastUser {
+	if test, isTest := t.(*testing.T); isTest && test != shared.lastUser && notOwn != nil {
 		test.Setenv("HIGHWATER_SHARED_RUNS", "1") // package testing then refuses t.Parallel
 		if shared.lastUser == nil {
 			shared.library = library
@@ -68,3 +74,5 @@ func TestOpens(t *testing.T) {
 	require.NotEmpty(t, st.Caption)
 	require.NotNil(t, s.Frame(1440, 900))
 }
+
+func plainSpaces(text string) string { return strings.Join(strings.Fields(plain(text)), " ") }

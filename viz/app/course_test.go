@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course/published"
 	"highwater/viz/draw"
 )
 
@@ -36,11 +35,28 @@ func TestAWrongAnswerGetsItsOwnReply(t *testing.T) {
 	assert.Equal(t, q.Reveal, s.questionCard().Because)
 }
 
+const lessonWithHints = `lesson id=hints screen=stage
+en: Hints
+
+cluster
+topic visits segment.ms=1800000
+producer app linger.ms=0
+produce app visits
+
+sandbox at=free until=(event roll segment-old)
+en: Make the broker roll the active segment.
+hint en: You need an old segment.
+hint en: Let an hour pass, then send a record.
+hint en: ` + "`jump 1h`, then `produce app visits`" + `.
+because en: The write has opened a new segment.
+
+feedback task=(free) given=(clock>=start+1h)
+en: The broker checks a segment's age only on a write.
+`
+
 func TestHintsOpenOneByOneAndTheResultReplacesTheCaption(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	released, err := published.Lesson("rolling", 6) // its last hint has commands
-	require.NoError(t, err)
-	require.NoError(t, s.openVersion(released, "", nil))
+	require.NoError(t, s.OpenLesson(Source{Name: "hints.lesson", Text: lessonWithHints}))
 	do(t, s, "seek stop=free")
 	for _, label := range []string{"Hint", "Hint 2 of 3", "Hint 3 of 3"} {
 		goal := s.Status().Goals[0]

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"highwater/core/line"
+	"highwater/internal/course/migrate"
 	"highwater/internal/model/kafkacli"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
@@ -19,7 +20,7 @@ func (s *Session) Do(text string) error {
 	if text == "" {
 		return nil
 	}
-	err := s.performInAnyFile(strings.TrimSpace(strings.TrimPrefix(text, "do ")), text)
+	err := s.performWithAnyName(strings.TrimSpace(strings.TrimPrefix(text, "do ")), text)
 	if err != nil {
 		s.notices.console = Console{Line: text, Error: s.words(err)}
 		if strings.HasPrefix(text, "do ") { // from a button, so the console may be out of sight
@@ -31,6 +32,18 @@ func (s *Session) Do(text string) error {
 		s.reader.refused = Console{}
 	}
 	return err
+}
+
+// performWithAnyName also takes the names that a lesson of the book has dropped, which a page that
+// embeds it may still send.
+func (s *Session) performWithAnyName(text, whole string) error {
+	failure := s.perform(text, whole)
+	if l := s.run().Lesson; failure != nil && !l.Limited() {
+		if current := migrate.Command(l.ID, text); current != text {
+			return s.perform(current, whole)
+		}
+	}
+	return failure
 }
 
 // perform runs a command. whole is the text as the console shows it.

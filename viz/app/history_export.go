@@ -29,7 +29,7 @@ func (s *Session) HistoryMarkdown(address string) string {
 	} else {
 		told.addSteps(summary, historyview.MarkdownStepsMax)
 	}
-	return summary.Markdown(address + s.link())
+	return summary.Markdown(address + s.Link())
 }
 
 // HistoryImage draws the history on screen at a width, and as high as that needs: its title, its

@@ -146,10 +146,10 @@ func (s *Session) machineReport() *bare.Machine {
 		report.Game = new(*shown.Report)
 	}
 	if shown.Share != nil {
-		report.Game.Tour = s.machineLink(*shown.Share)
+		report.Game.Tour = s.machineLink(*shown.Share).String()
 	}
 	if shown.Progress != nil {
-		report.Game.Level.Progress = s.machineLink(*shown.Progress)
+		report.Game.Level.Progress = s.machineLink(*shown.Progress).String()
 	}
 	return report
 }

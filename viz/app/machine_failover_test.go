@@ -79,7 +79,7 @@ func TestMovingBackAddsToTheDowntimeAndRepeatsNothingMore(t *testing.T) {
 }
 
 func TestAConsumerThatReturnsSaysWhatItWaitsFor(t *testing.T) {
-	s := openMachine(t, "machine-mirroring")
+	s := openMachine(t, "plain-mirroring")
 	press(t, s, "move off; move billing-to-b; 2s; move on; 12s; move billing-to-a; 3s")
 	assert.Contains(t, writtenIn(figureFrame(s, wideFigure)), "waits for its old session")
 }

@@ -14,7 +14,7 @@ import (
 )
 
 func TestAMachineAtTheLimitOfItsClockStopsAndAsksForAReset(t *testing.T) {
-	s := openMachine(t, "machine-storage")
+	s := openMachine(t, "plain-storage")
 	require.ErrorIs(t, s.playhead.SkipAhead(30*24*api.Hour), trace.ErrClockLimit)
 	perform(t, s, "play; 10s")
 	assert.True(t, s.Idle())

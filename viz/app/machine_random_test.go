@@ -142,8 +142,8 @@ func TestAMachineTakesRandomMoves(t *testing.T) {
 	const growthMax = 1.5
 	eachMachineScript(t, func(t *testing.T, s *Session, script machineScript) {
 		moves, watched := 60, time.Minute
-		// These machines are of an earlier release. One stands for all in the long game.
-		if suite.Full && (script.lesson == "machine-replication" || suite.AllCombinations()) {
+		// One machine stands for all in the long game.
+		if suite.Full && (script.lesson == "plain-replication" || suite.AllCombinations()) {
 			moves, watched = 2000, 30*time.Minute
 		} else if suite.Full {
 			moves, watched = 400, 6*time.Minute

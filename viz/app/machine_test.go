@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course/published"
 	"highwater/internal/ui/bare"
 	"highwater/viz/draw"
 )
@@ -27,32 +26,33 @@ type machineScript struct {
 	wrong, feedback string
 }
 
+// machineScripts are for an author's machines without cards, from tests/testdata/machines.
 var machineScripts = []machineScript{
-	{lesson: "machine-basics",
+	{lesson: "plain-basics",
 		dares: []string{"move seek on=0; 8s", "move off; move send-alice; move send-bob; " +
 			"move send-carol; move send-alice; 5s"},
 		wrong: "move send-bob; 2s", feedback: "A new order gets a new offset"},
-	{lesson: "machine-replication",
+	{lesson: "plain-replication",
 		dares: []string{"move slow on=b2; move slow on=b3; 5s; move off on=b1; 15s",
 			"move on on=b1; move fast on=b3; move acks-all; 20s; move off on=b2; 10s"},
 		wrong: "move acks-all; 1s", feedback: "no OK until"},
-	{lesson: "machine-storage",
+	{lesson: "plain-storage",
 		dares: []string{"move delete; 2s; move wind; move send-bob; 6s",
 			"move wind; move send-bob; 6s"},
 		wrong: "move wind; 1s", feedback: "Time alone rolls no segment"},
-	{lesson: "machine-producer",
+	{lesson: "plain-producer",
 		dares: []string{"move lose-response; 20s",
 			"move idempotent; 10s; move lose-response; 20s"},
 		wrong: "move lose-request; 3s", feedback: "never reached the broker"},
-	{lesson: "machine-compaction",
+	{lesson: "plain-compaction",
 		dares: []string{"move off on=b3; 2s; move delete; 2s; " + strings.Repeat(aDay, 4) +
 			"move on on=b3; 10s", "move off on=b1; 3s; move off on=b2; 3s"},
 		wrong: "move delete; 3s", feedback: "Every replica has got the tombstone"},
-	{lesson: "machine-compaction", setUp: "move redpanda",
+	{lesson: "plain-compaction", setUp: "move redpanda",
 		dares: []string{"move off on=b3; 2s; move delete; 2s; " + strings.Repeat(aDay, 3) + "1s",
 			"move on on=b3; 5s; " + strings.Repeat(aDay, 5) + "1s"},
 		wrong: "move off on=b3; 3s", feedback: "nothing to miss yet"},
-	{lesson: "machine-mirroring",
+	{lesson: "plain-mirroring",
 		dares: []string{"move off; 1s; move shop-to-b; move billing-to-b; 5s",
 			"move on; 5s; move shop-to-a; move cut; 10s; move off; 1s"},
 		wrong: "move off; 1s", feedback: "still writes to site A"},
@@ -138,12 +138,7 @@ func machineNames(t testing.TB) (names []string) {
 
 func TestEveryMachineHasAScript(t *testing.T) {
 	scripted := append(gameNames(t), builtInLevels(t)...) // their files have the solutions
-	for _, script := range machineScripts {
-		if _, _, isRetired := published.Retired(script.lesson); !isRetired {
-			scripted = append(scripted, script.lesson)
-		}
-	}
-	assert.ElementsMatch(t, machineNames(t), slices.Compact(scripted))
+	assert.ElementsMatch(t, machineNames(t), scripted)
 }
 
 func TestEachDareTakesMovesAndNotOnlyTime(t *testing.T) {
@@ -217,7 +212,7 @@ func TestWithoutMotionAMachineAdvancesOnlyOnRequest(t *testing.T) {
 }
 
 func TestAMachineRefusesAMoveThatItDoesNotOffer(t *testing.T) {
-	s := openMachine(t, "machine-replication")
+	s := openMachine(t, "plain-replication")
 	for move, want := range map[string]string{
 		"move on on=b1":   "cannot be made now",
 		"move slow on=b1": "cannot be made now",
@@ -234,7 +229,7 @@ func TestAMachineRefusesAMoveThatItDoesNotOffer(t *testing.T) {
 }
 
 func TestAMachineAtTheLimitOfItsCommandsAsksForAReset(t *testing.T) {
-	s := openMachine(t, "machine-storage")
+	s := openMachine(t, "plain-storage")
 	press(t, s, "move wind")
 	s.run().Spent = linkWork + 1
 	require.Error(t, s.Do("move wind"))
@@ -245,7 +240,7 @@ func TestAMachineAtTheLimitOfItsCommandsAsksForAReset(t *testing.T) {
 }
 
 func TestADareCountsWheneverItIsMet(t *testing.T) {
-	s := openMachine(t, "machine-basics")
+	s := openMachine(t, "plain-basics")
 	press(t, s, machineScripts[0].dares[1]+"; move on; 20s; pause")
 	for _, session := range []*Session{s, requireLinkReopens(t, s)} {
 		assert.False(t, session.goals()[0].Done)
@@ -254,10 +249,10 @@ func TestADareCountsWheneverItIsMet(t *testing.T) {
 }
 
 func TestADaresResultDoesNotOutliveItsTruth(t *testing.T) {
-	undoing := map[string]string{"machine-basics": "move on; 20s",
-		"machine-replication": "move acks-one", "machine-storage": "move send-alice",
-		"machine-producer": "move plain", "machine-compaction": "move delete; 5s; move off on=b3",
-		"machine-mirroring": "move on"}
+	undoing := map[string]string{"plain-basics": "move on; 20s",
+		"plain-replication": "move acks-one", "plain-storage": "move send-alice",
+		"plain-producer": "move plain", "plain-compaction": "move delete; 5s; move off on=b3",
+		"plain-mirroring": "move on"}
 	eachMachineScript(t, func(t *testing.T, s *Session, script machineScript) {
 		press(t, s, strings.Join(script.dares, "; "))
 		require.True(t, s.solved())
@@ -268,7 +263,7 @@ func TestADaresResultDoesNotOutliveItsTruth(t *testing.T) {
 }
 
 func TestAReorderedRecordIsNotSaidToHaveComeBack(t *testing.T) {
-	s := openMachine(t, "machine-producer")
+	s := openMachine(t, "plain-producer")
 	for i := 0; s.playhead.World().Counters().Reordered == 0; i++ {
 		require.Less(t, i, 2000)
 		if i%400 < 250 && isOffered(s, "move lose-request") {
@@ -286,7 +281,7 @@ func describedPicture(s *Session, width float32) string {
 }
 
 func TestRecordsWithoutRoomDoNotLookCompacted(t *testing.T) {
-	s := openMachine(t, "machine-storage")
+	s := openMachine(t, "plain-storage")
 	assert.NotContains(t, drawnWords(figureFrame(s, phoneFigure)), "×3")
 	press(t, s, strings.Repeat("move send-bob; 2s; ", 4)+"pause")
 	assert.Contains(t, drawnWords(figureFrame(s, phoneFigure)), "+3")

@@ -83,13 +83,6 @@ func (s *Session) menuCommand(l line.Line) error {
 		return nil
 	}
 	page := menuPage{l.Value("thing"), l.Value("page")}
-	if page.object == indexMenu && (page.path == "presets" || page.path == "challenges") {
-		page.path = scenariosMenu // its two former names
-	}
-	if strings.HasPrefix(page.path, "client-settings") && // a form has replaced these pages
-		s.playhead.World().Producer(page.object) != nil {
-		return s.Do("tune " + page.object)
-	}
 	if err := s.openMenu(page); err != nil {
 		return err
 	}

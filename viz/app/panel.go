@@ -269,7 +269,7 @@ func (s *snapshot) dialog() *view.Dialog {
 				On: l.Current})
 		}
 	case "link":
-		d.Title, d.Text, d.Data = s.say("ui.share"), s.say("ui.share-how"), s.link()
+		d.Title, d.Text, d.Data = s.say("ui.share"), s.say("ui.share-how"), s.link().String()
 	case "keys":
 		d.Title = s.say("ui.keys")
 		for _, k := range s.keyList() {

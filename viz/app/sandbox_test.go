@@ -37,7 +37,11 @@ func perform(t testing.TB, s *Session, moves string) {
 }
 
 func requireLinkReopens(t *testing.T, s *Session) *Session {
-	other := open(t, Options{Chrome: Canvas, Start: sandboxLesson})
+	start := sandboxLesson
+	if s.run().IsMachine() {
+		start = s.run().Lesson.ID
+	}
+	other := open(t, Options{Chrome: Canvas, Start: start})
 	require.NoError(t, other.OpenLink(s.Link()))
 	require.Equal(t, s.playhead.World().Hash(), other.playhead.World().Hash())
 	require.Equal(t, s.Link(), other.Link())

@@ -6,25 +6,22 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/base/subject"
 	"highwater/viz/svg"
 )
 
 func TestAReleasedPartsNameHidesWhatItsSuccessorDoes(t *testing.T) {
-	places := map[string]struct{ lesson, stop string }{
-		"broker-names":   {"partitions", "setting"},
-		"lso":            {"transactions", "undecided"},
-		"pointers":       {"retention", "paused"},
-		"recovery-point": {"recovery", "files"},
-	}
-	for _, part := range subject.MergedParts {
-		at := places[part.Released]
-		s := builtinLesson(t, at.lesson)
+	for _, part := range []struct{ released, current, lesson, stop string }{
+		{"broker-names", "leader", "partitions", "setting"},
+		{"lso", "transactions", "transactions", "undecided"},
+		{"pointers", "positions", "retention", "paused"},
+		{"recovery-point", "page-cache", "recovery", "files"},
+	} {
+		s := builtinLesson(t, part.lesson)
 		without := func(name string) string {
-			require.NoError(t, s.OpenLink("#at="+at.stop+"&hide="+name))
+			require.NoError(t, s.OpenLink("#at="+part.stop+"&hide="+name))
 			return svg.String(s.Frame(900, 560))
 		}
-		assert.True(t, without(part.Released) == without(part.Current), part.Released)
-		assert.False(t, without(part.Released) == without("legend"), part.Released)
+		assert.True(t, without(part.released) == without(part.current), part.released)
+		assert.False(t, without(part.released) == without("legend"), part.released)
 	}
 }

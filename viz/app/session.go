@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/trace"
-	"highwater/internal/course/published"
+	"highwater/internal/course/migrate"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/column"
 	"highwater/viz/internal/glossary"
@@ -118,10 +118,8 @@ func newSession(o Options, library player.Library) (*Session, error) {
 	}
 	s.setLang(o.Lang)
 	s.journey = newJourney(s.library)
-	if _, _, isRetired := published.Retired(o.Start); isRetired {
-		return s, s.openLesson(o.Start)
-	}
-	return s, s.open(s.library.Lessons[max(s.library.Index(o.Start), 0)].ID, "", nil)
+	start := max(s.library.Index(o.Start), s.library.Index(migrate.Successor(o.Start)), 0)
+	return s, s.open(s.library.Lessons[start].ID, "", nil)
 }
 
 // changed notes that the picture and the status are out of date.
@@ -198,14 +196,3 @@ func (s *Session) History() *lesson.Run {
 // Version grows by one whenever Status would answer differently.
 func (s *Session) Version() int { return s.version }
 
-// Words are the page's own labels (keys "page.…" of assets/texts) in the session's language.
-func (s *Session) Words() map[string]string {
-	const prefix = "page."
-	out := map[string]string{}
-	for _, k := range s.texts.Keys() {
-		if len(k) > len(prefix) && k[:len(prefix)] == prefix {
-			out[k[len(prefix):]] = s.say(k)
-		}
-	}
-	return out
-}

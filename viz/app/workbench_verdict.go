@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/world"
+	"highwater/internal/base/link"
 	"highwater/internal/base/subject"
 	"highwater/internal/course"
 	"highwater/viz/internal/incidentview"
@@ -231,7 +232,7 @@ func (s *snapshot) listedScenarios() []Control {
 		for _, id := range section.Variants {
 			v, _ := l.Variant(id) // parsing has checked it
 			list = append(list, Control{ID: v.ID, Label: s.scenarioName(v),
-				Line: "link #lesson=" + l.ID + "&variant=" + v.ID})
+				Line: "link " + link.To(l.ID).With("variant", v.ID).String()})
 		}
 	}
 	return append(list, Control{ID: "layout", Label: s.say("layout.open"), Line: openLayout})

@@ -15,30 +15,6 @@ type Parts struct {
 	ByName bool
 }
 
-// MergedPart is a released name of a part, and the more general part that now answers to it.
-type MergedPart struct{ Released, Current string }
-
-// MergedParts lists them all.
-var MergedParts = []MergedPart{
-	{Released: "broker-names", Current: "leader"},
-	{Released: "lso", Current: "transactions"},
-	{Released: "pointers", Current: "positions"},
-	{Released: "recovery-point", Current: "page-cache"},
-}
-
-// CurrentParts returns a copy of some names of parts, with today's in place of released ones.
-func CurrentParts(names []string) []string {
-	names = slices.Clone(names)
-	for _, part := range MergedParts {
-		for i := range names {
-			if names[i] == part.Released {
-				names[i] = part.Current
-			}
-		}
-	}
-	return names
-}
-
 // Shows reports whether to draw a part that stays once a stop has asked for it.
 func (p *Parts) Shows(name string) bool {
 	if p.ByName {

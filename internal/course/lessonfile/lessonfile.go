@@ -8,11 +8,12 @@ import (
 	"unicode/utf8"
 
 	"highwater/core/lesson"
+	"highwater/internal/course/migrate"
 	"highwater/viz/font"
 )
 
-// Compose returns a file in Unicode's composed form (NFC), in which й is one character. Line
-// numbers do not change, and what the parser must refuse is left as it is.
+// Compose returns a user's file in today's grammar and in Unicode's composed form (NFC), in which й
+// is one character. Line numbers do not change, and what the parser must refuse is left as it is.
 func Compose(src []byte) []byte {
 	if len(src) > lesson.BytesMax {
 		return src
@@ -24,7 +25,7 @@ func Compose(src []byte) []byte {
 			lines[i] = nfc(line)
 		}
 	}
-	if composed := strings.Join(lines, "\n"); composed != text {
+	if composed := migrate.Lesson(strings.Join(lines, "\n")); composed != text {
 		return []byte(composed)
 	}
 	return src

@@ -14,7 +14,6 @@ import (
 	"highwater/core/event"
 	"highwater/core/lesson"
 	"highwater/core/trace"
-	"highwater/internal/course/published"
 	"highwater/internal/model/interval"
 )
 
@@ -27,8 +26,6 @@ func find(t *testing.T, place, setting, items string) []interval.Interval {
 	require.NoError(t, err)
 	key, value, _ := strings.Cut(setting, "=")
 	settings := []lesson.Setting{{Name: key, Value: value}}
-	l, err = published.For(l, published.Request{Stops: []string{stop}, Settings: settings})
-	require.NoError(t, err)
 	run, err := l.Play("", settings)
 	require.NoError(t, err)
 	names, err := interval.Parse(strings.Fields(items))

@@ -21,7 +21,6 @@ type played struct {
 	command       string
 	steps         int
 	before, after uint64
-	keepsOffsets  bool
 }
 
 // Between returns the lines that play a timeline after step from, up to step to. All the time that
@@ -53,14 +52,14 @@ func (w *Writer) Between(timeline *trace.Timeline, from, to int) (lines []string
 // command returns the lines of an entry that has played up to a step.
 func (w *Writer) command(timeline *trace.Timeline, entry trace.Entry, last int) (lines []string) {
 	key := played{command: entry.Text, steps: last - entry.At, after: timeline.Step(last).Hash,
-		before: timeline.Step(max(entry.At, 1)).Hash, keepsOffsets: timeline.Journal().KeepOffsets}
+		before: timeline.Step(max(entry.At, 1)).Hash}
 	if known := w.known[key]; known != nil {
 		return known
 	}
 	if trace.NewPlayer(timeline, last).Waits() {
 		lines = append(lines, fmt.Sprint("interrupt steps=", last-entry.At))
 	}
-	text := withLastingOffsets(withoutBrief(stable(timeline, entry)), timeline.Journal())
+	text := withoutBrief(stable(timeline, entry))
 	lines = append(lines, strings.ReplaceAll(text, "$", "$$"))
 	if w.known == nil || len(w.known) > trace.LinesMax {
 		w.known = map[played][]string{}
@@ -113,15 +112,4 @@ func withoutBrief(command string) string {
 		return command
 	}
 	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "brief" }), " ")
-}
-
-// withLastingOffsets writes into a cluster's line what the lessons of early releases assumed: that
-// committed offsets do not expire.
-func withLastingOffsets(command string, journal trace.Journal) string {
-	const setting, tenYears = " offsets.retention.minutes=", 5_256_000 // the most that it takes
-	verb, _, _ := strings.Cut(command, " ")
-	if !journal.KeepOffsets || verb != "cluster" || strings.Contains(command, setting) {
-		return command
-	}
-	return fmt.Sprint(command, setting, tenYears)
 }

@@ -88,16 +88,6 @@ func TestAWaitThatIsCutShortSaysAfterHowManySteps(t *testing.T) {
 	assert.Equal(t, "interrupt steps=2; wait 1s", between(&w, timeline, from, from+2))
 }
 
-func TestAnEarlyLessonsClustersKeepTheirOffsets(t *testing.T) {
-	const commands = "cluster; cluster offsets.retention.minutes=5; topic t"
-	var w script.Writer
-	early := play(t, trace.Journal{KeepOffsets: true}, commands)
-	assert.Equal(t, "cluster offsets.retention.minutes=5256000; "+
-		"cluster offsets.retention.minutes=5; topic t", between(&w, early, 0, early.Len()))
-	late := play(t, trace.Journal{}, commands)
-	assert.Equal(t, commands, between(&w, late, 0, late.Len()))
-}
-
 func TestACommandThatIsWrittenAgainIsNotPlayedAgain(t *testing.T) {
 	timeline := play(t, trace.Journal{}, "cluster; topic t; producer p; produce p t count=5")
 	var kept script.Writer

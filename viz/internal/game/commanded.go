@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/internal/base/link"
 	"highwater/internal/gameplay"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/parts/invite"
@@ -45,8 +46,8 @@ func (c commanded) stop() *lesson.Stop { return &c.head.Run.Home().Stops[0] }
 
 func (c commanded) Link(place string) Link { return Link{Run: c.head.Run, Place: place} }
 
-func (commanded) Open(keys map[string]string, invalid func(key string, err error)) {
-	if keys["moves"] != "" {
+func (commanded) Open(keys link.Link, invalid func(key string, err error)) {
+	if keys.Get("moves") != "" {
 		invalid("moves", ErrNoCards)
 	}
 }

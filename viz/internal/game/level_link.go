@@ -7,6 +7,8 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
+	"highwater/internal/gameplay"
 )
 
 // A level's link has round= and design=, and the reader's progress in tries= and won=. by= is the
@@ -22,7 +24,7 @@ func (l *level) linkTo(keys func(add func(name, value string))) Link {
 
 func (l *level) designKeys(add func(name, value string)) {
 	add("round", l.home().Variant)
-	add("design", pack(slices.Clone(l.design)))
+	add("design", gameplay.PackItems(l.design))
 }
 
 // progressKeys are those that are worth keeping between visits.
@@ -40,10 +42,10 @@ func (l *level) progressKeys(add func(name, value string)) {
 		}
 	}
 	if tries != nil {
-		add("tries", pack(tries))
+		add("tries", gameplay.PackItems(tries))
 	}
 	if won != nil {
-		add("won", pack(won))
+		add("won", gameplay.PackItems(won))
 	}
 }
 
@@ -53,7 +55,8 @@ func (l *level) levelKeys(add func(name, value string)) {
 		add("by", string(l.state.phase))
 	}
 	if a := l.state.playing; a != nil {
-		add("accident", pack(append([]string{l.promise(a.promise).Name}, a.design...)))
+		named := append([]string{l.promise(a.promise).Name}, a.design...)
+		add("accident", gameplay.PackItems(named))
 		add("clock", l.now.String())
 	} else {
 		l.stateKeys(add)
@@ -71,10 +74,10 @@ func (l *level) sharedKeys(add func(name, value string)) {
 }
 
 // Open applies the keys of a link to a new level, and reports those that it cannot.
-func (l *level) Open(keys map[string]string, invalid func(key string, err error)) {
+func (l *level) Open(keys link.Link, invalid func(key string, err error)) {
 	isSound := true // the later keys mean nothing with another round or design
 	apply := func(key string, open func(value string) error) {
-		if value := keys[key]; value != "" && isSound {
+		if value := keys.Get(key); value != "" && isSound {
 			if err := open(value); err != nil {
 				isSound = false
 				invalid(key, err)
@@ -83,18 +86,19 @@ func (l *level) Open(keys map[string]string, invalid func(key string, err error)
 	}
 	step, isInSetup := l.head.Told(), l.head.Told() < l.head.Run.Home().Steps[0]
 	apply("round", l.enterRound)
-	apply("design", func(text string) error { return l.setDials(unpack(text)) })
+	apply("design", func(text string) error { return l.setDials(gameplay.UnpackItems(text)) })
 	apply("tries", l.openTries)
 	apply("won", l.openWonRounds)
-	apply("by", func(by string) error { return l.openPhase(phase(by), unpack(keys["accident"])) })
+	apply("by", func(by string) error {
+		return l.openPhase(phase(by), gameplay.UnpackItems(keys.Get("accident")))
+	})
 	if l.state.playing != nil {
 		apply("clock", l.openTime)
 	} else if isSound && !l.state.is(refused) {
 		if isInSetup { // opening the phase has left the link's place
 			l.head.Beat = l.head.Run.Plan.Beat(min(step, l.head.Run.Home().Steps[0]))
 		}
-		l.scripted.Open(map[string]string{"moves": keys["moves"], "clock": keys["clock"],
-			"tour": keys["tour"]}, invalid)
+		l.scripted.Open(keys.Without("world", "won", "dare"), invalid)
 		if l.hasMoves() {
 			l.takeOver()
 		}
@@ -104,7 +108,7 @@ func (l *level) Open(keys map[string]string, invalid func(key string, err error)
 }
 
 func (l *level) openTries(text string) error {
-	for _, item := range unpack(text) {
+	for _, item := range gameplay.UnpackItems(text) {
 		round, values, _ := strings.Cut(item, " ")
 		design := lesson.Design(strings.Fields(values))
 		home, err := l.opening(round)
@@ -127,7 +131,7 @@ func (l *level) openTries(text string) error {
 }
 
 func (l *level) openWonRounds(text string) error {
-	for _, round := range unpack(text) {
+	for _, round := range gameplay.UnpackItems(text) {
 		if _, err := l.opening(round); err != nil {
 			return err
 		}

@@ -10,11 +10,9 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/gameplay"
 )
-
-// A link has the script as its items, as in moves=2s_off~b1_9s.
-const itemSeparator = "_"
 
 // clock=2s~1 is one step before the end of the moves that were made at 2 s.
 const backSeparator = "~"
@@ -22,33 +20,13 @@ const backSeparator = "~"
 // tour=on plays the moves in both worlds, and tour=done is where their replay rests.
 const tourOn, tourDone = "on", "done"
 
-var (
-	packItem   = strings.NewReplacer("%", "%25", "_", "%5F", "~", "%7E", " ", "~")
-	unpackItem = strings.NewReplacer("%25", "%", "%5F", "_", "%7E", "~", "~", " ")
-)
-
-func pack(items []string) string {
-	for i := range items {
-		items[i] = packItem.Replace(items[i])
-	}
-	return strings.Join(items, itemSeparator)
-}
-
-func unpack(text string) (items []string) {
-	for item := range strings.SplitSeq(text, itemSeparator) {
-		if item != "" {
-			items = append(items, unpackItem.Replace(item))
-		}
-	}
-	return items
-}
-
 func (g *scripted) movesUntil(end api.Span) string {
 	if g.linkedMoves == "" {
-		g.linkedMoves = pack(g.script.Items())
+		g.linkedMoves = gameplay.PackItems(g.script.Items())
 	}
 	rest := end - g.script.End()
-	return strings.TrimPrefix(g.linkedMoves+itemSeparator+rest.String(), itemSeparator)
+	moves := g.linkedMoves + gameplay.ItemSeparator + rest.String()
+	return strings.TrimPrefix(moves, gameplay.ItemSeparator)
 }
 
 func (g *scripted) Link(string) Link { return g.linkWith(g.stateKeys) }
@@ -82,7 +60,7 @@ func (g *scripted) stateKeys(add func(name, value string)) {
 		}
 	}
 	if won != nil {
-		add("won", pack(won))
+		add("won", gameplay.PackItems(won))
 	}
 	if g.current != g.likelyDare() {
 		add("dare", g.dares[g.current].ID)
@@ -140,9 +118,9 @@ func (g *scripted) tourKeys(add func(name, value string)) {
 }
 
 // Open applies the keys of a link to a new game, and reports those that it cannot.
-func (g *scripted) Open(keys map[string]string, invalid func(key string, err error)) {
+func (g *scripted) Open(keys link.Link, invalid func(key string, err error)) {
 	apply := func(key string, open func(value string) error) {
-		if value := keys[key]; value != "" {
+		if value := keys.Get(key); value != "" {
 			if err := open(value); err != nil {
 				invalid(key, err)
 			}
@@ -152,7 +130,7 @@ func (g *scripted) Open(keys map[string]string, invalid func(key string, err err
 	apply("moves", g.openMoves)
 	apply("clock", g.openClock)
 	apply("won", g.openWon)
-	if cmp.Or(keys["world"], keys["moves"], keys["clock"], keys["won"]) != "" {
+	if cmp.Or(keys.Get("world"), keys.Get("moves"), keys.Get("clock"), keys.Get("won")) != "" {
 		if err := g.openMoment(); err != nil {
 			invalid("moves", err)
 		} else {
@@ -190,7 +168,7 @@ func (g *scripted) openWorld(text string) error {
 }
 
 func (g *scripted) openMoves(text string) error {
-	script, end, err := gameplay.ParseScript(unpack(text))
+	script, end, err := gameplay.ParseScript(gameplay.UnpackItems(text))
 	if err != nil {
 		return err
 	}
@@ -218,7 +196,7 @@ func (g *scripted) openClock(text string) error {
 }
 
 func (g *scripted) openWon(text string) error {
-	for _, id := range unpack(text) {
+	for _, id := range gameplay.UnpackItems(text) {
 		if err := g.openDare(id); err != nil {
 			return err
 		}

@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/line"
+	"highwater/internal/base/link"
 	"highwater/internal/gameplay"
 	"highwater/internal/ui/bare"
 	"highwater/viz/i18n"
@@ -41,7 +42,7 @@ type Machine interface {
 	// Link opens the machine as it is. place is the playhead's.
 	Link(place string) Link
 	// Open applies the keys of a link to a new machine, and reports those that it cannot.
-	Open(keys map[string]string, invalid func(key string, err error))
+	Open(keys link.Link, invalid func(key string, err error))
 }
 
 // Link is a place in a run, with a machine's own keys.

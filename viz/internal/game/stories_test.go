@@ -12,6 +12,7 @@ import (
 	"highwater/assets"
 	"highwater/core/api"
 	"highwater/core/line"
+	"highwater/internal/base/link"
 	"highwater/internal/gameplay"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
@@ -92,15 +93,15 @@ func (r *reader) start() {
 
 func (r *reader) view() *View { return r.machine.View(r.texts, i18n.EN) }
 
-func (r *reader) follow(link string) (told string) {
-	if link == "" {
-		r.machine.Link("").Keys(func(name, value string) { link += name + "=" + value + " " })
-		told = strings.TrimSpace(link) + "\n"
+func (r *reader) follow(text string) (told string) {
+	if text == "" {
+		r.machine.Link("").Keys(func(name, value string) { text += name + "=" + value + " " })
+		told = strings.TrimSpace(text) + "\n"
 	}
-	keys := map[string]string{}
-	for pair := range strings.FieldsSeq(link) {
+	var keys link.Link
+	for pair := range strings.FieldsSeq(text) {
 		name, value, _ := strings.Cut(pair, "=")
-		keys[name] = value
+		keys = keys.With(name, value)
 	}
 	r.start()
 	r.machine.Open(keys, func(key string, err error) { told += fmt.Sprintln(key+":", err) })

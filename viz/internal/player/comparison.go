@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/viz/internal/incident"
 	"highwater/viz/internal/replay"
 )
@@ -33,7 +34,7 @@ type Comparison struct {
 	// origin and originBeat are where the comparison was opened.
 	origin     *Run
 	originBeat float32
-	OwnLink    string // opens the history of a replay
+	OwnLink    link.Link // opens the history of a replay
 	// Hidden keeps the second run of a replay off the screen.
 	Hidden bool
 
@@ -181,11 +182,11 @@ func (r *Run) withCuredStop(id string) (*Run, int) {
 	return &with, at
 }
 
-// OpenReplay shows a replay of the playhead's history. link becomes OwnLink.
-func (c *Comparison) OpenReplay(p *Playhead, both *replay.Replay, link string) {
+// OpenReplay shows a replay of the playhead's history. ownLink becomes OwnLink.
+func (c *Comparison) OpenReplay(p *Playhead, both *replay.Replay, ownLink link.Link) {
 	own := p.Run
 	*c = Comparison{kind: Replayed, other: own.continued(both.Changed), replay: both,
-		origin: own, originBeat: p.Beat, OwnLink: link}
+		origin: own, originBeat: p.Beat, OwnLink: ownLink}
 	p.clockHeld = true
 }
 

@@ -147,7 +147,7 @@ func (f *Figure) override(p subject.Parts) subject.Parts {
 	if len(f.Show)+len(f.Hide) == 0 {
 		return p
 	}
-	show, hide := subject.CurrentParts(f.Show), subject.CurrentParts(f.Hide)
+	show, hide := f.Show, f.Hide
 	return subject.Parts{
 		ByName: p.ByName,
 		Wanted: append(without(slices.Clone(p.Wanted), hide), show...),

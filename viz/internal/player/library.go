@@ -3,7 +3,6 @@ package player
 import (
 	"runtime"
 	"slices"
-	"strconv"
 	"strings"
 
 	"highwater/core/api"
@@ -90,6 +89,14 @@ func (lib *Library) Index(id string) int {
 	return slices.IndexFunc(lib.Lessons, func(l *lesson.Lesson) bool { return l.ID == id })
 }
 
+// Listed returns a lesson that may be only skimmed, or nil.
+func (lib *Library) Listed(id string) *lesson.Lesson {
+	if i := lib.Index(id); i >= 0 {
+		return lib.Lessons[i]
+	}
+	return nil
+}
+
 // Find returns a lesson, fully parsed.
 func (lib *Library) Find(id string) (*lesson.Lesson, error) {
 	i := lib.Index(id)
@@ -170,9 +177,8 @@ func (lib *Library) newRun(played *lesson.Run, variant string, own []lesson.Sett
 	return r
 }
 
-// runKey tells the kept files of a lesson from each other, and from the lesson itself.
 func runKey(l *lesson.Lesson, variant string, own []lesson.Setting) string {
-	key := l.ID + " " + l.Name + "\n" + strconv.FormatBool(l.ColdDrill) + " " + variant
+	key := l.ID + " " + l.Name + "\n" + variant
 	for _, setting := range own {
 		key += " " + setting.Name + "=" + setting.Value
 	}

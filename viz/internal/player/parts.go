@@ -34,7 +34,7 @@ func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 		return p
 	}
 	if stop == len(r.Stops) { // the learner's own actions keep the picture
-		p.Wanted = subject.CurrentParts(declared.Picture.Show)
+		p.Wanted = declared.Picture.Show
 	}
 	if full {
 		p.Hidden = nil
@@ -59,8 +59,6 @@ func picturesOf(stops []lesson.Stop) map[string]lesson.Picture {
 			picture.Show = mentionedParts(stopText(&stops[i]).EN, mentioned)
 			mentioned = append(mentioned, picture.Show...)
 		}
-		picture.Show = subject.CurrentParts(picture.Show)
-		picture.Hide = subject.CurrentParts(picture.Hide)
 		pictures[stops[i].ID] = picture
 	}
 	return pictures

@@ -19,12 +19,12 @@ func (r *Run) PlaceOf(n int) string {
 	if r.Forked || n == 0 {
 		return strconv.Itoa(n)
 	}
-	return RelativePlace(r.Stops, n)
+	return relativePlace(r.Stops, n)
 }
 
-// RelativePlace names step n as STOP~STEPS, counted from the last stop before it, so that edits
+// relativePlace names step n as STOP~STEPS, counted from the last stop before it, so that edits
 // elsewhere in the lesson do not move it. STOP is empty before the first stop.
-func RelativePlace(stops []lesson.Stop, n int) string {
+func relativePlace(stops []lesson.Stop, n int) string {
 	var from lesson.Stop
 	for _, stop := range stops {
 		if stop.Step <= n {

@@ -12,7 +12,6 @@ import (
 
 	"highwater/assets"
 	"highwater/core/lesson"
-	"highwater/internal/course/published"
 	"highwater/internal/model/conversation"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
@@ -32,8 +31,6 @@ func atSceneWithout(t *testing.T, name string, verbs ...string) *Stepper {
 	text, err := fs.ReadFile(assets.Lessons(), id+".lesson")
 	require.NoError(t, err)
 	l, err := lesson.Parse(id+".lesson", text)
-	require.NoError(t, err)
-	l, err = published.For(l, published.Request{Range: published.Range{Scene: scene}})
 	require.NoError(t, err)
 	l.Blocks = slices.DeleteFunc(l.Blocks,
 		func(b lesson.Block) bool { return slices.Contains(verbs, b.Verb) })
