@@ -5,7 +5,6 @@ package main
 import (
 	"io/fs"
 	"regexp"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -18,6 +17,8 @@ import (
 
 func TestReleasedSandboxLinksSurviveEditedPresets(t *testing.T) {
 	text, err := fs.ReadFile(assets.Lessons(), "sandbox.lesson")
+	require.NoError(t, err)
+	unedited, err := newSession("", app.Full)
 	require.NoError(t, err)
 	for name, edit := range map[string][2]string{
 		"first command":   {`(?m)^(cluster .*latency)=\w+`, "$1=100ms"},
@@ -38,16 +39,12 @@ func TestReleasedSandboxLinksSurviveEditedPresets(t *testing.T) {
 			checked++
 			t.Run(name+"/"+link.Name, func(t *testing.T) {
 				require.NoError(t, s.OpenLink(link.Link))
-				again := s.Link()
+				again, isSolved := s.Link(), s.Status().Solved
 				link.CheckSession(t, s)
-				if strings.HasPrefix(link.State.Variant, "challenge-") {
-					assert.True(t, s.Status().Solved)
-				}
-				if link.State.Lang != "" { // copied from the page, not put together by a program
-					again = regexp.MustCompile(`&(v|after)=[^&]+`).ReplaceAllString(again, "")
-					assert.Equal(t, link.Link[strings.Index(link.Link, "#"):], again,
-						"shared again")
-				}
+				require.NoError(t, unedited.OpenLink(link.Link))
+				assert.Equal(t, unedited.Status().Solved, isSolved, "solved")
+				require.NoError(t, s.OpenLink(again), "shared again")
+				link.CheckSession(t, s)
 			})
 		}
 		assert.GreaterOrEqual(t, checked, 7)

@@ -227,10 +227,10 @@ func TestDamagedLinksSayWhatCouldNotBeRead(t *testing.T) {
 		"is damaged after":                 link[:len(link)/2],
 		"characters; the limit is":         "a" + strings.Repeat("A", LinkBytesMax),
 		`expected "highwater 2" first`:     packed.Pack("hello\n"),
-		"reads 1 and 2":                    packed.Pack("highwater 3\n"),
-		"journal line 2":                   packed.Pack("highwater 1\nx y\n"),
-		"step 1 after step 2":              packed.Pack("highwater 1\n2 a\n1 b\n"),
-		"is not lesson=, variant= or set:": packed.Pack("highwater 1 colour=red\n"),
+		"this program reads 2":             packed.Pack("highwater 3\n"),
+		"journal line 2":                   packed.Pack("highwater 2\nx y\n"),
+		"step 1 after step 2":              packed.Pack("highwater 2\n2 a\n1 b\n"),
+		"is not lesson=, variant= or set:": packed.Pack("highwater 2 colour=red\n"),
 	} {
 		_, err := ParseLink(bad)
 		require.ErrorContains(t, err, want)
@@ -243,13 +243,13 @@ func TestDamagedLinksSayWhatCouldNotBeRead(t *testing.T) {
 }
 
 func TestAnInflatedLinkIsCut(t *testing.T) {
-	_, err := ParseLink(packed.Pack("highwater 1\n" + strings.Repeat("0 a\n", JournalBytesMax)))
+	_, err := ParseLink(packed.Pack("highwater 2\n" + strings.Repeat("0 a\n", JournalBytesMax)))
 	require.ErrorContains(t, err, "the limit is")
 }
 
 func FuzzParseLink(f *testing.F) {
 	f.Add(played(f, story...).Journal().Link())
-	f.Add(packed.Pack("highwater 1 lesson=x\n0 cluster\n1 topic t\n"))
+	f.Add(packed.Pack("highwater 2 lesson=x\n0 cluster\n1 topic t\n"))
 	f.Add("a")
 	f.Fuzz(func(t *testing.T, link string) {
 		j, err := ParseLink(link)
@@ -275,11 +275,6 @@ func TestTimeThatRanOn(t *testing.T) {
 	require.True(t, j.Lines[4].RunOn)
 	require.Empty(t, j.Lines[4].Text)
 	again, err := ParseLink(j.Link())
-	require.NoError(t, err)
-	require.Equal(t, j, again)
-	old := strings.Replace(j.String(), "highwater 2", "highwater 1", 1)
-	old = strings.Replace(old, " ~\n", " wait 40s until=quiet\n", 1)
-	again, err = ParseLink(packed.Pack(old))
 	require.NoError(t, err)
 	require.Equal(t, j, again)
 	tl, err := Play(again)

@@ -93,7 +93,7 @@ func TestSmallestLiveScenario(t *testing.T) {
 	assert.Equal(t, "Ломайте.", s.caption())
 	perform(t, s, "menu * scenarios")
 	assert.Len(t, s.Status().Menu.Items, 1, "only the user's own cluster")
-	assert.Empty(t, s.starters())
+	assert.Empty(t, s.Status().Incident.Starters)
 	assert.Error(t, s.Do("add producer"))
 	perform(t, s, "5s; "+solutions["loss"]+"; fix; 13s; lang en")
 	assert.Contains(t, s.caption(), "The runs part at 0:15.")

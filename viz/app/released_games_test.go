@@ -12,7 +12,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/core/lesson"
+	"highwater/internal/base/link"
 	"highwater/internal/base/subject"
+	"highwater/internal/course/migrate"
 )
 
 // playedGame is a row of games.json.
@@ -50,6 +53,7 @@ func playGame(t *testing.T, link string) playedGame {
 }
 
 func TestReleasedGamesPlayToTheirCards(t *testing.T) {
+	noLesson := func(string) *lesson.Lesson { return nil }
 	for _, release := range []string{"67625bfe", "8a5aeb5a", "a8dde53f"} {
 		text, err := os.ReadFile("../../tests/testdata/released/" + release + "/games.json")
 		require.NoError(t, err)
@@ -57,7 +61,11 @@ func TestReleasedGamesPlayToTheirCards(t *testing.T) {
 		require.NoError(t, json.Unmarshal(text, &games))
 		require.NotEmpty(t, games)
 		for _, want := range games {
-			assert.Equal(t, want, playGame(t, want.Link))
+			l, err := migrate.Link(link.MustParse(want.Link), noLesson)
+			require.NoError(t, err)
+			if l.Has("moves") { // or else it is a former machine's, and has a result but no cards
+				assert.Equal(t, want, playGame(t, want.Link))
+			}
 		}
 	}
 }

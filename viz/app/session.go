@@ -195,4 +195,3 @@ func (s *Session) History() *lesson.Run {
 
 // Version grows by one whenever Status would answer differently.
 func (s *Session) Version() int { return s.version }
-

@@ -42,6 +42,9 @@ func withJournal(l link.Link, version int) (link.Link, error) {
 		l.Get("lesson") != sandbox { // a running clock's steps do not depend on what happens
 		finishThrottledCommands(j.Lines, own)
 	}
+	if !l.Has("own") {
+		l = withSlowerColdStart(l, j.Lines)
+	}
 	// Versions 1 and 2 wrote a journal for a parameter too. Any other is the reader's.
 	if l.Has("step") {
 		l = l.With("at", l.Get("step")) // the stop may have moved, or gone
@@ -91,4 +94,22 @@ func finishThrottledCommands(entries []trace.Entry, own int) {
 	for i := min(max(throttle, own), len(entries)) + 1; i < len(entries); i++ {
 		entries[i].At = trace.StepsMax
 	}
+}
+
+// withSlowerColdStart renumbers the steps after the only command of version 1 that has got longer:
+// a producer without metadata takes two more steps to its first response.
+func withSlowerColdStart(l link.Link, entries []trace.Entry) link.Link {
+	const added = 2
+	next := trace.Entry{At: 18, Text: "send orders order_events partition=1 records=(#77=created)"}
+	first := slices.Index(entries, next)
+	if first < 0 {
+		return l
+	}
+	for i := first; i < len(entries); i++ {
+		entries[i].At += added
+	}
+	if step, _ := strconv.Atoi(l.Get("at")); step > next.At {
+		return l.With("at", strconv.Itoa(step+added))
+	}
+	return l
 }

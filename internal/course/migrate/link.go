@@ -35,8 +35,12 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 		return l, err
 	}
 	l, gameErr := withFormerMachine(l, version)
-	l, _ = Place(l)
-	return l, cmp.Or(err, gameErr)
+	placed, _ := Place(l)
+	if find(placed.Get("lesson")) == nil && find(l.Get("lesson")) != nil {
+		// Its scene has moved to a lesson that this page has not loaded.
+		placed, _ = Place(l.Without("scene", "from", "to", "at"))
+	}
+	return placed, cmp.Or(err, gameErr)
 }
 
 // isOwn reports whether a lesson is a user's file. A site publishes those beside the book's, and

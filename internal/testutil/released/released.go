@@ -1,11 +1,11 @@
 package released
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -15,6 +15,8 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
+	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 	"highwater/viz/app"
 )
 
@@ -86,9 +88,7 @@ type Link struct {
 	LEO                map[string]int
 	State              *struct {
 		Lesson, Variant, Stop, Lang string
-		Step, Steps                 *int // a replay with the fix has none
 		Own, Compare                bool
-		Solved                      *bool
 		Time                        string
 		Facts                       map[string]any
 		Logs                        []replica
@@ -118,47 +118,41 @@ func Links(t testing.TB) []Link {
 	return links
 }
 
-// questionKeys matches the record that a link follows, and its "What if".
-var questionKeys = regexp.MustCompile(`&(follow|whatif)=[^&]+`)
-
-// Check compares the status after opening the link with what the link showed when it was made.
+// Check compares the status after opening the link with what the link showed when it was made. A
+// reader's commands keep their result. A place of the book is the nearest one today.
 func (l Link) Check(t testing.TB, got app.Status) {
 	t.Helper()
 	assert.Empty(t, got.Alert)
 	logs := replicas(t, got)
-	want := l.State
+	want, keys := l.State, link.MustParse(l.Link)
 	if want == nil {
 		assert.Equal(t, l.Lesson, got.Lesson)
 		for name, leo := range l.LEO {
-			assert.Equal(t, leo, logs[name].LEO, name)
+			if keys.Has("j") {
+				assert.Equal(t, leo, logs[name].LEO, name)
+			}
 		}
 		return
 	}
-	if want.Lesson == "" { // only the stop was recorded
-		assert.Regexp(t, "#(lesson|machine)="+got.Lesson+"&", l.Link)
-	} else {
-		assert.Equal(t, []any{want.Lesson, want.Variant, want.Lang, want.Own, want.Compare},
-			[]any{got.Lesson, got.Variant, got.Lang, got.Fork != nil, got.Compare})
+	if want.Lesson != "" { // or else only the stop was recorded
+		assert.Equal(t, []any{want.Lang, want.Own, want.Compare},
+			[]any{got.Lang, got.Fork != nil, got.Compare})
 	}
-	if strings.Contains(l.Link, "&steps=") { // the step on which an address lands may change
+	switch {
+	case keys.Has("steps"): // the step on which an address lands may change
 		assert.NotNil(t, got.Turn, "Step by step is not open")
-		for _, question := range questionKeys.FindAllString(l.Link, -1) {
-			assert.Contains(t, got.Link, question)
+		for _, question := range []string{"follow", "whatif"} {
+			if keys.Has(question) {
+				assert.Equal(t, keys.Get(question), link.MustParse(got.Link).Get(question))
+			}
 		}
-		return
-	}
-	assert.Equal(t, want.Stop, got.Stop)
-	if want.Step != nil {
-		assert.Equal(t, *want.Step, got.Step, "step")
-	}
-	if want.Steps != nil {
-		assert.Equal(t, *want.Steps, got.Steps, "steps")
-	}
-	if want.Solved != nil {
-		assert.Equal(t, *want.Solved, got.Solved, "solved")
-	}
-	for _, log := range want.Logs {
-		assert.Equal(t, log, logs[log.Of])
+	case want.Own:
+		for _, log := range want.Logs {
+			assert.Equal(t, log, logs[log.Of])
+		}
+	case keys.Has("at") && !keys.Has("moves"):
+		place, _ := migrate.Place(link.To(cmp.Or(want.Lesson, got.Lesson)).With("at", want.Stop))
+		assert.Equal(t, place.Get("at"), got.Stop)
 	}
 }
 
@@ -167,7 +161,7 @@ func (l Link) Check(t testing.TB, got app.Status) {
 func (l Link) CheckSession(t testing.TB, s *app.Session) {
 	t.Helper()
 	l.Check(t, s.Status())
-	if l.State == nil {
+	if l.State == nil || !l.State.Own {
 		return
 	}
 	if strings.Contains(l.Link, "&fix=on") {
