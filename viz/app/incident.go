@@ -161,6 +161,7 @@ func (s *snapshot) incidentAt(told int, w *world.World) *incident.Panel {
 	if !s.replaying() {
 		p.Upcoming, a.routine = words.Upcoming()
 	}
+	p.Starters = s.starters()
 	p.Charts, p.Marks = words.Charts(a.Actions)
 	if a.Omitted {
 		p.Omitted = s.say("incident.omitted")

@@ -49,7 +49,7 @@ func TestEveryPresetOffersThreeIncidents(t *testing.T) {
 	s := operate(t, "pause")
 	for _, v := range s.run().Lesson.Variants {
 		perform(t, s, "variant "+v.ID+"; 1300ms")
-		starters := s.starters()
+		starters := s.Status().Incident.Starters
 		if v.Challenge || s.drill() != nil { // a drill has its buttons instead
 			assert.Empty(t, starters, v.ID)
 			continue
@@ -61,11 +61,11 @@ func TestEveryPresetOffersThreeIncidents(t *testing.T) {
 			require.Contains(t, consequences, starter.ID)
 			assert.Regexp(t, consequences[starter.ID], panelText(s), "%s in %s", starter.ID, v.ID)
 			assert.True(t, s.Status().Playing)
-			assert.Empty(t, s.starters())
+			assert.Empty(t, s.Status().Incident.Starters)
 			requireLinkReopens(t, s)
 			perform(t, s, "1s; undo")
 			assert.Equal(t, before, s.playhead.World().Hash())
-			assert.Equal(t, starters, s.starters())
+			assert.Equal(t, starters, s.Status().Incident.Starters)
 		}
 	}
 }

@@ -20,6 +20,8 @@ type Panel struct {
 	Charts []Chart `json:"charts"`
 	// Marks are the user's actions, as indexes into the values of every chart.
 	Marks []int `json:"marks"`
+
+	Starters []Starter `json:"starters,omitempty"`
 }
 
 // Entry is one important event, or one action of the user.

@@ -1,6 +1,6 @@
 package incident
 
-// Starter is a ready-made incident, which is offered until the user's first action.
+// Starter is a ready-made incident, which the panel offers until the user's first action.
 type Starter struct {
 	ID   string `json:"id"`
 	Text string `json:"text"`
