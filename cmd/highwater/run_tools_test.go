@@ -18,7 +18,7 @@ $ bin/kafka-topics.sh --bootstrap-server "$BOOTSTRAP" \
 
 kafka-topics.sh --describe
 `
-	const lesson = "lesson id=x part=replicas screen=replicas\nen: X\n\n" + commands +
+	const lesson = "lesson id=x part=replication screen=replicas\nen: X\n\n" + commands +
 		"\nsay at=end\nen: Done.\n"
 	for _, src := range []string{commands, lesson, strings.ReplaceAll(commands, "\n", "\r\n")} {
 		file := filepath.Join(t.TempDir(), "x.lesson")

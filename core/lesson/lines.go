@@ -23,7 +23,7 @@ var told = []string{"lesson", "claim", "param", "say", "ask", "sandbox", "task",
 // may have been copied from a post or a chat.
 func ParseLines(name string, src []byte) (*Lesson, error) {
 	blocks := []Block{{Verb: "lesson", Text: "lesson id=" + LinesID +
-		" part=replicas screen=replicas", Input: []string{"ru: Строки", "en: Lines"}}}
+		" part=replication screen=replicas", Input: []string{"ru: Строки", "en: Lines"}}}
 	if err := checkFileSize(name, src); err != nil {
 		return nil, err
 	}

@@ -156,7 +156,7 @@ func (s *Search) Lesson(words Words) (text string, ok bool) {
 	if f == nil {
 		return "", false
 	}
-	first := "lesson id=found part=replicas screen=replicas"
+	first := "lesson id=found part=replication screen=replicas"
 	if ofCopies(f.invariant) {
 		first = "lesson id=found part=mirroring screen=mirror"
 	}
