@@ -37,14 +37,22 @@ func TestLessonsAreListedInReadingOrder(t *testing.T) {
 
 func TestRunPrintsTheTrace(t *testing.T) {
 	var out, errs bytes.Buffer
-	args := "run retention -variant small -until taken -lang ru"
+	args := "run retention -until dropped -lang ru"
 	require.Zero(t, run(strings.Fields(args), &out, &errs))
 	require.Empty(t, errs.String())
 	text := out.String()
-	require.Contains(t, text, "8 @1h20m30s retention-check b1\n    "+
-		"b1 events-0 log-start 0 -> 206 retention-ms\n")
-	require.Regexp(t, `\n-- taken: \p{Cyrillic}.*\n$`, text, "it ends there, in Russian")
-	require.NotContains(t, text, "-- gone:")
+	require.Contains(t, text, "13 @13d30s retention-check b1\n    "+
+		"b1 orders-0 log-start 0 -> 3 retention-ms\n")
+	require.Regexp(t, `\n-- dropped: \p{Cyrillic}.*\n$`, text, "it ends there, in Russian")
+	require.NotContains(t, text, "-- paused:")
+}
+
+func TestRunLeadsAGoneNameToItsSuccessor(t *testing.T) {
+	_, today, _ := runWith("run", "retention", "-until", "dropped")
+	status, out, errs := runWith("run", "retention", "-variant", "small", "-until", "taken")
+	require.Zero(t, status, errs)
+	require.Equal(t, "warning: the book no longer has variant=small; leave it out\n"+
+		"warning: the book no longer has at=taken; write dropped\n"+today, out)
 }
 
 func TestRunSaysWhatWouldBeRight(t *testing.T) {

@@ -44,7 +44,7 @@ func (s section) withSettings(l link.Link) link.Link {
 		switch {
 		case key == "rename" || key == paramPrefix+"rename":
 			l = l.WithOptional(key, s.renames(l.Get("variant"), value))
-		case key == "control" && s.successor("set", value) != nil:
+		case key == "control" && cmp.Or(s.successor("set", value), s.successor(key, value)) != nil:
 			l = l.Without(key)
 		case key == "again":
 			param, value, _ = strings.Cut(value, "=")

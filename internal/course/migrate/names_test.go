@@ -24,6 +24,7 @@ func TestPlaceLeadsToTheNearestName(t *testing.T) {
 		"retention&from=start&to=size":       "retention&from=emptied&to=emptied",
 		"codecs&variant=lz4&compare=zstd":    "codecs",
 		"drill&set.lag=1&control=lag":        "drill",
+		"failover&set.late=6&control=late":   "failover",
 		"policies&again=day%3D4d":            "policies&again=day%3D6d",
 		"codecs&from=gzip&to=compared":       "codecs&from=gzip&to=small",
 		"reorder&rename=%2342%3Dx":           "reorder",
@@ -44,7 +45,7 @@ func TestPlaceLeavesTodaysNamesAndTyposAlone(t *testing.T) {
 	for _, keys := range []string{"failover&scene=blackout&at=open~2&cure=on", "failover&at=drak",
 		"failovr&at=dark", "policies&set.day=1d", "tiers&rename=ap%3Dx%2Cbob%3Dy",
 		"reorder&variant=article&rename=%2342%3Dx",
-		"leader-change&at=behind", "take-a-rule-away&at=joins~1"} {
+		"failover&set.late=99", "leader-change&at=behind", "take-a-rule-away&at=joins~1"} {
 		placed, changes := Place(link.MustParse("lesson=" + keys))
 		assert.Equal(t, "lesson="+keys, placed.Fragment())
 		assert.Empty(t, changes, keys)
