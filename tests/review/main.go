@@ -19,7 +19,7 @@ import (
 const (
 	outputDir     = "dist/review"
 	renderer      = "tests/review/render"
-	latestRelease = "63d0f311"
+	latestRelease = "90d28ade"
 )
 
 // request is the command line.
