@@ -5,6 +5,8 @@
 //
 // Pages are always requested from the host first, so a redeploy shows at once. They refer to assets
 // by content hash, so a page of one build never meets the module of another.
+import { Link } from "./js/fragment.js";
+
 const prefix = `highwater-${new URL("./", self.location).pathname} `;
 const root = new URL("./", self.location).href;
 const query = new URLSearchParams(self.location.search);
@@ -23,7 +25,8 @@ self.addEventListener("fetch", (e) => {
 });
 self.addEventListener("message", (e) => e.waitUntil(keepRead(e.data)));
 
-const pathOf = (url) => url.slice(root.length).replace(/(index\.html)?([?#].*)?$/, "");
+const pathOf = (url) =>
+  new URL(url, root).pathname.slice(new URL(root).pathname.length).replace(/index\.html$/, "");
 const ownPath = /^((a|en|ru|figures)\/.*|embed\.js|figure(\.css|-fonts\.js)|)$/;
 const isHashed = (path) => /^(a|figures)\//.test(path);
 const simulatorFrame = "picture.html";
@@ -291,8 +294,8 @@ async function lessonPage(cache, { href, search, hash }) {
   const lessons = root + site.downloads.lessons;
   if (!await cache.match(lessons) && !await cache.match(`${lessons}.gz`)) return undefined;
   if (!stop) return cache.match(`${root}${lang}/open/`);
-  const keys = /[#&]at=/.test(hash) ? hash : `#at=${stop}${hash.replace("#", "&")}`;
-  return Response.redirect(`${root}${lang}/${lesson}/${search}${keys}`);
+  const page = new Link(`${root}${lang}/${lesson}/${search}`);
+  return Response.redirect(String(page.with({ at: stop }).merge(new Link(hash))));
 }
 
 // substitute answers offline for a page that has no copy.

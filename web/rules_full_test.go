@@ -16,6 +16,10 @@ func TestThePageFollowsTheRulesOfAFigure(t *testing.T) {
 	runNodeTest(t, "testdata/figure/rules.test.mjs")
 }
 
+func TestThePageReadsAndPrintsALinkAsTheProgramDoes(t *testing.T) {
+	runNodeTest(t, "testdata/link/link.test.mjs")
+}
+
 func TestTheServiceWorkerChoosesBetweenHostAndCopy(t *testing.T) {
 	runNodeTest(t, "testdata/keeper/keeper.test.mjs")
 }

@@ -1,5 +1,6 @@
 // An aside is a <details> of internal/publish/article, and works without this script. Here its address
 // opens it, and its figure comes into view.
+import { currentLink } from "../js/fragment.js";
 import { reducedMotion, tagName } from "./basics.js";
 
 export const asideOf = (/** @type {Element | null} */ node) => node?.closest("details.highwater-aside") ?? null;
@@ -20,7 +21,9 @@ export function figuresAround(node) {
 }
 
 function unfoldTarget() {
-  const isNamed = (/** @type {Element} */ node) => `#${encodeURIComponent(node.id)}` === location.hash;
+  const { anchor } = currentLink();
+  if (!anchor) return;
+  const isNamed = (/** @type {Element} */ node) => node.id === anchor;
   unfold([...document.querySelectorAll("details [id]")].find(isNamed) ?? null);
 }
 

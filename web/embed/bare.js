@@ -1,6 +1,7 @@
 // A figure that is only a picture, with controls that belong to the page. It plays its recording if
 // it has one that fits, and otherwise the simulator. One that has stopped keeps its last picture.
 import { loadDetour, storeDetour } from "../js/detour.js";
+import { Link } from "../js/fragment.js";
 import { postKey } from "../js/post.js";
 import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
@@ -11,7 +12,7 @@ import { LevelProgress } from "./level.js";
 import { LevelWait } from "./level-wait.js";
 import { colourProbes, layOut, lookOf, shapeStill } from "./look.js";
 import { copyItem, sourceItem } from "./menu.js";
-import { fragmentOf, keysOf, lessonFragment } from "./place.js";
+import { keysOf, lessonKeys } from "./place.js";
 import { reader } from "./reader.js";
 import { Recorded } from "./recorded.js";
 import { Recovery } from "./recovery.js";
@@ -253,8 +254,7 @@ export class Bare extends View {
 
   update() {
     const { still, theme } = this;
-    const keys = new URLSearchParams(this.keys);
-    keys.set("at", keys.get("at") ?? keys.get("to") ?? "");
+    const keys = this.keys.with({ at: this.keys.get("at") ?? this.keys.get("to") ?? "" });
     const listed = still.own && (this.element.hasAttribute("stops") || this.#isMachine);
     still.lookUp(this.file || listed || !keys.has("lesson") ? "" : this.page, keys);
     if (still.own) still.showOwn(theme === "dark");
@@ -341,11 +341,17 @@ export class Bare extends View {
 
   #addressOf(/** @type {string | undefined} */ link) {
     if (this.fileQuery === "?from=parent") return "";
-    const keys = new URLSearchParams(link?.slice(1) ?? this.keys);
+    const keys = link === undefined ? this.keys.copy() : new Link(link);
     const stop = this.#rules.showsSteps ? null : this.#status?.stops[Math.floor(this.#rules.position)];
     const post = postAddress(this.element.id || this.#headingID);
     if (post) keys.set(postKey, post);
-    return this.page + this.fileQuery + lessonFragment(keys, stop?.id ?? "");
+    return String(lessonKeys(keys, stop?.id ?? "").on(this.page + this.fileQuery));
+  }
+
+  /** Opens the commands that lead to the figure's moment as a history. */
+  #openLines() {
+    const link = new Link(this.#href);
+    location.assign(String(link.with({ lesson: "lines", of: link.get("lesson") ?? "" })));
   }
 
   /** The address that plays the reader's game, or empty. */
@@ -362,7 +368,7 @@ export class Bare extends View {
       this.#level && this.#tour && { ...copyItem(() => this.#tour), key: "share-design" },
       this.#isMachine && this.#href && copyItem(() => this.#href),
       this.element.closest("[data-route]") && !this.fileQuery &&
-        { key: "open-lines", choose: () => location.assign(this.#href.replace(/\blesson=/, "lesson=lines&of=")) },
+        { key: "open-lines", choose: () => this.#openLines() },
       sourceItem(this.element),
     ].filter((item) => !!item);
   }
@@ -531,7 +537,7 @@ export class Bare extends View {
 
   escape() { return this.#cancelWait() || this.#rules.escape(); }
 
-  /** @param {string} keys of a game that somebody has shared */
+  /** @param {Link} keys of a game that somebody has shared */
   playGame(keys) {
     this.far = false; // it has been scrolled to, which the observers report a frame later
     this.#askSimulator();
@@ -539,7 +545,7 @@ export class Bare extends View {
       const engine = this.#engine;
       if (!(engine instanceof Simulated)) return;
       const before = this.#status?.link ?? "";
-      const open = (/** @type {string} */ game) => engine.attempt([], linkWithGame(before, game));
+      const open = (/** @type {Link} */ game) => engine.attempt([], linkWithGame(before, game));
       if (this.#level && !await open(this.#progress.visit(keys))) return; // else the save may be at fault
       const refusal = await open(keys);
       if (!refusal) return;
@@ -622,11 +628,9 @@ export class Bare extends View {
    */
   #openSimulated(listener, resume) {
     const look = lookOf(this, this.probes);
-    const keys = new URLSearchParams(this.keys);
-    keys.set("lang", this.language);
-    keys.set("theme", look.theme);
+    const keys = this.keys.with({ lang: this.language, theme: look.theme });
     if (this.element.hasAttribute("lines")) keys.set("lines", "on");
-    return new Simulated(listener, { simulator: this.#simulator, look, resume, link: fragmentOf(keys),
+    return new Simulated(listener, { simulator: this.#simulator, look, resume, link: String(keys),
       file: this.#lessonFile(), needs: this.#needs, reduced: reducedMotion.matches });
   }
 

@@ -1,4 +1,5 @@
 // Keeps a level's progress between visits. internal/desktop/figure/level.go does so in the window.
+import { Link } from "../js/fragment.js";
 import { keepLevel, levelEvent, savedLevel } from "../js/progress.js";
 import { lessonOf } from "./shared-game.js";
 
@@ -12,7 +13,7 @@ const choosing = /^machine (dial|design|round|solve|impossible|clear)\b/;
  * @param {string} link
  * @param {string[]} names
  */
-const itemsOf = (link, names) => link.split(/[#&]/).filter((item) => names.includes(item.split("=")[0]));
+const keysIn = (link, names) => new Link(link).filter((name) => names.includes(name));
 
 export class LevelProgress {
   /** The reader has played the game on screen. */ #isOwn = false;
@@ -37,7 +38,7 @@ export class LevelProgress {
   /** @returns {import("./level-wait.js").Wait | null} null once the simulator plays the level */
   get wait() {
     const presses = this.#early;
-    return presses && { presses, isOtherGame: itemsOf(this.#saved, progressKeys).length > 0 ||
+    return presses && { presses, isOtherGame: keysIn(this.#saved, progressKeys).size > 0 ||
       presses.some((line) => line.startsWith("machine round=")) };
   }
 
@@ -46,25 +47,25 @@ export class LevelProgress {
    * @param {string} link the figure's own
    */
   resumed(link) {
-    const saved = itemsOf(this.#saved, progressKeys);
-    if (!saved.length || itemsOf(link, [...progressKeys, "by"]).length) return "";
-    return [link, ...saved].join("&");
+    const saved = keysIn(this.#saved, progressKeys);
+    if (!saved.size || keysIn(link, [...progressKeys, "by"]).size) return "";
+    return String(new Link(link).merge(saved));
   }
 
   /**
    * Adds the reader's tries and wins to a shared game, so that they can play on from it.
-   * @param {string} keys of that game
+   * @param {Link} keys of that game
    */
   visit(keys) {
     this.#isOwn = false;
     this.#wasShared = true;
-    return [keys, ...itemsOf(this.#saved, recordKeys)].join("&");
+    return keys.merge(keysIn(this.#saved, recordKeys));
   }
 
   /** @param {string} link that of the level's progress */
   save(link) {
     this.#early = null;
-    const keys = itemsOf(link, progressKeys).join("&");
+    const keys = keysIn(link, progressKeys).fragment;
     if (!this.#isOwn || keys === this.#last) return;
     this.#last = keys;
     const level = lessonOf(this.element);

@@ -1,4 +1,5 @@
 // Turns a figure's attributes into the keys of a link; see docs/reference/figures.md.
+import { Link } from "../js/fragment.js";
 
 /** The attributes that are link keys too. The first three can also come from a link's path. */
 export const keyAttributes = ["lang", "lesson", "at", "variant", "theme", "ui", "from", "to", "show",
@@ -6,9 +7,9 @@ export const keyAttributes = ["lang", "lesson", "at", "variant", "theme", "ui", 
 
 /** @param {HTMLElement} figure */
 export function keysOf(figure) {
-  const [path, fragment] = (figure.getAttribute("link") ?? "").split("#");
-  const keys = new URLSearchParams(fragment);
-  const parts = path.match(/.*\/(en|ru)\/([^/]+)\/(?:([^/]+)\/)?$/) ?? [];
+  const link = new Link(figure.getAttribute("link") ?? "");
+  const keys = link.on("");
+  const parts = link.page.match(/.*\/(en|ru)\/([^/]+)\/(?:([^/]+)\/)?$/) ?? [];
   keyAttributes.forEach((name, i) => {
     const value = figure.getAttribute(name) || keys.get(name) || parts[i + 1];
     if (value) keys.set(name, value);
@@ -20,10 +21,6 @@ export function keysOf(figure) {
   return keys;
 }
 
-/** The simulator does not read "+" as a space. */
-export const fragmentOf = (/** @type {URLSearchParams} */ keys) =>
-  `#${String(keys).replaceAll("+", "%20")}`;
-
 /** Reports whether a link shows something that the site has no stills of. */
 export const isCustom = (/** @type {URLSearchParams} */ keys) =>
   [...keys.keys()].some((key) => /^(j$|moves$|world$|compare$|cure$|rename$|set\.)/.test(key));
@@ -32,14 +29,12 @@ export const isCustom = (/** @type {URLSearchParams} */ keys) =>
 export const figureKeys = ["ui", "scene", "from", "to", "show", "hide", "control", "theme", "motion"];
 
 /**
- * The fragment that opens a bare figure's moment on its lesson's page.
- * @param {URLSearchParams} figure its keys
+ * The keys that open a bare figure's moment on its lesson's page.
+ * @param {Link} figure its keys
  * @param {string} stop the last one reached, if that is known
  */
-export function lessonFragment(figure, stop) {
-  const keys = new URLSearchParams(figure);
-  const at = stop || (keys.get("at") ?? keys.get("to"));
-  if (at && !keys.has("j")) keys.set("at", at);
-  for (const key of figureKeys) keys.delete(key);
-  return fragmentOf(keys);
+export function lessonKeys(figure, stop) {
+  const keys = figure.without(...figureKeys);
+  const at = stop || (figure.get("at") ?? figure.get("to"));
+  return at && !keys.has("j") ? keys.with({ at }) : keys;
 }

@@ -1,6 +1,7 @@
 // A figure with the lesson's own controls: first a still with Back and Next, then the live page.
+import { Link } from "../js/fragment.js";
 import { create, greetingTime, setText, word } from "./basics.js";
-import { fragmentOf, keysOf } from "./place.js";
+import { keysOf } from "./place.js";
 import { refresh, views } from "./schedule.js";
 import { View } from "./view.js";
 
@@ -91,11 +92,10 @@ export class Player extends View {
 
   start() {
     super.start();
-    const keys = new URLSearchParams(this.keys);
-    keys.set("ui", "figure");
-    keys.set("theme", this.#theme = this.theme);
+    this.#theme = this.theme;
+    const keys = this.keys.with({ ui: "figure", theme: this.#theme });
     if (keys.has("lang")) keys.set("lang", this.language);
-    const src = this.page + this.fileQuery + fragmentOf(keys);
+    const src = String(keys.on(this.page + this.fileQuery));
     const frame = this.frame = create("iframe", { src, inert: true });
     this.#greeted = false;
     frame.onload = () => setTimeout(() => {
@@ -174,8 +174,7 @@ export class Player extends View {
   /** Keeps the place. The theme stays the attribute's or the page's. */
   #remember(/** @type {string} */ link) {
     const theme = this.keys.get("theme");
-    this.keys = new URLSearchParams(link.slice(1));
-    this.keys.delete("theme");
+    this.keys = new Link(link).without("theme");
     this.#moved ||= String(this.keys) !== (this.#firstLink ||= String(this.keys));
     if (theme) this.keys.set("theme", theme);
   }

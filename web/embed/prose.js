@@ -1,5 +1,6 @@
 // Lets the links and buttons of the text move the figures. Nothing is bound to an element, so text
 // that the page adds later counts too.
+import { currentLink, Link } from "../js/fragment.js";
 import { asideOf, unfold } from "./aside.js";
 import { figureByID, reducedMotion, tagName, word } from "./basics.js";
 import { askCueAround } from "./cues.js";
@@ -30,24 +31,23 @@ function figureFor(source, stop) {
     order.at(0);
 }
 
-/** The fragment of a link to this page. Some site generators make such links absolute. */
-function ownFragment(/** @type {Element} */ link) {
-  if (!(link instanceof HTMLAnchorElement)) return "";
-  const here = link.getAttribute("href")?.startsWith("#") ||
-    link.href.split("#")[0] === location.href.split("#")[0];
-  return here ? link.hash.slice(1) : "";
+/** The keys of a link to this page. Some site generators make such links absolute. */
+function ownKeys(/** @type {Element} */ source) {
+  if (!(source instanceof HTMLAnchorElement)) return new Link();
+  const link = new Link(source.getAttribute("href") ?? "");
+  const isHere = !link.page || new Link(source.href).page === currentLink().page;
+  return isHere ? new Link(source.hash) : new Link();
 }
 
 /** @param {MouseEvent} event */
 function press(event) {
   const source = event.target instanceof Element && event.target.closest(pressable);
   if (!source || source.closest(tagName) || event.ctrlKey || event.metaKey || event.shiftKey) return;
-  const fragment = ownFragment(source);
-  const keys = new URLSearchParams(fragment);
+  const keys = ownKeys(source);
   const stop = source.getAttribute("data-moment") ?? keys.get("at");
   if (!stop) return;
   const id = source.getAttribute("data-figure") ?? keys.get("figure");
-  const figure = id ? figureByID(id) : figureByID(fragment) ?? figureFor(source, stop);
+  const figure = id ? figureByID(id) : figureByID(keys.fragment) ?? figureFor(source, stop);
   if (!figure && !id) return;
   if (source.matches("a")) {
     event.preventDefault();

@@ -1,4 +1,5 @@
 // Plays a bare figure from its recording; internal/publish/recording describes the format.
+import { Link } from "../js/fragment.js";
 import { Shapes } from "../js/shapes.js";
 import { loadScript, word } from "./basics.js";
 import { colourVariable, setColours } from "./colours.js";
@@ -515,7 +516,7 @@ export class Recorded {
     const choice = this.#control?.positions[this.#chosen]?.line ?? "";
     this.listener.report({ lesson, title, still, stops, stop, step, caption, offer, height,
       endless: !!offer?.machine,
-      link: link.replace(/([#&]theme=)\w+/, `$1${this.options.look.theme}`),
+      link: String(new Link(link).with({ theme: this.options.look.theme })),
       position: this.#position, playing: !!this.#playing,
       control: this.#covered ? undefined
         : this.#control && { ...this.#control, at: this.#chosen, choice, isAwaited: this.awaitsValue } });

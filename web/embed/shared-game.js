@@ -1,17 +1,15 @@
 // The link of "Share my accident": the page's own address with #machine=NAME&KEYS&end. Only the
 // simulator reads the KEYS. Without the last word, a link that was cut would play another game.
+import { currentLink, Link } from "../js/fragment.js";
 import { unfold } from "./aside.js";
 import { tagName, word } from "./basics.js";
 import { figureKeys } from "./place.js";
+import { isRouted } from "./way-back.js";
 
 /** @typedef {HTMLElement & {view?: import("./bare.js").Bare}} Machine */
 
 /** The figure decides these, and the link all others. */
 const ownKeys = [...figureKeys, "lesson", "lang"];
-
-const isOwn = (/** @type {string} */ item) => ownKeys.includes(item.split("=")[0]);
-
-const gameKeys = (/** @type {string} */ keys) => keys.split("&").filter((item) => !isOwn(item));
 
 /** A lesson file is named without its hash, so that a link outlives an edit. */
 export const lessonOf = (/** @type {Element} */ figure) => figure.getAttribute("lesson") ??
@@ -25,28 +23,29 @@ const machines = () => bareFigures().filter((figure) => figure.hasAttribute("mac
 function nameOf(/** @type {Machine} */ machine) {
   const lesson = lessonOf(machine);
   const index = machines().filter((other) => lessonOf(other) === lesson).indexOf(machine);
-  return encodeURIComponent(index > 0 ? `${lesson}~${index + 1}` : lesson);
+  return index > 0 ? `${lesson}~${index + 1}` : lesson;
 }
 
 /**
  * It is empty if the page's address cannot hold a game: in a frame, under a router that owns the
  * fragment, or if the element does not say that it is a machine.
  * @param {Machine} machine
- * @param {string} link the simulator's, from its "#"
+ * @param {string} link the simulator's
  */
 export function sharedAddress(machine, link) {
-  if (window.parent !== window || /^#[/!]/.test(location.hash) || !machine.hasAttribute("machine")) return "";
-  const keys = [`machine=${nameOf(machine)}`, ...gameKeys(link.slice(1)), "end"];
-  return `${location.href.split("#")[0]}#${keys.join("&")}`;
+  if (window.parent !== window || isRouted() || !machine.hasAttribute("machine")) return "";
+  const game = new Link(link).without(...ownKeys);
+  const keys = new Link().with({ machine: nameOf(machine) }).merge(game).withAnchor("end");
+  return String(keys.on(currentLink().page));
 }
 
 /**
  * The simulator's link for a shared game in a figure.
- * @param {string} link the figure's own, from its "#"
- * @param {string} keys of the game
+ * @param {string} link the figure's own
+ * @param {Link} keys of the game
  */
 export const linkWithGame = (link, keys) =>
-  `#${[...link.slice(1).split("&").filter(isOwn), ...gameKeys(keys)].join("&")}`;
+  String(new Link(link).filter((name) => ownKeys.includes(name)).merge(keys.without(...ownKeys)));
 
 /** The fragment that has been followed. */
 let followed = "";
@@ -55,8 +54,9 @@ let followed = "";
 export function followSharedGame() {
   if (location.hash === followed) return;
   followed = "";
-  const [, name, rest] = location.hash.match(/^#machine=([^&]*)(.*)/) ?? [];
-  if (name === undefined) return;
+  const link = currentLink();
+  const name = link.get("machine");
+  if (!name) return;
   const named = machines().find((machine) => nameOf(machine) === name);
   if (!named && document.querySelector(".awaited[aria-busy]")) return; // see web/js/chapter.js
   const figure = named ?? machines()[0] ?? bareFigures()[0];
@@ -65,8 +65,10 @@ export function followSharedGame() {
   followed = location.hash;
   unfold(figure);
   figure.scrollIntoView({ block: figure.offsetHeight > innerHeight ? "start" : "center", behavior: "instant" });
-  const keys = rest.match(/^&(.+)&end\b/)?.[1];
-  if (!keys) view.refuseGame(word(view.language, "link-cut"));
+  // A messenger may take the punctuation after a link for a part of it.
+  const end = [...link.keys()].findLastIndex((key) => /^end\b/.test(key));
+  const keys = link.filter((_, place) => place < end).without("machine");
+  if (!keys.size) view.refuseGame(word(view.language, "link-cut"));
   else if (!named) view.refuseGame(word(view.language, "no-machine", { name }));
   else view.playGame(keys);
 }

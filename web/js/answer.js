@@ -3,6 +3,7 @@
 import { addressOf, sectionOf } from "./book.js";
 import { el, keyed, part, rich, setAttribute, text } from "./dom.js";
 import { fillField, inputFor } from "./field.js";
+import { Link } from "./fragment.js";
 import { procedureOf } from "./procedure.js";
 import { t } from "./say.js";
 
@@ -32,9 +33,10 @@ const HEADLINE_SHORT = 70;
 /** The address of a link's moment: in the book, unless it has the reader's values or is not drawn there. */
 export function sceneAddress(/** @type {string} */ link) {
   if ("lesson" in document.documentElement.dataset) return link; // the player opens any lesson
-  const { lesson, variant, at: stop, ...own } = Object.fromEntries(new URLSearchParams(link.slice(1)));
+  const keys = new Link(link);
+  const { lesson, variant, at: stop, ...own } = Object.fromEntries(keys);
   const section = !Object.keys(own).length && sectionOf({ lesson, variant, stop });
-  return addressOf(section || `${lesson}/${link}`);
+  return addressOf(section || String(keys.on(`${lesson}/`)));
 }
 
 /** @type {(tag: string, name: string, words: string) => HTMLElement | null} */

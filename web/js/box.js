@@ -5,6 +5,7 @@ import { askBox } from "./box-worker.js";
 import { DiagnosisView } from "./diagnosis.js";
 import { byID, el, part, rich } from "./dom.js";
 import { goToPlayer, historyFile } from "./file-drop.js";
+import { currentLink, Link } from "./fragment.js";
 import { failureGrid } from "./layout-table.js";
 import { BYTES_MAX, isOversized, refuseOversized } from "./paste-limit.js";
 import { t } from "./say.js";
@@ -134,7 +135,8 @@ async function show(v) {
   view.show(v.answer);
   view.complain("");
   visited.set(v.link || UNLINKED, v.place);
-  history[location.hash.startsWith(UNLINKED) && !isTurn ? "replaceState" : "pushState"](null, "", v.link || UNLINKED);
+  const replaces = currentLink().has("setup") && !isTurn;
+  history[replaces ? "replaceState" : "pushState"](null, "", v.link || UNLINKED);
   showAnswerPage(true);
 }
 
@@ -263,11 +265,12 @@ function followAddress() {
     return;
   }
   showAnswerPage(isCurrent);
-  if (isCurrent || !/^#(setup|symptoms)/.test(location.hash)) return;
+  const link = currentLink();
+  if (isCurrent || !link.has("setup") && link.anchor !== "symptoms") return;
   byID("symptoms").scrollIntoView({ behavior: "instant" });
   input.focus({ preventScroll: true });
   input.select();
-  if (location.hash.startsWith(`${UNLINKED}=`)) begin({ verb: "open", text: location.hash });
+  if (link.get("setup")) begin({ verb: "open", text: location.hash });
 }
 
 export function wireBox() {
@@ -280,7 +283,8 @@ export function wireBox() {
   const correction = /** @type {HTMLSelectElement} */ (byID("box-kind"));
   correction.addEventListener("change", () => {
     if (byID("taken-question").hidden) {
-      begin({ verb: "open", text: `${UNLINKED}=${correction.value}&values=${UNRECOGNISED}` });
+      const form = new Link().with({ setup: correction.value, values: UNRECOGNISED });
+      begin({ verb: "open", text: String(form) });
     } else {
       begin({ verb: "begin", text: input.value }, { verb: "kind", text: correction.value });
     }

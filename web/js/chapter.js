@@ -1,6 +1,7 @@
 // A chapter's page: the place in its contents, the record of progress and the definitions of terms.
 import { fetchFigures } from "./awaited.js";
 import { wireEnding } from "./ending.js";
+import { currentLink } from "./fragment.js";
 import { wireLessonLinks } from "./lesson-links.js";
 import { countText, scenesOf } from "./marks.js";
 import { wirePinning } from "./pinning.js";
@@ -85,6 +86,6 @@ keepReadingPlace(all("main")[0]);
 besideText.addEventListener("change", foldContents);
 for (const item of items) item.addEventListener("click", foldContents);
 addEventListener("scroll", showPlace, { passive: true });
-if (location.hash === "#continue") {
+if (currentLink().anchor === "continue") {
   headings[items.findIndex((item) => !item.classList.contains("done"))]?.scrollIntoView({ behavior: "instant" });
 }

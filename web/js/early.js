@@ -1,10 +1,11 @@
 // Runs before the page is first shown, so that nothing jumps or flashes: the form of the page by
 // its size and its surroundings, and the theme that the address asks for.
 import "./boot.js";
+import { currentLink } from "./fragment.js";
 
 (() => {
   const html = document.documentElement;
-  const asked = new URLSearchParams(location.hash.slice(1));
+  const asked = currentLink();
   const theme = asked.get("theme");
   html.dataset.theme = ["light", "dark"].includes(theme) ? theme : "";
   html.dataset.ui = asked.get("ui") ?? "";

@@ -1,4 +1,5 @@
 // "Your shop" at the end of the book. The page has every design in a template; see internal/ending.
+import { currentLink, Link } from "./fragment.js";
 import { keepLevel, levelEvent, savedLevel } from "./progress.js";
 import { copyText, wireSource } from "./snippet.js";
 
@@ -8,10 +9,10 @@ const all = (within, selector) => /** @type {HTMLElement[]} */ ([...within.query
 /** @type {(design: HTMLElement) => string[]} */
 const triesOf = (design) => design.dataset.tries?.match(/\S+/g) ?? [];
 
-const sharedTries = () => new URLSearchParams(location.hash.slice(1)).get("shop")?.split("_");
+const sharedTries = () => currentLink().get("shop")?.split("_");
 
 const ownTries = (/** @type {string} */ level) =>
-  new URLSearchParams(savedLevel(level)).get("tries")?.split("_").map((item) => `${level}~${item}`) ?? [];
+  new Link(savedLevel(level)).get("tries")?.split("_").map((item) => `${level}~${item}`) ?? [];
 
 /**
  * Shows the last try that holds, or else the last, or else the example, as Part.Choose does.
@@ -41,7 +42,8 @@ function playAccident(/** @type {MouseEvent} */ event) {
   const level = link && link.closest("section")?.dataset.level;
   if (!link || !level || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
-  const fragment = `#machine=${level}&${link.hash.slice(1)}&end`;
+  const game = new Link().with({ machine: level }).merge(new Link(link.hash));
+  const fragment = String(game.withAnchor("end"));
   if (location.hash === fragment) dispatchEvent(new HashChangeEvent("hashchange"));
   else location.hash = fragment;
   const [figure] = all(document, `highwater-figure[lesson="${level}"]`);
@@ -55,7 +57,8 @@ export function wireEnding(ending) {
   /** @type {string[] | undefined} somebody else's, until the reader plays */ let shared;
   const show = () => {
     const designs = all(ending, "section").map((part) => showPart(part, shared));
-    const address = `${location.href.split("#")[0]}#shop=${designs.map((design) => triesOf(design)[0]).join("_")}`;
+    const shop = designs.map((design) => triesOf(design)[0]).join("_");
+    const address = String(new Link(currentLink().page).with({ shop }));
     share.onclick = async () => {
       if (!await copyText(share, address, share.dataset.done ?? "")) location.assign(address);
     };

@@ -1,6 +1,7 @@
 // The front page: "Continue" and the box. Without this script the page shows no progress.
 import "./box-drop.js";
 import { wireBox } from "./box.js";
+import { Link } from "./fragment.js";
 import { scenesOf } from "./marks.js";
 import { completed, lastPlace, readScenes } from "./progress.js";
 import { speak } from "./say.js";
@@ -23,10 +24,11 @@ function offerContinue() {
   const chapter = last && chapters.slice(chapters.indexOf(last)).find(isOpen);
   const link = $("learn");
   if (inLesson) {
-    link.href = `${root}${lang}/${lesson}/#${new URLSearchParams({ route, at: stop })}`;
+    link.href = new Link(`${root}${lang}/${lesson}/`).with({ route, at: stop });
     link.textContent = link.dataset.continue;
   } else if (chapter) {
-    link.href = chapter.querySelector("a").href + (read(chapter) ? "#continue" : "");
+    link.href = chapter.querySelector("a").href;
+    if (read(chapter)) link.hash = "continue";
     link.textContent = `${link.dataset.continue}: ${chapter.querySelector("h3").textContent}`;
   }
 }

@@ -1,10 +1,11 @@
 // Shows the title, the note and the lines of a linked history while the simulator loads.
 import { byID, text } from "./dom.js";
+import { currentLink } from "./fragment.js";
 import { canUnpack, headingOf, unpack } from "./history-link.js";
 import { program } from "./program.js";
 import { t } from "./say.js";
 
-const linked = () => new URLSearchParams(location.hash.slice(1)).getAll("history").at(-1);
+const linked = () => currentLink().get("history");
 
 /** @param {string} lines */
 function show(lines) {
@@ -21,7 +22,7 @@ function show(lines) {
 export function previewLinkedHistory(showRefusal) {
   const preview = async () => {
     const link = linked();
-    if (link === undefined || program()) return;
+    if (link === null || program()) return;
     const { lines, reason } = await unpack(link).then((lines) => ({ lines, reason: "" }),
       (error) => ({ lines: "", reason: error.message }));
     if (link !== linked() || program()) return;

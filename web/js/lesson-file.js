@@ -4,6 +4,7 @@
 //   ?from=tab     the user dropped or chose it
 // A history needs none of them, because its link has its lines.
 import { historyFile, onDrop, readLesson, storeLesson, storedLesson, typedName } from "./file-drop.js";
+import { currentLink } from "./fragment.js";
 import { reportFailure, requestFile } from "./frame.js";
 import { previewLinkedHistory } from "./history-preview.js";
 import { showDraft, showOpened, showsHistory } from "./history.js";
@@ -22,7 +23,7 @@ const byID = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.
 let pending = null;
 let polling = false;
 
-const linkedLesson = () => new URLSearchParams(location.hash.slice(1)).get("lesson");
+const linkedLesson = () => currentLink().get("lesson");
 
 /** @type {Map<string, LessonFile>} by lesson id */
 export const openedFiles = new Map();
@@ -151,9 +152,9 @@ function openPlayed(file, search) {
   if (id) {
     // A history's address has the lines as they were, and the file may have changed since.
     if (awaitingFile() && isHistory && search !== "?from=tab") {
-      history.replaceState(history.state, "", location.href.replace(/&history=[^&]*/, ""));
+      history.replaceState(history.state, "", String(currentLink().without("history")));
     }
-    if (awaitingFile() && linkedLesson() === id) simulator.open(location.hash);
+    if (awaitingFile() && linkedLesson() === id) simulator.open(String(currentLink().on("")));
     delete data.awaitingFile;
     data.lesson = id;
     useFilePage(id, isHistory && search === "?from=tab" ? "" : search);

@@ -1,8 +1,9 @@
 // The address always names the moment, and a link may say how it is to be shown.
+import { currentLink, Link } from "./fragment.js";
 
 // asked reads what the address wants of the page itself; the program reads the rest of it.
 export function asked() {
-  const p = new URLSearchParams(location.hash.slice(1));
+  const p = currentLink();
   return (name, allowed, otherwise) =>
     allowed.includes(p.get(name)) ? p.get(name) : otherwise;
 }
@@ -31,7 +32,7 @@ export const isFromFile = (lesson) => fileQueries.has(lesson);
 // path, and the back button leads to the one before.
 export function name({ link, lang, lesson }) {
   const page = isFromFile(lesson) ? `open/${fileQueries.get(lesson)}` : `${lesson}/`;
-  want = { link, lesson, path: `${root}${lang}/${page}` };
+  want = { lesson, address: String(new Link(link).on(`${root}${lang}/${page}`)) };
   if (timer) return;
   timer = setTimeout(nameNow, every);
 }
@@ -44,11 +45,11 @@ export function nameNow() {
 }
 
 function put() {
-  if (!want || location.href.endsWith(want.path + want.link)) return;
-  const here = asked()("lesson", [want.lesson], "") || !location.hash.includes("lesson=");
+  if (!want || location.href === new URL(want.address, location.href).href) return;
+  const here = (currentLink().get("lesson") ?? want.lesson) === want.lesson;
   const how = here ? "replaceState" : "pushState";
   try {
-    history[how](history.state, "", want.path + want.link);
+    history[how](history.state, "", want.address);
   } catch {
     // Refused for now; the next moment will be written.
   }

@@ -7,6 +7,7 @@ import {
 } from "./engine.js";
 import { setExportContent } from "./export.js";
 import { showFigureMaker } from "./figure-maker.js";
+import { currentLink, Link } from "./fragment.js";
 import * as frame from "./frame.js";
 import { showProgress } from "./history.js";
 import { keys } from "./keys.js";
@@ -86,9 +87,8 @@ const host = {
 // address is the link of the page; a page of one lesson opens that lesson unless the link names
 // another, so "#at=pass" is enough.
 function address() {
-  const link = location.hash.slice(1);
-  if (!html.dataset.lesson || new URLSearchParams(link).has("lesson")) return location.hash;
-  return `#lesson=${html.dataset.lesson}${link && "&"}${link}`;
+  const { lesson } = html.dataset;
+  return String(new Link().with(lesson ? { lesson } : {}).merge(currentLink()));
 }
 
 // without goes on without a canvas: the program hands over the picture as a document. Where that is
@@ -299,7 +299,7 @@ async function start() {
   measure();
   spare();
   wire();
-  const keys = new URLSearchParams(address().slice(1));
+  const keys = new Link(address());
   showWayBack({ lesson: keys.get("lesson") ?? "", variant: keys.get("variant") ?? "", stop: keys.get("at") ?? "" });
   const firstPicture = showLinkedStill();
   if (html.dataset.watch) {

@@ -1,6 +1,7 @@
 // Runs the simulator for all bare figures of a page, away from the page's thread. Each figure has a
 // port and a session. This is the host that cmd/wasm/figures_js.go calls.
 import { contentFor } from "./figure-content.js";
+import { Link } from "./fragment.js";
 import { checkWebAssembly, Failure, load, loadFonts } from "./load.js";
 import { words } from "./words.js";
 
@@ -179,7 +180,7 @@ class Session {
    * @param {Needs} [needs]
    */
   async #open(link, reduced, needs) {
-    const keys = new URLSearchParams(link.slice(1));
+    const keys = new Link(link);
     this.#language = keys.get("lang") ?? "en";
     waiting.add(this.port);
     const [program, { lessons, texts }] =

@@ -1,5 +1,6 @@
 // The post from which a reader has come to a lesson. A link names it in its key "back". An image's
 // link may leave that key empty, since a post often has no address until it is published.
+import { currentLink } from "./fragment.js";
 
 /**
  * @typedef {object} Post
@@ -24,7 +25,7 @@ export function referringPage() {
 
 /** @returns {Post | null} the post that the page's address names */
 export function linkedPost() {
-  const named = new URLSearchParams(location.hash.slice(1)).get(postKey);
+  const named = currentLink().get(postKey);
   if (named === null) return null;
   const address = named ? webAddress(named) : referringPage();
   if (address) return { address };

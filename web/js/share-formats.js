@@ -1,4 +1,5 @@
 // The texts that the Share dialog offers for a moment.
+import { Link } from "./fragment.js";
 import { openedFiles } from "./lesson-file.js";
 import { historyID } from "./link.js";
 import { escapeHTML, snippet } from "./snippet.js";
@@ -52,14 +53,19 @@ export function element(attributes) {
 export const pageAddress = ({ lang, lesson }) =>
   `${root}${lang}/${openedFiles.has(lesson) ? `open/${location.search}` : lesson === historyID ? "open/" : `${lesson}/`}`;
 
+/** A link that is shared from a figure opens the whole page. @param {string} link */
+export function sharedKeys(link) {
+  const keys = new Link(link);
+  return keys.get("ui") === "figure" ? keys.without("ui") : keys;
+}
+
 /**
  * A lesson file on the user's machine has no link and no iframe.
  * @param {Moment} moment
  */
 export function formats(moment) {
   const { lang, lesson, stop } = moment;
-  const hash = moment.link.replace("&ui=figure", "");
-  const keys = new URLSearchParams(hash.slice(1));
+  const keys = sharedKeys(moment.link);
   const file = openedFiles.get(lesson);
   const atStop = keys.get("at") === stop && [...keys.keys()]
     .every((key) => ["lesson", "route", "variant", "at", "lang", "theme", "motion"].includes(key));
@@ -73,13 +79,15 @@ export function formats(moment) {
   const hasStill = published && !(variant && "fewerStills" in site);
   const standard = hasStill && snippet({ lesson, at: stop, variant, alt, ui });
   const src = file && encodeURIComponent(file.name);
+  const place = file && atStop ? { at: stop, variant } : { link: String(keys) };
+  const framed = String(keys.with({ ui: "figure" }).on(page));
   return {
     alt, file, hasPreview,
     still: standard ? standard.picture : "",
-    link: local ? "" : page + (hasPreview ? `${stop}/` : hash),
+    link: local ? "" : hasPreview ? `${page}${stop}/` : String(keys.on(page)),
     element: standard ? standard.html
-      : element(file && atStop ? { ui, src, at: stop, variant, lang } : { ui, src, link: hash, lang }),
-    iframe: local ? "" : `<iframe src="${escapeHTML(`${page}${hash}&ui=figure`)}"
+      : element({ ui, src, ...place, lang }),
+    iframe: local ? "" : `<iframe src="${escapeHTML(framed)}"
   title="${escapeHTML(alt)}" loading="lazy" allow="fullscreen; clipboard-write"
   style="width:100%;height:660px;border:0"></iframe>`,
   };

@@ -2,6 +2,7 @@
 import { el } from "./dom.js";
 import { hasExporter, runExport, saveFile } from "./export.js";
 import { openFigureMaker } from "./figure-maker.js";
+import { Link } from "./fragment.js";
 import { historyID } from "./link.js";
 import { program } from "./program.js";
 import { t } from "./say.js";
@@ -77,7 +78,7 @@ export function openShareDialog() {
 
 /** @type {Tab} */
 function imageTab(moment, signal) {
-  const atStop = new URLSearchParams(moment.link.slice(1)).get("at") === moment.stop;
+  const atStop = new Link(moment.link).get("at") === moment.stop;
   const earlier = moment.turn ? [] : moment.stops.slice(0, moment.stopIndex + (atStop ? 0 : 1));
   /** @type {HTMLSelectElement} */
   const choice = el("select", { "aria-label": t("share-tab-image") },
@@ -108,9 +109,10 @@ function imageTab(moment, signal) {
  */
 function answerLink({ link, lesson, lang, history }, withSteps) {
   const isOwn = lesson === historyID;
-  const text = isOwn ? new URLSearchParams(link.slice(1)).get("history") : history?.link;
-  const lines = `#lesson=${historyID}&history=${text}&lang=${lang}`;
-  return withSteps ? `${isOwn ? link : lines}&at=end&steps=start` : lines;
+  const keys = new Link(link);
+  const text = (isOwn ? keys.get("history") : history?.link) ?? "";
+  const lines = new Link().with({ lesson: historyID, history: text, lang });
+  return withSteps ? (isOwn ? keys : lines).with({ at: "end", steps: "start" }) : lines;
 }
 
 /**
@@ -125,10 +127,11 @@ async function renderImage(result, moment, kind, signal) {
   const theme = ["dark", "night"].includes(moment.themeName) ? "dark" : "light";
   try {
     const isAnswer = ["diagram", "steps"].includes(kind.format);
-    const shown = isAnswer ? answerLink(moment, kind.format === "steps") : moment.link;
+    const shown = isAnswer ? answerLink(moment, kind.format === "steps") : new Link(moment.link);
     const type = isAnswer ? "png" : kind.format;
     const format = isAnswer ? "diagram" : kind.format;
-    const bytes = await runExport({ image: { ...kind, format, link: `${shown}&theme=${theme}` } },
+    const image = { ...kind, format, link: String(shown.with({ theme })) };
+    const bytes = await runExport({ image },
       { signal, progress: (fraction) => { bar.value = fraction; } });
     const src = URL.createObjectURL(new Blob([bytes], { type: `image/${type}` }));
     signal.addEventListener("abort", () => URL.revokeObjectURL(src));

@@ -1,4 +1,5 @@
 // The HTML that embeds a figure in an article, and the button that copies it.
+import { Link } from "./fragment.js";
 
 /** @typedef {{lesson: string, at: string, variant?: string, alt: string, ui?: string}} Figure */
 
@@ -14,10 +15,10 @@ export function snippet({ lesson, at, variant, alt, ui = "bare" }) {
   const root = new URL(dataset.root || ".", location.href).href;
   const page = `${root}${lang}/${lesson}/`;
   const picture = `${page}${at}${variant ? `.${variant}` : ""}.svg`;
-  const link = `${page}#at=${at}${variant ? `&amp;variant=${variant}` : ""}`;
+  const link = String(new Link(page).with(variant ? { at, variant } : { at }));
   const html = `<script defer src="${root}embed.js"></script>
 <highwater-figure${ui && ` ui="${ui}"`} lesson="${lesson}" at="${at}"${variant ? ` variant="${variant}"` : ""} lang="${lang}">
-  <a href="${link}"><img src="${picture}" width="760" height="460"
+  <a href="${escapeHTML(link)}"><img src="${picture}" width="760" height="460"
     alt="${escapeHTML(alt)}"></a>
 </highwater-figure>`;
   return { html, picture };

@@ -8,6 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/evanw/esbuild/pkg/api"
 )
 
 // keeper is the service worker that keeps the site on a reader's device. It lies at the root,
@@ -51,11 +53,17 @@ func (s site) addKeeper(src sources, a hashed, whole site) error {
 	for _, l := range src.lessons {
 		lessons = append(lessons, idOf(l))
 	}
+	scripts := webFiles{keeper: src.keeper}
+	scripts.add("js", src.js)
+	script, err := scripts.join(keeper, nil, api.CharsetUTF8)
+	if err != nil {
+		return err
+	}
 	list, err := json.Marshal(map[string]any{"build": a.build, "files": sorted(files),
 		"downloads": large, "pages": packed, "lessons": lessons,
 		"chapters": whole.listedChapters()})
 	s.page(keeper, fmt.Appendf(nil, "const version = %q;\nconst site = %s;\n%s", digest(list), list,
-		src.keeper))
+		script))
 	return err
 }
 

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setImmediate as settle } from "node:timers/promises";
 import { runInNewContext } from "node:vm";
+import { Link } from "../../js/fragment.js";
 
 const root = "https://example.org/kafka/";
 const chapter = "en/articles/basics/";
@@ -53,9 +54,9 @@ function startWorker({ lessons = "a/lessons.json", storage = "sound" } = {}) {
       return timer;
     },
     clearTimeout: (timer) => timers.delete(timer),
-    AbortController, Response, URL, URLSearchParams,
+    AbortController, Response, URL, URLSearchParams, Link,
   };
-  runInNewContext(readFileSync("keeper.js", "utf8"), scope);
+  runInNewContext(readFileSync("keeper.js", "utf8").replace(/^import .*/gm, ""), scope);
   const passTime = async (isDone) => {
     let waited = 0;
     await settle();
@@ -155,7 +156,7 @@ test("a stop's link keeps its keys", async () => {
   const ask = startWorker();
   assert.equal(await ask("silent", "en/index/scan/", page), "late en/index/#at=scan");
   assert.equal(await ask("down", "en/index/scan/#v=9", page), "en/index/#at=scan&v=9");
-  assert.equal(await ask("down", "en/index/scan/?a#j=x&at=7", page), "en/index/?a#j=x&at=7");
+  assert.equal(await ask("down", "en/index/scan/?a#j=x&at=7", page), "en/index/?a#at=7&j=x");
 });
 
 test("a kept module is chosen without the host", async () => {
