@@ -148,10 +148,10 @@ async function cachePages(cache) {
   }
 }
 
-// Other Highwater sites on this origin keep their caches. Names without a path predate that rule.
+// Other Highwater sites on this origin keep their caches.
 async function oldBuilds() {
-  return (await caches.keys()).filter((name) => name !== prefix + version &&
-    (name.startsWith(prefix) || /^highwater-[a-z2-7]{16}$/.test(name)));
+  const names = await caches.keys();
+  return names.filter((name) => name.startsWith(prefix) && name !== prefix + version);
 }
 
 async function deleteOldBuilds() {

@@ -180,7 +180,7 @@ export class Bare extends View {
         isTask: this.exercise instanceof Task, reduced: this.#reduced, inBook: this.#isInBook,
         playsThrough: this.element.getAttribute("plays") === "through",
         whatIf: this.#whatIf, lastCue: this.#lastCue,
-        opening: this.#heldStill ?? this.keys.get("at") ?? "",
+        opening: this.keys.get("at") ?? "",
         waits: this.element.getAttribute("waits")?.split(" ") ?? [],
         question: this.element.getAttribute("hold") ?? "", typed: this.element.getAttribute("typed") ?? "" }),
       stops: () => this.stops,
@@ -207,9 +207,6 @@ export class Bare extends View {
   get #status() { return this.#rules.status; }
 
   get waits() { return this.#rules.waits || this.#rules.hasOpenedSteps; }
-
-  /** Earlier releases drew the still at the question's stop, and another one for paper. */
-  get #heldStill() { return this.element.hasAttribute("printed") ? this.element.getAttribute("hold") : null; }
 
   get #reduced() {
     const motion = this.keys.get("motion");
@@ -379,7 +376,7 @@ export class Bare extends View {
     const { position, showsSteps, hasOpenedSteps } = this.#rules;
     const awaitsSimulator = this.#standby.isAwaited || this.#pending.length > 0 && this.#edited;
     const stop = status?.stops[Math.floor(position)];
-    const atStill = !status || stop?.id === (this.#heldStill ?? status.still) &&
+    const atStill = !status || stop?.id === status.still &&
       !this.#rules.choice && !status.own && !hasOpenedSteps && !element.hasAttribute("still");
     const { machine, picture, facts, timeBar } = status?.offer ?? {};
     const label = machine?.state || atStill && still.own?.alt ||

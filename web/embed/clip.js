@@ -3,11 +3,10 @@ import { Shapes } from "../js/shapes.js";
 import { loadScript } from "./basics.js";
 import { colourVariable, setColours } from "./colours.js";
 import { loadFonts } from "./fonts.js";
+import { migrateRecording } from "./migrate.js";
 
 /** @typedef {{version: number, rate: number, frames: import("../js/shapes.js").Changes[]} &
  *   import("./colours.js").Palette} Recording */
-
-const formatVersion = 1;
 
 /** In seconds: the rest that shows where the motion begins, and the most that the motion then takes. */
 const restAtStart = 0.5, lengthMost = 6;
@@ -25,7 +24,8 @@ export class Clip {
   static async load(/** @type {string} */ url) {
     const [script] = await Promise.all([loadScript(url), loadFonts()]);
     const recording = Reflect.get(script ?? {}, "recording");
-    return recording?.version === formatVersion ? new Clip(recording) : null;
+    const migrated = recording && migrateRecording(recording);
+    return migrated ? new Clip(migrated) : null;
   }
 
   /** @param {Pick<import("./engine.js").Look, "theme" | "ground">} look */

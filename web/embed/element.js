@@ -5,6 +5,7 @@ import { listenToAsides } from "./aside.js";
 import { Bare } from "./bare.js";
 import { setAttributes, tagName } from "./basics.js";
 import { listenToStills, prepareStills } from "./cue-stills.js";
+import { migrateElement } from "./migrate.js";
 import { keyAttributes, keysOf } from "./place.js";
 import { listenToFrames, Player } from "./player.js";
 import { listenToProse } from "./prose.js";
@@ -66,6 +67,7 @@ export class Figure extends HTMLElement {
   get #kind() { return keysOf(this).get("ui") === "bare" ? Bare : Player; }
 
   connectedCallback() {
+    migrateElement(this);
     for (const br of this.querySelectorAll("br")) br.remove(); // added by WordPress
     if (!(this.view instanceof this.#kind)) {
       this.view?.dispose();

@@ -4,11 +4,12 @@ import { Shapes } from "../js/shapes.js";
 import { loadScript, word } from "./basics.js";
 import { colourVariable, setColours } from "./colours.js";
 import { loadFonts } from "./fonts.js";
+import { migrateRecording } from "./migrate.js";
 import { closeLine, openLine } from "./step-trail.js";
 
 /**
  * @typedef {import("./engine.js").Look} Look
- * @typedef {import("./engine.js").Position & {file: string, stills?: string}} RecordedPosition
+ * @typedef {import("./engine.js").Position & {file: string}} RecordedPosition
  * @typedef {object} Motion
  * @property {number} version
  * @property {number} rate
@@ -44,7 +45,6 @@ import { closeLine, openLine } from "./step-trail.js";
  * @property {(attributes: Record<string, string>) => boolean} covers called before the first report
  */
 
-const formatVersion = 1;
 // In seconds.
 const [restLeast, turnMost, reportTime] = [0.7, 0.1, 0.1];
 const cueMost = 2.5; // as in viz/internal/player
@@ -54,15 +54,6 @@ const rowLine = /^steps to=(\d+)$/;
 
 /** A download that failed may succeed later. */
 class DownloadError extends Error {}
-
-/**
- * Earlier releases recorded a machine's solution too. Such a take ends before its first move.
- * @param {Take} take
- */
-function dropSolution({ moments, stops }) {
-  const moved = moments.findIndex(({ offer }) => offer?.machine?.game?.tour);
-  if (moved > 0) stops[stops.length - 1].frame = moments[moved - 1].frame;
-}
 
 export class Recorded {
   #shapes = new Shapes((colour) => `var(${colourVariable(colour)})`);
@@ -111,7 +102,8 @@ export class Recorded {
     const url = new URL(file, first).href;
     const take = this.#takes.get(file) ?? loadScript(url).then((script) => {
       const recording = Reflect.get(script ?? {}, "recording");
-      if (recording?.version === formatVersion) return recording;
+      const migrated = recording && migrateRecording(recording);
+      if (migrated) return migrated;
       this.#takes.delete(file);
       if (recording) throw new Error(word(language, "newer-recording", { page: url }));
       throw new DownloadError(word(language, "no-page", { page: url }));
@@ -124,7 +116,6 @@ export class Recorded {
     const { resume, covers } = this.options;
     const [first] = await Promise.all([this.#load(""), loadFonts()]);
     if (this.#closed || !covers(first.attributes ?? {})) return;
-    dropSolution(first);
     this.#control = first.control;
     const positions = first.control?.positions ?? [];
     const at = positions.findIndex((p) => resume?.choice ? p.line === resume.choice : !p.file);
@@ -161,8 +152,8 @@ export class Recorded {
   }
 
   /** The take of a value, without its motion if the recording has it so. */
-  async #loadStills(/** @type {RecordedPosition} */ { file, stills, line }) {
-    const loaded = await this.#load(file && (this.#control?.stills ?? stills ?? file));
+  async #loadStills(/** @type {RecordedPosition} */ { file, line }) {
+    const loaded = await this.#load(file && (this.#control?.stills ?? file));
     return loaded.takes?.[line] ?? loaded;
   }
 
@@ -324,12 +315,11 @@ export class Recorded {
   #change(line, stopIn, then) {
     const positions = this.#control?.positions ?? [];
     const at = this.#chosen = positions.findIndex((p) => p.line === line);
-    const { file, stills } = positions[at];
     this.#arrival = this.#guard(this.#loadStills(positions[at]).then((take) => {
       if (this.#closed || at !== this.#chosen) return;
       const stop = stopIn(take);
       this.#use(take);
-      this.#motion = this.#control?.stills || stills ? file : "";
+      this.#motion = this.#control?.stills ? positions[at].file : "";
       this.seek(Math.max(take.stops.findIndex(({ id }) => id === stop), 0));
       then();
     }, (error) => {

@@ -290,7 +290,7 @@ export class Rules {
     return this.replacedValue !== null || this.#offersOtherWay || this.#isShownOff && hasPlayedThrough;
   }
 
-  /** "Or else?" skips the decisions without a choice. An older recording does not tell them apart. */
+  /** "Or else?" skips the decisions without a choice, if any has one. */
   get #takenBackTo() {
     const fork = this.status?.stops.findLastIndex(({ forks }) => forks) ?? -1;
     if (this.#offersOtherWay && fork >= 0) return fork;
@@ -366,7 +366,7 @@ export class Rules {
     this.#visited = { from: Math.min(this.#visited.from, place), to: Math.max(this.#visited.to, place) };
   }
 
-  /** Whether it has come to the outcome of its value. An older recording has that only at its end. */
+  /** Whether it has come to the outcome of its value. At the latest, that is its end. */
   get #hasConcluded() {
     const at = this.status?.stops.findIndex(({ concludes }) => concludes) ?? -1;
     return !this.status?.control?.isAwaited && (this.hasEnded || at >= 0 && this.position >= at);
@@ -701,9 +701,7 @@ export class Rules {
   /** Whether playing on from a stop would make a move that the reader has not made. */
   #hasMoveUpTo(/** @type {string} */ stop) {
     const ahead = this.status?.stops.slice(Math.ceil(this.position), this.#indexOf(stop) + 1) ?? [];
-    // An older recording does not say that it waits for its control.
-    const isAwaited = this.#handle?.awaited || this.waits && !this.status?.offer?.moves?.length;
-    return !isAwaited && ahead.some(({ waits }) => waits);
+    return !this.#handle?.awaited && ahead.some(({ waits }) => waits);
   }
 
   /** @param {string} line the command of an arrow, which shows what it would do */

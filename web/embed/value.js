@@ -1,5 +1,5 @@
 // The control of a bare figure's parameter. It lies over its drawing in the picture: a handle, a
-// switch, buttons or arrows. An old recording without that drawing gets a row under the picture.
+// switch, buttons or arrows. If the picture has no such drawing, it gets a row under that.
 import { Arrows } from "./arrows.js";
 import { create, placeAt, setAttributes, setText, word } from "./basics.js";
 import { Buttons } from "./buttons.js";

@@ -47,7 +47,7 @@ const inView = new IntersectionObserver((entries) => {
     if (!isIntersecting) continue;
     timers.set(target, window.setTimeout(() => {
       recordScene(target.closest(".scene")?.getAttribute("data-scene") ?? "");
-      leaveAt({ route: document.documentElement.dataset.route ?? "", lesson: "", stop: "" });
+      leaveAt(document.documentElement.dataset.route ?? "");
       showProgress();
     }, readingTime));
   }

@@ -1,67 +1,29 @@
 // The learner's progress. It stays on this device. internal/course does the same for the desktop.
+import { completedScenes } from "./migrate.js";
+import { load, store } from "./storage.js";
 
-/**
- * @typedef {{lesson: string, route: string, stop: string}} Place without a lesson, the chapter's page
- */
-
-const completedKey = "highwater.read"; // lessons, separated by spaces; only earlier releases wrote it
-const scenesKey = "highwater.scenes"; // LESSON/SCENE of the figures seen in chapters, likewise
-const placeKey = "highwater.place"; // route, lesson and stop, likewise
+const scenesKey = "highwater.scenes"; // LESSON/SCENE of the figures seen in chapters
+const placeKey = "highwater.place"; // begins with the chapter in which the learner left off
 const levelPrefix = "highwater.level."; // and its lesson
 
-/** What could not be stored lasts as long as the page. @type {Map<string, string>} */
-const unsaved = new Map();
-
-/** @param {string} key */
-function load(key) {
-  let text = unsaved.get(key);
-  try {
-    text ??= localStorage.getItem(key) ?? "";
-  } catch {
-    // Storage is blocked, as in a frame of an opaque origin.
-  }
-  return (text ?? "").split(/\s+/).filter(Boolean);
-}
-
 /**
- * @param {string} key
- * @param {string[]} words
- */
-function store(key, words) {
-  const text = words.join(" ");
-  if (text === load(key).join(" ")) return;
-  try {
-    localStorage.setItem(key, text);
-    unsaved.delete(key);
-  } catch {
-    unsaved.set(key, text); // blocked or full
-  }
-}
-
-export const completed = () => load(completedKey);
-
-/**
- * A scene counts as read if its figure or a predecessor was seen, or the lesson of either completed.
+ * A scene counts as read if its figure or a predecessor was seen.
  * @param {string[]} scenes each as LESSON/SCENE, followed by its former names after commas
  */
 export function readScenes(scenes) {
-  const [seen, done] = [load(scenesKey), completed()];
-  return scenes.filter((names) =>
-    names.split(",").some((scene) => seen.includes(scene) || done.includes(scene.split("/")[0])));
+  const named = scenes.flatMap((names) => names.split(","));
+  const seen = [...load(scenesKey), ...completedScenes(named)];
+  return scenes.filter((names) => names.split(",").some((scene) => seen.includes(scene)));
 }
 
 /** @param {string} scene as LESSON/SCENE */
 export const recordScene = (scene) => store(scenesKey, [...new Set([...load(scenesKey), scene])]);
 
-/** @returns {Place} where the learner left off; check it against the routes before use */
-export function lastPlace() {
-  const [route = "", lesson = "", stop = ""] = load(placeKey);
-  return { route, lesson, stop };
-}
+/** @returns {string} where the learner left off; check it against the chapters before use */
+export const lastChapter = () => load(placeKey)[0] ?? "";
 
-/** @param {Place} place */
-export const leaveAt = ({ route, lesson, stop }) =>
-  store(placeKey, [route, lesson, stop].filter(Boolean));
+/** @param {string} chapter */
+export const leaveAt = (chapter) => store(placeKey, [chapter]);
 
 /**
  * @param {string} level

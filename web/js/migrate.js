@@ -1,0 +1,39 @@
+// The door for what a reader's browser has kept from an earlier release: progress and bookmarks.
+// web/embed/migrate.js is that for published figures, and internal/course/migrate for all else.
+import { currentLink, Link } from "./fragment.js";
+import { load } from "./storage.js";
+
+/** Progress was once a list of whole lessons. It stays stored, as a page knows only its scenes. */
+const completedLessons = () => load("highwater.read");
+
+/**
+ * @param {string[]} scenes each as LESSON/SCENE
+ * @returns {string[]} those whose lessons were completed
+ */
+export function completedScenes(scenes) {
+  const completed = completedLessons();
+  return scenes.filter((scene) => completed.includes(scene.split("/")[0]));
+}
+
+/**
+ * The learner's place once had a lesson and a stop after its chapter.
+ * @returns {string} the address of that stop, or empty if the lesson is completed or has gone
+ */
+export function unfinishedLesson() {
+  const { root, lang, lessons = "" } = document.documentElement.dataset;
+  const [route, lesson, at = ""] = load("highwater.place");
+  if (!lessons.split(" ").includes(lesson) || completedLessons().includes(lesson)) return "";
+  return String(new Link(`${root}${lang}/${lesson}/`).with({ route, at }));
+}
+
+/** The pages that have taken over sections of the front page, by the first word of an anchor. */
+const movedSections = new Map([["terms", "glossary"], ["term", "glossary"], ["truth", "accuracy"],
+  ["files", "accuracy"], ["authors", "authors"], ["builder", "authors"]]);
+
+/** Leaves the front page if its address names such a section. */
+export function followFormerAnchor() {
+  const { root, lang } = document.documentElement.dataset;
+  const link = currentLink();
+  const page = movedSections.get(link.anchor.split("-")[0]);
+  if (page) location.replace(String(link.on(`${root}${lang}/${page}/`)));
+}
