@@ -5,6 +5,7 @@
 //
 // Pages are always requested from the host first, so a redeploy shows at once. They refer to assets
 // by content hash, so a page of one build never meets the module of another.
+import { gunzip } from "./js/download.js";
 import { Link } from "./js/fragment.js";
 
 const prefix = `highwater-${new URL("./", self.location).pathname} `;
@@ -138,12 +139,9 @@ async function downloadLatest(path) {
 }
 
 async function cachePages(cache) {
-  const response = await download(site.pages);
-  const bytes = new Uint8Array(await response.arrayBuffer());
-  const { body } = new Response(bytes); // a host may have had the browser decompress it
-  const json = bytes[0] === 0x1f ? body.pipeThrough(new DecompressionStream("gzip")) : body;
+  const pages = await gunzip(await download(site.pages), "application/json");
   const headers = { "Content-Type": "text/html; charset=utf-8" };
-  for (const [path, html] of Object.entries(await new Response(json).json())) {
+  for (const [path, html] of Object.entries(await pages.json())) {
     await cache.put(root + path, new Response(html, { headers }));
   }
 }

@@ -6,7 +6,6 @@
  */
 export async function downloadSuffix(url) {
   if (document.documentElement.dataset.delivery !== "precompressed") return "";
-  if (typeof DecompressionStream !== "function") return "";
   const response = await fetch(url, { method: "HEAD", credentials: "omit" }).catch(() => null);
   return response?.ok && response.headers.has("Content-Encoding") ? "" : ".gz";
 }

@@ -9,15 +9,6 @@ const titleLengthMax = 160;
 /** Deflate expands its input up to a thousand times, so small pieces keep the limit in sight. */
 const pieceBytes = 1024;
 
-/** Reports whether the browser can unpack a link. */
-export function canUnpack() {
-  try {
-    return !!new DecompressionStream("deflate-raw");
-  } catch {
-    return false;
-  }
-}
-
 /**
  * @param {string} link
  * @returns {Promise<string>} its text, or an error with a sentence for the reader

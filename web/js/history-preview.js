@@ -1,7 +1,7 @@
 // Shows the title, the note and the lines of a linked history while the simulator loads.
 import { byID, text } from "./dom.js";
 import { currentLink } from "./fragment.js";
-import { canUnpack, headingOf, unpack } from "./history-link.js";
+import { headingOf, unpack } from "./history-link.js";
 import { program } from "./program.js";
 import { t } from "./say.js";
 
@@ -30,7 +30,6 @@ export function previewLinkedHistory(showRefusal) {
     showRefusal(reason);
     if (!reason) show(lines);
   };
-  if (!canUnpack()) return;
   preview();
   addEventListener("hashchange", preview);
 }

@@ -15,7 +15,7 @@ const emptyModule = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
 
 // checkWebAssembly fails if the browser or the page's policy has no use for the download.
 export async function checkWebAssembly() {
-  if (typeof WebAssembly !== "object" || !WebAssembly.instantiate) throw new Failure("wasm");
+  if (typeof WebAssembly !== "object") throw new Failure("wasm");
   await WebAssembly.compile(emptyModule).catch((e) => { throw why(e); });
 }
 
@@ -80,8 +80,7 @@ async function get(url, type, priority) {
 // What has arrived is counted on a clone, because a wrapped response loses the browser's cache of
 // compiled code. A .gz file is wrapped already, so only a host that compresses gets that cache.
 async function instantiate(response, go, size, progress) {
-  const streams = WebAssembly.instantiateStreaming &&
-    response.headers.get("Content-Type")?.split(";")[0].trim() === "application/wasm";
+  const streams = response.headers.get("Content-Type")?.split(";")[0].trim() === "application/wasm";
   if (size) count(response.clone(), size, progress); // 0: the server compiles it on request
   try {
     if (streams) return await WebAssembly.instantiateStreaming(response, go.importObject);
