@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { choiceLines, playLines, positionLine, returnLines, slideLines, wayLines } from "../../embed/commands.js";
 import { Rules } from "../../embed/rules.js";
 import "./announcer.test.mjs"; // the rules that the window does not have
+import "./migrate.test.mjs";
 
 const beatsPerStop = 10;
 const ignore = () => {};
