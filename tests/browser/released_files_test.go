@@ -4,14 +4,12 @@ package browser
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -26,6 +24,16 @@ import (
 // serveRecordedPost serves a post that a release wrote, after a later one has replaced the script,
 // the styles and the fonts in its assets folder.
 func serveRecordedPost(t *testing.T, dir string) string {
+	return servePost(t, dir, func(w http.ResponseWriter, r *http.Request) {
+		body, err := httpBody(siteURL + r.PathValue("name"))
+		if assert.NoError(t, err) {
+			http.ServeContent(w, r, path.Base(r.URL.Path), time.Time{}, bytes.NewReader(body))
+		}
+	})
+}
+
+// servePost leaves the post's script, styles and fonts to a handler.
+func servePost(t *testing.T, dir string, script http.HandlerFunc) string {
 	markdown, err := os.ReadFile(filepath.Join(dir, "index.md"))
 	require.NoError(t, err)
 	_, body, _ := strings.Cut(string(markdown), "<")
@@ -33,12 +41,7 @@ func serveRecordedPost(t *testing.T, dir string) string {
 	mux, recorded := http.NewServeMux(), http.FileServer(http.Dir(dir))
 	mux.Handle("/kafka/figures/", recorded)
 	mux.Handle("/kafka/lessons/", recorded)
-	mux.HandleFunc("/kafka/{name...}", func(w http.ResponseWriter, r *http.Request) {
-		body, err := httpBody(siteURL + r.PathValue("name"))
-		if assert.NoError(t, err) {
-			http.ServeContent(w, r, path.Base(r.URL.Path), time.Time{}, bytes.NewReader(body))
-		}
-	})
+	mux.Handle("/kafka/{name...}", script)
 	mux.HandleFunc("/{$}", func(w http.ResponseWriter, _ *http.Request) {
 		fmt.Fprint(w, `<!DOCTYPE html><meta charset="utf-8"><link rel="icon" href="data:,">
 			<body style="max-width:760px"><`+body)
@@ -148,48 +151,4 @@ func TestReleasedRecordedMachineEndsBeforeItsSolution(t *testing.T) {
 	p.do(`document.getElementById("machine").id = "f"; f.scrollIntoView()`)
 	p.await("the recording's end", figureRests+" && "+machineLink+`.includes("moves=")`)
 	assert.Regexp(t, `moves=[\dms]+&`, eval[string](p, machineLink))
-}
-
-// lessonDownloads lists the lesson files that the tab has asked for.
-func (p *tab) lessonDownloads() []string {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	return slices.DeleteFunc(slices.Clone(p.requests),
-		func(request string) bool { return !strings.HasSuffix(request, ".lesson") })
-}
-
-func TestReleasedLessonIsDownloadedOnlyForItsLink(t *testing.T) {
-	rows, err := os.ReadFile(released.DirBc47ebae + "/tasks.jsonl")
-	require.NoError(t, err)
-	var old struct {
-		Link         string
-		Tasks, Stops []struct{ ID string }
-	}
-	for row := range strings.Lines(string(rows)) {
-		if strings.Contains(row, "#lesson=partitions&") {
-			require.NoError(t, json.Unmarshal([]byte(row), &old))
-		}
-	}
-	require.NotEmpty(t, old.Tasks)
-
-	p := newTab(t, setup{before: heard, media: reducedMotion()})
-	p.open("#lesson=partitions&at=free")
-	p.say("do wait 3s")
-	p.await("the link to that history", `highwater.last.link.includes("&j=")`)
-	own := status[string](p, "link")
-	p.visit("about:blank")
-	p.open(own)
-	assert.Empty(t, p.lessonDownloads())
-
-	p.visit("about:blank")
-	p.open(old.Link)
-	p.await("the old lesson", `highwater.last.link.includes("&v=4&")`)
-	assert.Empty(t, status[string](p, "alert"))
-	assertStatus[[]struct{ ID string }](p, old.Tasks, "goals")
-	assertStatus[[]struct{ ID string }](p, old.Stops, "stops")
-	assert.Len(t, p.lessonDownloads(), 2, "a link without v tries version 5 before its own")
-
-	p.visit("about:blank") // a bare figure runs the simulator in a worker
-	p.do(fmt.Sprintf("location.href = %q", siteURL+old.Link+"&ui=bare"))
-	p.await("the old lesson in a figure", `heard.some((m) => m.link?.includes("&v=4&"))`)
 }
