@@ -5,7 +5,7 @@ import { byID, childrenOf, el, keyed, part, rich, setAttribute, text } from "./d
 import { showOutcome } from "./incident-outcome.js";
 import { program } from "./program.js";
 import { t } from "./say.js";
-import { pageAddress } from "./share-formats.js";
+import { pageAddress, sharedLink } from "./share-formats.js";
 import { copyable, heading, ownKeys } from "./share-parts.js";
 import { copyText } from "./snippet.js";
 
@@ -20,6 +20,9 @@ import { copyText } from "./snippet.js";
  */
 
 const html = document.documentElement;
+
+/** Finds the address of a link in Markdown. */
+const markdownTarget = /(?<=\]\(<)[^>]+/g;
 
 /** @typedef {{incident?: Incident, panel: string, lang: string, lesson: string}} Status */
 /** @type {Status | null} */
@@ -112,7 +115,8 @@ function updateDamage(node, damage) {
 async function copyReport() {
   const simulator = program();
   if (!simulator || !status) return;
-  const report = simulator.incidentReport(pageAddress(status)).replace("&ui=figure", "");
+  const report = simulator.incidentReport(pageAddress(status))
+    .replace(markdownTarget, (link) => String(sharedLink(link)));
   if (await copyText(byID("incident-copy"), report, t("copied"))) return;
   /** @type {HTMLDialogElement} */
   const dialog = el("dialog", { id: "report-dialog", class: "sharing", "aria-label": t("happened") },

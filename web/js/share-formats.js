@@ -54,7 +54,7 @@ export const pageAddress = ({ lang, lesson }) =>
   `${root}${lang}/${openedFiles.has(lesson) ? `open/${location.search}` : lesson === historyID ? "open/" : `${lesson}/`}`;
 
 /** A link that is shared from a figure opens the whole page. @param {string} link */
-export function sharedKeys(link) {
+export function sharedLink(link) {
   const keys = new Link(link);
   return keys.get("ui") === "figure" ? keys.without("ui") : keys;
 }
@@ -65,7 +65,7 @@ export function sharedKeys(link) {
  */
 export function formats(moment) {
   const { lang, lesson, stop } = moment;
-  const keys = sharedKeys(moment.link);
+  const keys = sharedLink(moment.link);
   const file = openedFiles.get(lesson);
   const atStop = keys.get("at") === stop && [...keys.keys()]
     .every((key) => ["lesson", "route", "variant", "at", "lang", "theme", "motion"].includes(key));
