@@ -4,9 +4,8 @@ import { isCustom } from "./place.js";
 
 /**
  * What internal/publish/site/variants.go writes to LANG/LESSON/stills.js.
- * @typedef {{variant: string[], stop: string[], caption: string, version?: number}} Entry
- * @typedef {{title: string, dark: boolean, stills: Entry[], former?: Entry[]}} Index former are
- *   those of the lesson's kept files, newest first
+ * @typedef {{variant: string[], stop: string[], caption: string}} Entry
+ * @typedef {{title: string, dark: boolean, stills: Entry[]}} Index
  */
 
 /** @type {Map<string, {index?: Index, loaded: Promise<unknown>}>} */
@@ -91,12 +90,9 @@ export class Still {
     if (page !== this.#page) request?.loaded.then(this.changed);
     this.#page = page;
     this.index = request?.index;
-    const isWanted = (/** @type {Entry} */ entry) => entry.stop.includes(keys.get("at") ?? "");
-    const all = [...this.index?.stills ?? [], ...this.index?.former ?? []]
+    this.entries = (this.index?.stills ?? [])
       .filter((s) => !isCustom(keys) && s.variant.includes(keys.get("variant") ?? ""));
-    const version = all.find(isWanted)?.version;
-    this.entries = all.filter((entry) => entry.version === version);
-    this.position = this.entries.findIndex(isWanted);
+    this.position = this.entries.findIndex((entry) => entry.stop.includes(keys.get("at") ?? ""));
   }
 
   /** @param {boolean} dark */

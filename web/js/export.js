@@ -11,7 +11,7 @@ export const hasExporter = !!document.documentElement.dataset.exporter;
 let content = {};
 
 /**
- * @param {{lessons: object[], texts: string, kept: object, fonts: Map<string, Uint8Array>}} downloaded
+ * @param {{lessons: object[], texts: string, fonts: Map<string, Uint8Array>}} downloaded
  */
 export function setExportContent(downloaded) {
   content = downloaded;

@@ -1,8 +1,8 @@
 // Downloads the lessons and texts of a bare figure; see internal/publish/site/figure_content.go.
-import { loadJSON, loadLessons } from "./load.js";
+import { loadJSON } from "./load.js";
 
 /**
- * @typedef {Awaited<ReturnType<typeof loadLessons>>} Content
+ * @typedef {{lessons: {Name: string, Text: string}[], texts: string}} Content
  * @typedef {{lesson: string, language: string}} Needs the lesson is empty if the figure has its own file
  */
 
@@ -12,10 +12,9 @@ const requested = new Map();
 /**
  * A download that has failed is tried again by the next figure.
  * @param {string} url
- * @param {(url: string) => Promise<any>} load
  */
-function once(url, load) {
-  const request = requested.get(url) ?? load(url).catch((error) => {
+function once(url) {
+  const request = requested.get(url) ?? loadJSON(url).catch((error) => {
     requested.delete(url);
     throw error;
   });
@@ -29,10 +28,10 @@ function once(url, load) {
  * @returns {Promise<Content>}
  */
 export async function contentFor(downloads, needs) {
-  if (!needs) return once(downloads.lessons, loadLessons);
+  if (!needs) return once(downloads.lessons);
   const url = downloads.texts[needs.language];
-  const { texts, kept, files } = await once(url, loadLessons);
+  const { texts, files } = await once(url);
   const id = needs.lesson || Object.keys(files)[0]; // a session needs a lesson to start
   if (!Object.hasOwn(files, id)) return contentFor(downloads); // its error lists the other lessons
-  return { texts, kept, lessons: [await once(new URL(files[id], url).href, loadJSON)] };
+  return { texts, lessons: [await once(new URL(files[id], url).href)] };
 }

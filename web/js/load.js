@@ -29,20 +29,6 @@ export async function load(url, loader, size, progress, priority = "auto") {
   return { go, instance };
 }
 
-/**
- * Downloads the lesson files and the interface texts. `kept` has the addresses of the lesson files
- * of past releases, which the program downloads when a link needs one.
- * @param {string} url
- * @returns {Promise<{lessons: {Name: string, Text: string}[], texts: string,
- *   kept: Record<string, string>}>}
- */
-export async function loadLessons(url) {
-  const content = await loadJSON(url);
-  const base = new URL(url, location.href);
-  for (const name in content.kept) content.kept[name] = new URL(content.kept[name], base).href;
-  return content;
-}
-
 /** @param {string} url of a JSON file, or of its .gz form */
 export async function loadJSON(url) {
   const response = await get(url, "application/json");

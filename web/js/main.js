@@ -14,7 +14,7 @@ import { keys } from "./keys.js";
 import { showLayoutDialog } from "./layout.js";
 import { awaitingFile, loadLessonFile, noteLinkedHistory, openPendingFile, wireLessonFiles } from "./lesson-file.js";
 import { nameNow } from "./link.js";
-import { checkWebAssembly, load, loadFonts, loadLessons, Failure } from "./load.js";
+import { checkWebAssembly, load, loadFonts, loadJSON, Failure } from "./load.js";
 import { keep } from "./offline.js";
 import * as page from "./page.js";
 import { showLinkedStill } from "./poster.js";
@@ -35,7 +35,6 @@ const html = document.documentElement;
 let picture = "";
 let lessons = [];
 let texts = "";
-let kept = {};
 let fonts = new Map();
 let measureStage = () => {};
 const shapes = new Shapes();
@@ -45,7 +44,6 @@ const host = {
     lesson: html.dataset.lesson }),
   address,
   texts: () => texts,
-  kept: () => kept,
   font: (name) => fonts.get(name),
   connect: (functions) => {
     connect(functions);
@@ -276,10 +274,10 @@ async function download(firstPicture, progress) {
   const [suffix] = await Promise.all([downloadSuffix(url), checkWebAssembly(),
     Promise.race([firstPicture, new Promise((resolve) => setTimeout(resolve, headStart))])]);
   let loaded;
-  [loaded, { lessons, texts, kept }, fonts] = await Promise.all([
+  [loaded, { lessons, texts }, fonts] = await Promise.all([
     load(url + suffix, new URL(data.loader, location.href).href, Number(size), progress),
-    loadLessons(data.lessons + suffix), loadFonts(data.fonts.split(" ")), file]);
-  setExportContent({ lessons, texts, kept, fonts });
+    loadJSON(data.lessons + suffix), loadFonts(data.fonts.split(" ")), file]);
+  setExportContent({ lessons, texts, fonts });
   keep(data.root, player, suffix);
   noteDownloaded(player, url);
   if (isStandIn) prefetchCanvas(modules.canvas, suffix);

@@ -55,14 +55,14 @@ function tellProgress(got, size) {
  * @returns {Promise<Program>}
  */
 async function start(downloads, needs) {
-  const [{ go, instance }, { texts, kept }, fonts] = await Promise.all([
+  const [{ go, instance }, { texts }, fonts] = await Promise.all([
     load(downloads.program, downloads.loader, downloads.size, tellProgress, "low"), // behind the recordings
     contentFor(downloads, needs), loadFonts(downloads.fonts)]);
   postMessage("arrived");
   return new Promise((resolve) => {
     const connect = (/** @type {Program} */ program) => resolve(guarded(program, go));
     const host = { options: () => ({ figures: true }), texts: () => texts, connect,
-      kept: () => kept, font: (/** @type {string} */ name) => fonts.get(name) };
+      font: (/** @type {string} */ name) => fonts.get(name) };
     Object.assign(globalThis, { highwater: { host } });
     go.run(instance).finally(die);
   });

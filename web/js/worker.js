@@ -6,7 +6,7 @@ self.onunhandledrejection = ({ reason }) => self.reportError(reason);
 self.onmessage = async ({ data }) => {
   importScripts(data.loader);
   self.task = data.task;
-  self.highwater = { host: { texts: () => data.task.texts, kept: () => data.task.kept,
+  self.highwater = { host: { texts: () => data.task.texts,
     font: (n) => data.task.fonts.get(n) } };
   const go = new Go();
   const response = await fetch(data.program, { credentials: "omit" });
