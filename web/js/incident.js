@@ -116,7 +116,7 @@ async function copyReport() {
   const simulator = program();
   if (!simulator || !status) return;
   const report = simulator.incidentReport(pageAddress(status))
-    .replace(markdownTarget, (link) => String(sharedLink(link)));
+    .replace(markdownTarget, (/** @type {string} */ link) => String(sharedLink(link)));
   if (await copyText(byID("incident-copy"), report, t("copied"))) return;
   /** @type {HTMLDialogElement} */
   const dialog = el("dialog", { id: "report-dialog", class: "sharing", "aria-label": t("happened") },
