@@ -25,18 +25,14 @@ func findCheckout() (checkout, error) {
 }
 
 // loader is wasm_exec.js of the compiler at hand: the two must be of one version, so it is copied
-// from the toolchain each time and never kept in the repository. Go moved it in version 1.24.
+// from the toolchain each time and never kept in the repository.
 func (c checkout) loader() ([]byte, error) {
-	var last error
-	for _, dir := range []string{"lib", "misc"} {
-		text, err := os.ReadFile(filepath.Join(c.goroot, dir, "wasm", "wasm_exec.js"))
-		if err == nil {
-			return text, nil
-		}
-		last = err
+	text, err := os.ReadFile(filepath.Join(c.goroot, "lib", "wasm", "wasm_exec.js"))
+	if err != nil {
+		return nil, fmt.Errorf("the Go installation has no WebAssembly loader: %w "+
+			"(some distributions package it separately; the download from go.dev includes it)", err)
 	}
-	return nil, fmt.Errorf("the Go installation has no WebAssembly loader: %w "+
-		"(some distributions package it separately; the download from go.dev includes it)", last)
+	return text, nil
 }
 
 // packing tells the compiler not to copy small functions into their callers: a tenth of what every
