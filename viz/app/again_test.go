@@ -16,7 +16,7 @@ import (
 	"highwater/viz/internal/incident"
 )
 
-const lossInASplit = "restart app acks=1; wait 10s; split brokers=(b1); wait 20s; pause"
+const lossInASplit = "restart shop acks=1; wait 10s; split brokers=(b1); wait 20s; pause"
 
 // studied is a session whose list of settings is complete.
 func studied(t *testing.T, moves string) *Session {
@@ -32,7 +32,7 @@ func TestEveryIncidentHasAnOutcome(t *testing.T) {
 		"kill b1; wait 30s":               `^Nothing was lost; writes waited 9 s.*session.timeout.ms=9000`,
 		underMinISR + "; wait 3m": `^Writes stopped for 3 min .*; \d+ sends failed .* not final yet` +
 			".*`min.insync.replicas=2`",
-		"alter orders min.insync.replicas=2; restart app acks=1; stop b2; stop b3; wait 40s": `` +
+		"alter orders min.insync.replicas=2; restart shop acks=1; stop b2; stop b3; wait 40s": `` +
 			`\d\d records cannot be read`,
 	} {
 		card := operate(t, moves).Status().Incident.Outcome
@@ -149,7 +149,7 @@ func TestTheTryingIsBoundedAndCanBeStopped(t *testing.T) {
 	perform(t, s, "split brokers=(); pause")
 	assert.True(t, s.Study(1), "an action begins it anew")
 
-	s = operate(t, "traffic app orders every=30s"+strings.Repeat("; wait 8m", 4)+"; pause")
+	s = operate(t, "traffic shop orders every=30s"+strings.Repeat("; wait 8m", 4)+"; pause")
 	assert.False(t, s.Study(1))
 	assert.Contains(t, spaced(s.Status().Incident.Again.Note), "more than 30 min")
 	perform(t, s, "again acks=1")

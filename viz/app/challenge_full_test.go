@@ -17,21 +17,21 @@ func TestChallengesSayWhyAnAttemptFailed(t *testing.T) {
 		{"loss", "1s; kill b1; 14s; start b1", ""},
 		{"loss", "1s; " + isolateLeader, "is cut off from the leader"},
 		{"loss", "1s; " + isolateLeader + "; kill b1; 14s", "over its cut link to broker 1"},
-		{"loss", "restart app acks=all; 3s; cut b1 b2; cut b1 b3; 3s; kill b1; 14s",
+		{"loss", "restart shop acks=all; 3s; cut b1 b2; cut b1 b3; 3s; kill b1; 14s",
 			"with `acks=all` the leader waits"},
 		{"loss", "stop b2; stop b3; 3s; kill b1; 14s", "has no leader"},
 
-		{"duplicate", "2s; drop app>b1; 9s", "was a request, not a response"},
-		{"duplicate", "drop-response app; 3s", "A response went missing"},
-		{"duplicate", "restart app retries=0; 3s; drop-response app; 40s", "never repeats"},
-		{"duplicate", "restart app enable.idempotence=true; 3s; drop-response app; 40s",
+		{"duplicate", "2s; drop shop>b1; 9s", "was a request, not a response"},
+		{"duplicate", "drop-response shop; 3s", "A response went missing"},
+		{"duplicate", "restart shop retries=0; 3s; drop-response shop; 40s", "never repeats"},
+		{"duplicate", "restart shop enable.idempotence=true; 3s; drop-response shop; 40s",
 			"is now idempotent"},
 
 		{"reorder", "stop b3; start b3; 10s", "happened to arrive in order"},
-		{"reorder", "restart app enable.idempotence=false " +
+		{"reorder", "restart shop enable.idempotence=false " +
 			"max.in.flight.requests.per.connection=1; " + solutions["reorder"],
 			"one batch at a time"},
-		{"reorder", "restart app enable.idempotence=true; " + solutions["reorder"],
+		{"reorder", "restart shop enable.idempotence=true; " + solutions["reorder"],
 			"is now idempotent"},
 
 		{"deleted-key", missDelete + "; 1s; jump 1h", "at offset 5 is in the active segment"},
@@ -44,17 +44,18 @@ func TestChallengesSayWhyAnAttemptFailed(t *testing.T) {
 		{"deleted-key", deleteCarol + "; 3s; stop b3; 20s; jump 1h; 20s; start b3; 10s",
 			"the key is back on none"},
 
-		{"lso", "traffic app orders stop; 3s; " + openTransaction + "; 30s", "behind the LSO: 1."},
+		{"lso", "traffic shop orders stop; 3s; " + openTransaction + "; 30s", "behind the LSO: 1."},
 		{"lso", openTransaction + "; txn bank commit; 5s", "was committed"},
 		{"lso", openTransaction + "; txn bank abort; 5s", "was aborted"},
 		{"lso", openTransaction + "; restart bank; txn bank init; 5s", "`initTransactions` aborts"},
 
-		{"failover", "traffic app orders stop; 3s; restart app on=2; send app orders; 5s",
+		{"failover", "traffic shop orders stop; 3s; restart shop on=2; send shop orders; 5s",
 			"read-only while it is being mirrored"},
-		{"failover", failOverCaughtUp + "; 1s; restart app on=2; send app orders; 2s", "STOPPING"},
-		{"failover", failOverCaughtUp + "; 1s; restart app on=2; send app orders; 15s",
+		{"failover", failOverCaughtUp + "; 1s; restart shop on=2; send shop orders; 2s",
+			"STOPPING"},
+		{"failover", failOverCaughtUp + "; 1s; restart shop on=2; send shop orders; 15s",
 			"send again"},
-		{"failover", failOverCaughtUp + "; 3s; drop-response app; send app orders; 15s",
+		{"failover", failOverCaughtUp + "; 3s; drop-response shop; send shop orders; 15s",
 			"stopped copying at offset 9"},
 	} {
 		t.Run(c.challenge+" "+c.moves, func(t *testing.T) {

@@ -27,8 +27,8 @@ const (
 	missDelete       = "stop b3; " + deleteCarol
 	openTransaction  = "txn bank begin; send bank orders; 4s"
 	failOver         = "mirror a-to-b stop topics=(orders)"
-	failOverCaughtUp = "traffic app orders stop; 5s; " + failOver
-	isolateLeader    = "cut b1 b2; cut b1 b3; cut b1 app; cut b1 ctl; 3s"
+	failOverCaughtUp = "traffic shop orders stop; 5s; " + failOver
+	isolateLeader    = "cut b1 b2; cut b1 b3; cut b1 shop; cut b1 ctl; 3s"
 )
 
 // The loss is counted some seconds after the failover, by when other commands may have followed.
@@ -36,7 +36,7 @@ func TestUndoLeadsBackToBeforeTheFatalCommand(t *testing.T) {
 	s := operate(t, "variant challenge-failover; add consumer; 2s")
 	before := s.playhead.World().Hash()
 	assert.ErrorContains(t, s.Do(undoFatalLine), "No command has made a task impossible")
-	perform(t, s, failOver+"; 300ms; add broker; 10s; restart app on=2; 5s")
+	perform(t, s, failOver+"; 300ms; add broker; 10s; restart shop on=2; 5s")
 	for _, session := range []*Session{requireLinkReopens(t, s), s} {
 		goal := openGoal(t, session)
 		assert.Contains(t, goal.Feedback, "can no longer be completed")
@@ -51,8 +51,9 @@ func TestUndoLeadsBackToBeforeTheFatalCommand(t *testing.T) {
 
 // Whatever the learner does, the names and numbers of the loss challenge's feedback are right.
 func TestLossFeedbackHoldsAfterRandomActions(t *testing.T) {
-	moves := strings.Split("kill b1,kill b2,stop b1,stop b3,start b1,start b2,start b3,cut b1 app,"+
-		"cut b2 app,heal b1 app,cut b1 b3,restart app acks=all,restart app acks=1", ",")
+	moves := strings.Split("kill b1,kill b2,stop b1,stop b3,start b1,start b2,start b3,"+
+		"cut b1 shop,cut b2 shop,heal b1 shop,cut b1 b3,restart shop acks=all,"+
+		"restart shop acks=1", ",")
 	elected, checked := regexp.MustCompile(`broker (\d) (already had|has) every`), 0
 	for seed := range uint64(6) {
 		random, s := rand.New(rand.NewPCG(seed, 0)), operate(t, "variant challenge-loss")

@@ -25,9 +25,9 @@ var damageStages = []draw.Pt{{X: 1100, Y: 560}, {X: 1026, Y: 380}, {X: 760, Y: 2
 
 // damageMoves make each kind of damage, and let it scroll out of the newest offsets.
 var damageMoves = map[string]string{
-	"lost": "restart app acks=1; 10s; cut b1 b2; cut b1 b3; 9s; kill b1; 60s",
-	"duplicated": "restart app enable.idempotence=false; 3300ms; disconnect app b1; " +
-		"disconnect app b2; disconnect app b3; 60s",
+	"lost": "restart shop acks=1; 10s; cut b1 b2; cut b1 b3; 9s; kill b1; 60s",
+	"duplicated": "restart shop enable.idempotence=false; 3300ms; disconnect shop b1; " +
+		"disconnect shop b2; disconnect shop b3; 60s",
 	"reordered": "variant challenge-reorder; 20s; stop b3; 6s; start b3; 60s",
 	"resurrected": "variant challenge-deleted-key; stop b3; send shop accounts records=(carol); " +
 		strings.Repeat("6s; jump 1h; ", 3) + "start b3; 60s",
@@ -78,7 +78,7 @@ func hasHit(f *draw.Frame, line string) bool {
 func TestTheFixedRunShowsTheSameRecords(t *testing.T) {
 	for _, c := range []struct{ moves, broken, fixed string }{
 		{"variant challenge-loss; 20s; cut b1 b2; cut b1 b3; 3s; kill b1; 14s", "lost", "kept"},
-		{"variant challenge-duplicate; 20s; 300ms; disconnect app b1; 6s", "duplicate",
+		{"variant challenge-duplicate; 20s; 300ms; disconnect shop b1; 6s", "duplicate",
 			"no duplicate"},
 		{damageMoves["resurrected"], "came back", "stays deleted"},
 	} {
@@ -96,7 +96,7 @@ func TestTheFixedRunShowsTheSameRecords(t *testing.T) {
 }
 
 func TestRecordsThatWaitDoNotLookLost(t *testing.T) {
-	s := operate(t, "restart app acks=1; 14s; split brokers=(b1); 20s; pause; fix; 100ms")
+	s := operate(t, "restart shop acks=1; 14s; split brokers=(b1); 20s; pause; fix; 100ms")
 	s.rest(s.run().Plan.Beat(s.comparison.Replay().Parting)) // by its end, they are saved
 	require.NotZero(t, s.playhead.World().Counters().Lost)
 	f := s.Frame(1040, 700)
@@ -114,7 +114,7 @@ func TestTheSandboxShowsWhatMatters(t *testing.T) {
 		{"5s; picture full", `min\.insync\.replicas 1\|Colour means`, `unreadable`},
 		{damageMoves["duplicated"], `\|#12\|dave\|#12\|··· 11\|`, `\|#[2-5]\d\||Colour means`},
 		{damageMoves["duplicated"] + "; picture full", `\|#6\d\|`, `unreadable`},
-		{"alter orders min.insync.replicas=2; restart app acks=1; 3s; stop b3; 3300ms; " +
+		{"alter orders min.insync.replicas=2; restart shop acks=1; 3s; stop b3; 3300ms; " +
 			"stop b2; 40s; picture full",
 			`min\.insync\.replicas 2\|UnderRep.*\|unreadable\|`, `\|lost\|`},
 		{"variant restart-eager; compare restart-consumer; 40s",
@@ -161,14 +161,14 @@ func TestCountersShowOnlyWhatIsNotZero(t *testing.T) {
 // Random faults mix the kinds of damage in one window, and reach rare causes.
 func TestMixedDamageIsDrawnAndDescribed(t *testing.T) {
 	moves := []string{"cut b1 b2", "cut b1 ctl", "kill b1 losing=2", "kill b2", "stop b3",
-		"start b1", "start b2", "start b3", "network heal b1", "disconnect app b1",
-		"disconnect app b2", "elect orders unclean", "wipe b1 orders", "poll billing-1 rewind",
-		"crash billing-2", "restart billing-2", "restart app acks=0", "restart app acks=1",
+		"start b1", "start b2", "start b3", "network heal b1", "disconnect shop b1",
+		"disconnect shop b2", "elect orders unclean", "wipe b1 orders", "poll billing-1 rewind",
+		"crash billing-2", "restart billing-2", "restart shop acks=0", "restart shop acks=1",
 		"delete-records orders before=5", "add-mirror", "mirror a-to-b stop",
 		"split brokers=(b1)", "alter orders min.insync.replicas=2"}
 	damaged, gaps := 0, 0
 	for seed := range api.Rand(8) {
-		s := operate(t, "restart app acks=1 request.timeout.ms=3000; 5s")
+		s := operate(t, "restart shop acks=1 request.timeout.ms=3000; 5s")
 		for range 16 {
 			if s.Do(moves[seed.Below(int64(len(moves)))]) == nil { // some do not apply
 				perform(t, s, "4300ms")

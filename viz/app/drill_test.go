@@ -140,7 +140,7 @@ func TestASiteThatIsCutOffKeepsTakingOrders(t *testing.T) {
 }
 
 func TestTheAddMenuHasMirrorMaker(t *testing.T) {
-	s := operate(t, "add mirrormaker; wait 20s; restart app on=2; wait 10s")
+	s := operate(t, "add mirrormaker; wait 20s; restart shop on=2; wait 10s")
 	copied := s.playhead.World().Mirroring()[0]
 	assert.True(t, copied.MirrorMaker)
 	assert.Zero(t, copied.OnlyInSource)

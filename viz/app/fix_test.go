@@ -25,18 +25,18 @@ func requireFixHelps(t *testing.T, s *Session) {
 
 func TestFixReplacesConflictingSettings(t *testing.T) {
 	const (
-		ownProducer = "traffic app orders stop; producer p acks=1 "
+		ownProducer = "traffic shop orders stop; producer p acks=1 "
 		ownTraffic  = "; traffic p orders every=500ms partition=0; " + loseWrites
 		inFlight    = "enable.idempotence=false max.in.flight.requests.per.connection=9"
 	)
 	for name, moves := range map[string]string{
 		"retries":   ownProducer + "retries=0" + ownTraffic,
 		"in flight": ownProducer + inFlight + ownTraffic,
-		"restart":   "restart app retries=0 acks=1; " + loseWrites,
+		"restart":   "restart shop retries=0 acks=1; " + loseWrites,
 		"restart of a consumer": "variant challenge-loss; " +
 			"restart billing-1 enable.auto.commit=false; " + loseWrites,
-		"restart before duplicates": "variant challenge-duplicate; restart app " + inFlight +
-			"; wait 4s; stall app b1 for=35s; wait 50s",
+		"restart before duplicates": "variant challenge-duplicate; restart shop " + inFlight +
+			"; wait 4s; stall shop b1 for=35s; wait 50s",
 		"restart that omits the timeout": "variant challenge-lso; " +
 			"restart bank transactional.id=bank; txn bank init; " + solutions["lso"],
 	} {
@@ -51,7 +51,7 @@ func TestFixReplacesConflictingSettings(t *testing.T) {
 func TestLaterCommandsCannotSwitchTheFixOff(t *testing.T) {
 	s := operate(t, "variant challenge-loss; "+
 		"alter orders min.insync.replicas=1 retention.ms=60000; "+
-		"alter orders delete=(min.insync.replicas); alter orders partitions=2; restart app; "+
+		"alter orders delete=(min.insync.replicas); alter orders partitions=2; restart shop; "+
 		loseWrites+"; fix; end")
 	w := s.comparison.Beside().World(s.comparison.Beside().Timeline.Len())
 	topic := w.Topics()[0]
@@ -66,11 +66,11 @@ func TestFixThatPreventsWritesNamesThatPrice(t *testing.T) {
 		moves   string
 		records int
 	}{
-		"too few replicas": {"variant challenge-loss; traffic app orders stop; wait 3s; stop b2; " +
-			"stop b3; send app orders count=3; wait 3s; kill b1; start b2; wait 15s; " +
+		"too few replicas": {"variant challenge-loss; traffic shop orders stop; wait 3s; " +
+			"stop b2; stop b3; send shop orders count=3; wait 3s; kill b1; start b2; wait 15s; " +
 			"elect orders unclean to=b2; wait 5s", 3},
 		"one topic of two": {"variant challenge-loss; topic rare assignment=(b2:b3); stop b3; " +
-			"send app rare; wait 3s; kill b2; start b3; wait 15s; " +
+			"send shop rare; wait 3s; kill b2; start b3; wait 15s; " +
 			"elect rare unclean to=b3; wait 5s", 1},
 		"slow transaction": {"variant challenge-lso; txn bank begin; send bank orders; wait 30s; " +
 			"send bank orders count=2; wait 3s", 2},
@@ -101,7 +101,7 @@ func TestFixThatAbortsAGoodTransactionIsNoSuccess(t *testing.T) {
 
 // The damage comes 30 seconds after the last command, long after the replay's detailed ticks.
 func TestReplayFindsTheFirstDamageInALongWait(t *testing.T) {
-	s := operate(t, "restart app enable.idempotence=false; wait 4s; drop-response app; wait 3m; "+
+	s := operate(t, "restart shop enable.idempotence=false; wait 4s; drop-response shop; wait 3m; "+
 		"fix; 13s")
 	checkParting(t, s, "twice")
 }

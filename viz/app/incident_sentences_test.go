@@ -19,7 +19,7 @@ const (
 	lastInSyncDies = "cut b1 b2; stop b3; wait 60s; kill b1; wait 15s"
 	staleComesBack = "stop b2; stop b3; wait 10s; kill b1; wait 15s; start b2; wait 10s"
 	hotKeyTraffic  = "processing-time billing 2s whole-group; " +
-		"traffic app orders every=1s keys=7 hot=80; wait 50s"
+		"traffic shop orders every=1s keys=7 hot=80; wait 50s"
 	rebalanceLoop = "restart-group billing group.protocol=classic max.poll.interval.ms=10000; " +
 		"processing-time billing 6s whole-group; wait 10m"
 	mirrorOutage = "variant mirroring; network cut 1 2; wait 3m; network heal 1 2; wait 1m"
@@ -40,13 +40,13 @@ func TestAMirrorsRetriesAreNoNews(t *testing.T) {
 	for moves, want := range map[string][]string{
 		"variant mirroring; network cut 1 2; wait 3m": {failing},
 		mirrorOutage: {failing, "Cluster B mirrors `orders-0` again."},
-		"variant mirroring; traffic app orders stop; wait 5s; outage begin; wait 1h": {failing,
+		"variant mirroring; traffic shop orders stop; wait 5s; outage begin; wait 1h": {failing,
 			"The mirror of `orders-0` in cluster B has failed, and no longer retries."},
 		"variant mirroring; mirror a-to-b pause; wait 9s; network cut 1 2; mirror a-to-b resume; " +
 			"wait 100s; mirror a-to-b recover; wait 9s": {
 			"Cluster B paused mirroring `orders-0`.", failing},
-		"variant mirroring; traffic app orders stop; wait 5s; outage begin; wait 1m; outage end; " +
-			"wait 2m": {failing, "Cluster B now mirrors `orders-0`."},
+		"variant mirroring; traffic shop orders stop; wait 5s; outage begin; wait 1m; " +
+			"outage end; wait 2m": {failing, "Cluster B now mirrors `orders-0`."},
 	} {
 		assert.Equal(t, want, saying(operate(t, moves), " mirror"), moves)
 	}
@@ -79,7 +79,7 @@ func TestALeaderlessPartitionNamesTheUncleanElection(t *testing.T) {
 }
 
 func TestANewPartitionWaitsForTheProducersMetadata(t *testing.T) {
-	s := operate(t, "traffic app orders keys=100; add partition; 20s")
+	s := operate(t, "traffic shop orders keys=100; add partition; 20s")
 	written := func() int64 {
 		return s.playhead.World().Clusters[0].LeaderReplica(0, 3).Log.EndOffset
 	}
@@ -103,7 +103,7 @@ func TestTheHotKeyIsNamed(t *testing.T) {
 }
 
 func TestSteadyTrafficIsNotSaidToStop(t *testing.T) {
-	assert.Len(t, saying(operate(t, "traffic app orders every=1h steady; 1s"), "began sending"), 1)
+	assert.Len(t, saying(operate(t, "traffic shop orders every=1h steady; 1s"), "began sending"), 1)
 }
 
 func TestRoutineEventsFold(t *testing.T) {

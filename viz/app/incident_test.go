@@ -103,9 +103,9 @@ func TestSkipReachesWhatWasAnnounced(t *testing.T) {
 	for _, c := range []struct{ moves, announced, happened string }{
 		{"crash billing-1; 1s", "is removed from its group", "was removed from group `billing`"},
 		{"poll billing-1 hang; 1s", "leaves its group", "did not call `poll` for"},
-		{"variant producer; traffic checkout orders stop; restart app acks=1; cut b1 b3; 4s",
+		{"variant producer; traffic checkout orders stop; restart shop acks=1; cut b1 b3; 4s",
 			"can be removed from the ISR", "left the ISR of `orders-0` after lagging"},
-		{"variant challenge-duplicate; drop-response app; 3s", "stops waiting", "got no response"},
+		{"variant challenge-duplicate; drop-response shop; 3s", "stops waiting", "got no response"},
 		{"variant challenge-lso; txn bank begin; send bank orders; 8s", "times out", "is aborting"},
 	} {
 		s := operate(t, c.moves)
@@ -152,7 +152,7 @@ func TestListIsBounded(t *testing.T) {
 
 func TestReportHasConfigsTimelineDamageAndLink(t *testing.T) {
 	s := operate(t, "variant challenge-loss; cut b1 b2; cut b1 b3; "+
-		`send app orders key="<b>*x*`+"`"+`" value="[a](b)"; 3s; kill b1; 15s; pause`)
+		`send shop orders key="<b>*x*`+"`"+`" value="[a](b)"; 3s; kill b1; 15s; pause`)
 	report := s.IncidentReport("https://example.org/en/sandbox/")
 	for _, part := range []string{"## Outcome\n\n- 4 records lost", "were lost",
 		"- 0:21 Action: Broker 1 crashed.", "Producer `shop`: `acks=1`", "`min.insync.replicas=1`",

@@ -29,7 +29,7 @@ func TestLagChallenges(t *testing.T) {
 	s = operate(t, "variant challenge-lag"+more+"; processing-time billing 2s whole-group; 1s")
 	require.Empty(t, openGoal(t, s).Feedback)
 
-	const uniform = "traffic app orders every=500ms keys=1000"
+	const uniform = "traffic shop orders every=500ms keys=1000"
 	s = operate(t, "variant challenge-hot-key; "+uniform+"; 1s")
 	require.Contains(t, openGoal(t, s).Feedback, "second step")
 	for _, answer := range []string{uniform, "processing-time billing 500ms whole-group"} {

@@ -29,7 +29,7 @@ func checkLossChallenge(t *testing.T, s *Session, variant, next string) {
 	start := s.playhead.World().Now
 	perform(t, s, "2s")
 	assert.Greater(t, s.playhead.World().Now, start, "the clock runs")
-	perform(t, s, "add broker; menu * challenges")
+	perform(t, s, "add broker; menu * scenarios")
 	assert.Contains(t, s.Status().Menu.Items, MenuItem{ID: variant, Line: "variant " + variant,
 		Label: "Challenge: Lose an acknowledged write"})
 	perform(t, s, "menu; variant "+variant+"; "+solutions["loss"])

@@ -13,8 +13,9 @@ import (
 
 func TestAProducersFormTakesAnyValueForThatProducer(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson sandbox", "variant producer", "menu shop client-settings",
-		"tune retries=(10 000 000)", "tune request.timeout.ms=(400 s)")
+	do(t, s, "lesson sandbox", "variant producer")
+	choose(t, s, "shop", "client-settings")
+	do(t, s, "tune retries=(10 000 000)", "tune request.timeout.ms=(400 s)")
 	w := s.playhead.World()
 	assert.EqualValues(t, 10_000_000, w.Producer("shop").Client.Config.Retries)
 	assert.EqualValues(t, 400_000, w.Producer("shop").Client.Config.RequestTimeoutMS)

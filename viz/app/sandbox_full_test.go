@@ -50,7 +50,7 @@ func TestFailbackByMenusFromEveryPreset(t *testing.T) {
 func TestClusterScreenFitsEveryStage(t *testing.T) {
 	crowded := strings.Repeat("add broker; add topic; add partition; add consumer; "+
 		"add producer; ", 4)
-	for _, moves := range []string{"kill b1; cut app b2; cut b2 b3; crash billing-1; 20s",
+	for _, moves := range []string{"kill b1; cut shop b2; cut b2 b3; crash billing-1; 20s",
 		crowded + "add topic; 9s", crowded + "add mirror; 9s", "variant mirroring; 3s",
 		"variant zones; zone a down; split brokers=(b4); 15s; quorum down; start b1; 3s",
 		"variant zones; add mirror; split brokers=(2b1); quorum down on=2; 3s",
@@ -76,7 +76,7 @@ func TestClusterScreenFitsEveryStage(t *testing.T) {
 
 // Commands may be refused, but no order of them may panic or make a link that opens elsewhere.
 func TestSandboxSurvivesAnyOrderOfControls(t *testing.T) {
-	moves := strings.Split("kill b1,start b1,stop b2,start b2,disconnect app b1,cut b1 b3,"+
+	moves := strings.Split("kill b1,start b1,stop b2,start b2,disconnect shop b1,cut b1 b3,"+
 		"wait 10s,jump 1h,add topic,add producer,add mirror,delete-topic orders,undo,undo,redo,"+
 		"future,fix,again acks=1,again min.insync.replicas=3,guess on,guess reveal,slide less,"+
 		"again,view replicas,view segments,view bytes,view cluster,toggle,play,step,"+

@@ -125,17 +125,17 @@ func TestZoomKeepsTheMoment(t *testing.T) {
 		assert.Equal(t, moment, s.playhead.World().Hash())
 		assert.Contains(t, requireLinkReopens(t, s).Frame(1440, 600).String(), level[1])
 	}
-	assert.Error(t, s.Do("view bytes app"))
+	assert.Error(t, s.Do("view bytes shop"))
 }
 
 var solutions = map[string]string{
 	"loss":        "cut b1 b2; cut b1 b3; 3s; kill b1; 14s",
-	"duplicate":   "drop-response app; 10s",
+	"duplicate":   "drop-response shop; 10s",
 	"reorder":     "stop b3; 6s; start b3; 15s",
 	"deleted-key": missDelete + "; 20s; jump 1h; 20s; start b3; 15s",
 	"lso":         "txn bank begin; send bank orders; 4s; crash bank; 25s",
-	"failover": "traffic app orders stop; 5s; mirror a-to-b stop topics=(orders); 15s; " +
-		"restart app on=2; send app orders; 5s",
+	"failover": "traffic shop orders stop; 5s; mirror a-to-b stop topics=(orders); 15s; " +
+		"restart shop on=2; send shop orders; 5s",
 }
 
 // partings are what the replay of each solution says where it rests.
@@ -214,7 +214,7 @@ func TestPresetsDoWhatTheirCaptionsSay(t *testing.T) {
 
 func TestHastyFailoverDoesNotSolveTheChallenge(t *testing.T) {
 	s := operate(t, "variant challenge-failover; mirror a-to-b stop topics=(orders); 15s; "+
-		"restart app on=2; 10s")
+		"restart shop on=2; 10s")
 	outcome := s.playhead.World().Outcome()
 	assert.Positive(t, outcome.Stranded)
 	assert.Zero(t, outcome.Lost)

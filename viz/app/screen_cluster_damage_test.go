@@ -56,7 +56,7 @@ func TestDamageShowsItsPartitionAndALinkShowsTheSame(t *testing.T) {
 		{"view damage partition:orders-0", "0", "view cluster"},
 		{"view cluster", "012", "view damage"},
 		{"view damage", "1", "view cluster"},
-		{"restart app acks=1; wait 3s; split brokers=(b3); wait 20s", "2", "select split:1"},
+		{"restart shop acks=1; wait 3s; split brokers=(b3); wait 20s", "2", "select split:1"},
 		{"rewind 20s", "012", "select b1"},
 	} {
 		perform(t, s, c.move+"; pause")

@@ -13,8 +13,8 @@ func TestClusterScreenSaysWhatHappened(t *testing.T) {
 	for _, c := range []struct{ moves, shown, hidden string }{
 		{"cut b1 ctl; wait 20s", "still acts as leader", "mirror A"},
 		{"variant challenge-failover; view cluster; wait 2s", "mirror A → B · lag", "link is cut"},
-		{"variant mirroring; traffic app orders stop; wait 10s; network cut 1 2; " +
-			"produce app orders count=3; outage begin on=1; wait 15s; view cluster",
+		{"variant mirroring; traffic shop orders stop; wait 10s; network cut 1 2; " +
+			"produce shop orders count=3; outage begin on=1; wait 15s; view cluster",
 			"B · lag 3", "B · lag 0"},
 		{"cluster brokers=1; mirrormaker mm from=1 on=2 topics=(orders); wait 10s; view cluster",
 			"MirrorMaker 2: A → B · lag", "mirror A"},

@@ -110,10 +110,6 @@ func TestScenariosAreOneListByTheme(t *testing.T) {
 		"zones", "restart-eager", "restart-cooperative", "restart-consumer", "offset-expiry",
 		"challenge-reorder", "challenge-quorum", "challenge-lag", "challenge-hot-key"}, missing)
 	assert.Equal(t, MenuItem{ID: "0", Label: "Prepared clusters"}, menu.Items[1])
-	for _, former := range []string{"presets", "challenges"} {
-		perform(t, s, "menu; menu * "+former)
-		assert.Equal(t, menu, s.Status().Menu)
-	}
 
 	for _, key := range []string{"ArrowDown", "ArrowUp", "ArrowDown", "ArrowDown", "Enter"} {
 		s.Key(key)
