@@ -18,7 +18,7 @@ func TestAMachinesPageAndReportHaveTheVerdictOfItsCard(t *testing.T) {
 	for range 2 {
 		assert.Equal(t, "bad", s.Status().Incident.Outcome.Tone)
 		assert.Nil(t, s.Status().Incident.Again)
-		assert.Regexp(t, `policy: 1 balance lost`, spaced(s.IncidentReport("")))
+		assert.Contains(t, spaced(s.IncidentReport("")), "delete policy — Balances lost: 1.")
 		assert.NotContains(t, s.IncidentReport(""), "Nothing was lost")
 		perform(t, s, "picture")
 	}

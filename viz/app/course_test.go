@@ -85,21 +85,21 @@ func TestHintsOpenOneByOneAndTheResultReplacesTheCaption(t *testing.T) {
 
 func TestCureShowsBothOutcomesAndTheStoryGoesOn(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson retention")
+	do(t, s, "lesson rolling")
 	require.Error(t, s.Do("cure"))
 	do(t, s, "seek stop=cure")
 	click(s, hitOf(t, s, "cure"))
 	st := s.Status()
-	assert.Contains(t, st.Caption, "it got all 20")
+	assert.Contains(t, st.Caption, "the roll comes on time")
 	assert.False(t, st.Experimenting)
 	assert.Equal(t, st.Caption, reopenLink(t, s).caption())
 	do(t, s, "next")
 	assert.Equal(t, "free", s.Status().Stop)
 	assert.Nil(t, s.Status().Cure)
 	assert.NotContains(t, s.Link(), "cure")
-	assert.NotContains(t, s.Link(), "limit")
+	assert.NotContains(t, s.Link(), "type")
 	do(t, s, "prev", "cure")
-	assert.Contains(t, s.caption(), "Raise `retention.bytes`")
+	assert.Contains(t, s.caption(), "switch to `LogAppendTime`")
 }
 
 // TestCuresAreDrawnWhole opens the comparison of each built-in cure at the usual sizes.

@@ -20,7 +20,7 @@ func TestDescriptionTellsTheSubjectWhereItIsAndTheOutcome(t *testing.T) {
 			"carol #6, alice #7", "billing, in cluster B"}},
 		{"failover", "billed", []string{"2 only in A"}},
 		{"tombstone-calendar", "quiet", []string{"alice 100 (removed), alice tombstone"}},
-		{"reorder", "order", []string{"10 records, 2nd, #77 shipped, 3rd, #99 created, 1st, #42 paid"}},
+		{"reorder", "final-order", []string{"alice placed, 2nd, alice sent, 1st, alice paid"}},
 	} {
 		s := builtinLesson(t, c.lesson)
 		do(t, s, "seek stop="+c.stop)

@@ -39,8 +39,7 @@ func TestDraggingBetweenTicksKeepsTheAxisAndCrossesTheThreshold(t *testing.T) {
 }
 
 func TestEveryThresholdIsMarked(t *testing.T) {
-	s := builtinLesson(t, "migration")
-	do(t, s, "seek stop=read")
+	s := openCutover(t)
 	for s.Study(1) {
 	}
 	var labels []string
@@ -52,13 +51,11 @@ func TestEveryThresholdIsMarked(t *testing.T) {
 }
 
 func TestAChangeOfToneWithoutALimitIsNotMarked(t *testing.T) {
-	for lesson, stop := range map[string]string{"retention": "taken", "configs": "own"} {
-		s := builtinLesson(t, lesson)
-		do(t, s, "seek stop="+stop)
-		assert.False(t, s.Study(1), "%s has nothing to search for", lesson)
-		require.True(t, isRace(stripNow(s)), lesson)
-		assert.Empty(t, stripNow(s).Slider.Thresholds, lesson)
-	}
+	s := builtinLesson(t, "configs")
+	do(t, s, "seek stop=own")
+	assert.False(t, s.Study(1), "there is nothing to search for")
+	require.True(t, isRace(stripNow(s)))
+	assert.Empty(t, stripNow(s).Slider.Thresholds)
 }
 
 func TestOnlyTheChangeOfToneAtTheLimitIsMarked(t *testing.T) {

@@ -39,8 +39,7 @@ func TestADeletedKeyReachesOnlyAConsumerThatReadsFromTheStart(t *testing.T) {
 }
 
 func TestATableThatNoReadHasFilledSaysSo(t *testing.T) {
-	for _, link := range []string{"machine-cleanup", "level-erasure",
-		"machine-deleted-key&v=11&moves=" + tombstoneMoves + "_4s"} {
+	for _, link := range []string{"machine-cleanup", "level-erasure"} {
 		s := open(t, Options{Chrome: Canvas, Lang: "en"})
 		require.NoError(t, s.OpenLink("#ui=bare&lesson="+link))
 		assert.Contains(t, billingIn(t, s), "alice", link)

@@ -24,16 +24,19 @@ func choose(t *testing.T, s *Session, object string, ids ...string) {
 	}
 }
 
+// healthyReplicas opens a lesson's task, where broker 2 leads and both followers are in sync.
+const healthyReplicas = "link #lesson=leader-change&at=free"
+
 func TestKillingTheLeaderPlaysOnToTheElection(t *testing.T) {
 	s := open(t, Options{})
-	do(t, s, "link #lesson=high-watermark&v=6&at=round", "seek stop=free")
-	click(s, hitOf(t, s, "select b1"))
-	click(s, hitOf(t, s, "do kill b1"))
+	do(t, s, healthyReplicas)
+	click(s, hitOf(t, s, "select b2"))
+	click(s, hitOf(t, s, "do kill b2"))
 	assert.Nil(t, s.Status().Menu)
 	settle(t, s)
-	assert.Contains(t, s.caption(), "Broker 1 crashed.")
-	assert.Contains(t, s.caption(), "Broker 2 became the leader of `orders-0`")
-	assert.Equal(t, []string{"kill b1"}, s.Status().Fork.Lines)
+	assert.Contains(t, s.caption(), "Broker 2 crashed.")
+	assert.Contains(t, s.caption(), "Broker 3 became the leader of `purchases-0`")
+	assert.Equal(t, []string{"kill b2"}, s.Status().Fork.Lines)
 
 	shared := reopenLink(t, s)
 	assert.Equal(t, s.caption(), shared.caption())
@@ -43,7 +46,7 @@ func TestKillingTheLeaderPlaysOnToTheElection(t *testing.T) {
 
 func TestMenuClosesOnEscapeEmptyStageAndSecondClick(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas})
-	do(t, s, "link #lesson=high-watermark&v=6&at=round", "seek stop=free")
+	do(t, s, healthyReplicas)
 	broker := hitOf(t, s, "select b1")
 	for name, dismiss := range map[string]func(){
 		"escape":       func() { s.Key("Escape") },
@@ -59,7 +62,7 @@ func TestMenuClosesOnEscapeEmptyStageAndSecondClick(t *testing.T) {
 
 func TestOpenMenuHoldsTimeAndKeepsThePreviousAction(t *testing.T) {
 	s := open(t, Options{})
-	do(t, s, "link #lesson=high-watermark&v=6&at=round", "seek stop=free")
+	do(t, s, healthyReplicas)
 	choose(t, s, "b1", "kill")
 	do(t, s, "menu b2")
 	beat := s.playhead.Beat
@@ -83,8 +86,10 @@ func TestChangingOneProducerConfigKeepsTheOthers(t *testing.T) {
 }
 
 func TestFailoverByMenus(t *testing.T) {
-	s := open(t, Options{Motion: "none"})
-	do(t, s, "link #lesson=leader-change&v=6&at=free", "seek stop=free")
+	s := atTheEnd(t, "replicas", `cluster brokers=3
+topic orders replicas=3
+producer shop
+produce shop orders records=(alice=paid)`, "")
 	choose(t, s, "b3", "make-leader")
 	assert.Contains(t, s.caption(), "Broker 3 became the leader")
 	choose(t, s, "cluster:1", "add", "add-mirror")
@@ -100,7 +105,7 @@ func TestFailoverByMenus(t *testing.T) {
 
 func TestFailedButtonSaysWhy(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "link #lesson=high-watermark&v=6&at=round", "seek stop=free", "do stop b2")
+	do(t, s, healthyReplicas, "do stop b2")
 	require.Error(t, s.Do("do stop b2"))
 	assert.Equal(t, s.Status().Console.Error, s.Status().Caption)
 	for _, bad := range []string{"b9", "cluster:0", "topic:orders@7",
@@ -114,13 +119,13 @@ func TestBackgroundTrafficDoesNotFailSilently(t *testing.T) {
 	for _, item := range s.menuStatus().Items {
 		assert.True(t, item.Current || strings.Contains(item.Reason, "transactions"), item.ID)
 	}
-	perform(t, s, "menu; restart app max.request.size=10; wait 5s")
+	perform(t, s, "menu; restart shop max.request.size=10; wait 5s")
 	assert.Contains(t, s.caption(), "MESSAGE_TOO_LARGE")
 }
 
 func TestChangingTheRateKeepsKeysAndPartition(t *testing.T) {
-	s := operate(t, "traffic app orders keys=0 partition=2")
-	choose(t, s, "app", "traffic", "5s")
+	s := operate(t, "traffic shop orders keys=0 partition=2")
+	choose(t, s, "shop", "traffic", "5s")
 	got := s.playhead.World().Traffic[0]
 	assert.Equal(t, []int64{5000, 0, 2}, []int64{got.Every.MS(), got.Keys, int64(got.Partition)})
 }

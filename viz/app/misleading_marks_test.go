@@ -18,8 +18,48 @@ func linkedLabels(t *testing.T, lesson, keys string, width float32) []string {
 	return labelsOf(figureFrame(s, width))
 }
 
+// openCutover stops a mirror 5 s after the last write. The copy of that write takes 12 s, and that
+// of the last commit much longer.
+func openCutover(t *testing.T) *Session {
+	return atTheEnd(t, "mirror", `param patience is=5s values=(1s, 5s, 20s, 40s, 1m) unit=time
+en: Wait
+
+cluster brokers=3 latency=1ms version=2.6
+cluster brokers=3 latency=1ms mirror.version=1
+topic orders replicas=3
+producer shop linger.ms=0
+consumer billing orders group=billing auto.offset.reset=earliest group.protocol=classic
+mirror a-to-b start from=1 on=2 topics=(orders)
+produce shop orders count=4 key=#%d value=placed every=1s
+clock 65s
+bandwidth 492
+produce shop orders count=6 first=5 key=#%d value=placed every=20ms
+wait 100ms
+crash shop
+wait $patience
+
+say at=waited subject=(all) show=(tiles) time=(cutover, mirroring, offset-sync)
+en: The operator waits.
+
+mirror a-to-b stop topics=(orders)
+wait 1s
+restart billing on=2
+wait 5s
+
+outcome cutover given=(sites.only-a=0, sites.reread=0) tone=good
+en: No loss
+
+outcome cutover given=(sites.reread>0) tone=warn
+en: Billed twice
+
+outcome cutover given=(sites.only-a>0) tone=bad
+en: Orders missing`, "outcome=cutover slider=patience")
+}
+
 func TestAWaitThatEndsBeforeWhatItWaitsForIsTooEarly(t *testing.T) {
-	labels := linkedLabels(t, "migration", "scene=cutover&at=read", phoneFigure)
+	s := openCutover(t)
+	require.NoError(t, s.OpenLink("#ui=bare&control=patience"))
+	labels := labelsOf(figureFrame(s, phoneFigure))
 	assert.Contains(t, labels, "too early")
 	assert.NotContains(t, labels, "too late")
 	assert.Contains(t, linkedLabels(t, "deleted-comes-back", "scene=key-returns&at=back",

@@ -120,18 +120,32 @@ func checkNamesHoldStill(t *testing.T, w watchedStep, texts []draw.Op,
 func TestWordsComeInTheOrderOfTheirEvents(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Theme: "light", Motion: "full"})
 	for _, c := range []struct{ lesson, stop, first, then string }{
-		{"pause-resume", "throttled", "#8", "throttled at offset 8"},
 		{"failover", "billed", "moving", "reads from B"},
 		{"lost-response", "lost", "response lost", "waits for a response"},
-		{"mcco-mtro", "clean", "removed", "MCCO 4"},
-		{"new-replica", "two", "removed", "MCCO 3"},
+		{"new-leader", "agreed", "removed", "MCCO 3"},
 		{"rolling", "closed", "offset 3", "rolled segment"},
 		{"crash-while-cleaning", "killed", "…0000.log.cleaned", "offline"},
 	} {
-		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop) // which may be in a kept file
+		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop)
 		first, then := firstSeen(t, s, c.stop, c.first), firstSeen(t, s, c.stop, c.then)
 		assert.Less(t, first, then, "%s/%s: %q, then %q", c.lesson, c.stop, c.first, c.then)
 	}
+}
+
+func TestALinkIsSaidToBeHeldOnlyAfterItHasUsedUpItsQuota(t *testing.T) {
+	s := atTheEnd(t, "mirror", twoSites+`topic orders replicas=3
+producer shop linger.ms=0
+mirror a-to-b start from=1 on=2 topics=(orders)
+wait 5s
+configure on=2 mirror.replication.throttled.rate=100
+
+say at=start subject=(offset:0..3)
+en: The mirror is throttled.
+
+produce shop orders count=4 key=#%d value=new every=100ms
+wait 100ms`, "")
+	do(t, s, "motion full")
+	assert.Less(t, firstSeen(t, s, "end", "#1"), firstSeen(t, s, "end", "throttled at offset 2"))
 }
 
 func TestALinkIsThrottledFromTheFirstFrame(t *testing.T) {

@@ -19,9 +19,8 @@ func TestAPhoneKeepsTheCauseOfAnOutcome(t *testing.T) {
 		en, ru              []string
 	}{
 		{"idempotence", "order", "resent", rejections, rejections},
-		{"five-in-flight", "memory", "start", []string{"lost"}, []string{"потеряны"}},
-		{"offsets-mm2", "day", "remote", []string{"1 every 4 s"}, []string{"1 за 4 с"}},
-		{"offsets-mm2", "day", "dark", []string{"no source"}, []string{"нет источника"}},
+		{"five-in-flight", "five-slots", "start", []string{"responses lost"},
+			[]string{"потеряны"}},
 		{"codecs", "batch-size", "alone", []string{"lz4, one by one"}, []string{"lz4, по одной"}},
 	} {
 		s := builtinLesson(t, c.lesson)
@@ -31,6 +30,34 @@ func TestAPhoneKeepsTheCauseOfAnOutcome(t *testing.T) {
 			labels := labelsOf(s.Frame(phoneFigure, s.FigureHeight(phoneFigure)))
 			assert.Subset(t, labels, causes, "%s/%s in %s", c.lesson, c.stop, lang)
 		}
+	}
+}
+
+func TestAPhoneKeepsWhatHoldsMirrorMakerBack(t *testing.T) {
+	s := atTheEnd(t, "mirror", `cluster latency=1ms
+cluster latency=1ms
+topic orders
+producer shop linger.ms=0
+mirrormaker mm from=1 on=2 topics=(orders)
+clock 10s
+bandwidth 250
+traffic shop orders every=2s
+wait 11s
+
+say at=slow subject=(all) show=(tiles)
+en: The link is slow.
+
+outage begin on=1
+clock 10s`, "")
+	require.NoError(t, s.OpenLink("#ui=bare"))
+	for _, c := range []struct{ stop, lang, cause string }{
+		{"slow", "en", "copies one every 4 s"},
+		{"slow", "ru", "одна запись за 4 с"},
+		{"end", "en", "source unreachable"},
+		{"end", "ru", "источник недоступен"},
+	} {
+		do(t, s, "lang "+c.lang, "seek stop="+c.stop)
+		assert.Contains(t, writtenIn(figureFrame(s, phoneFigure)), "|"+c.cause+"|")
 	}
 }
 

@@ -13,9 +13,9 @@ import (
 func TestEveryVerbOfAThingWorks(t *testing.T) {
 	s := open(t, Options{})
 	do(t, s, "motion none")
-	for _, at := range []string{"flight", "refused", "order"} {
+	for _, at := range []string{"under-way", "rejected", "final-order"} {
 		do(t, s, "lesson reorder", "seek stop="+at)
-		things := []string{"shop/b1", "shop", "order_events-0/b2", "order_events-0/b3", "b1"}
+		things := []string{"shop/b1", "shop", "orders-0/b2", "orders-0/b3", "b1"}
 		for _, tab := range s.Status().Tables {
 			for _, r := range tab.Rows {
 				if thing, ok := strings.CutPrefix(r.Line, "select "); ok {

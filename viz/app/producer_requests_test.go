@@ -33,7 +33,6 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 			[]string{"duplicate of offset 1", "Written once"}, nil},
 		{[]string{"lesson your-producer", "set acks=0", "seek stop=arrived"},
 			[]string{"|paid|", "|sent|"}, nil},
-		{[]string{"lesson reorder", "seek stop=setting"}, []string{"not idempotent"}, nil},
 		{[]string{"lesson first-sequence", "seek stop=setting"}, nil, []string{"not idempotent"}},
 		{[]string{"lesson first-sequence", "seek stop=lost"},
 			[]string{"3 retries", "gave up", "delivery.timeout.ms"}, nil},
@@ -41,10 +40,8 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 			[]string{"|crash|", "|restart|", "PID 7", "PID 8"}, nil},
 		{[]string{"lesson beyond-idempotence", "seek stop=free", "network cut shop",
 			"send shop sales key=#55 value=paid", "crash shop"}, []string{"#55"}, nil},
-		{[]string{"lesson reorder", "set flight=1", "seek stop=price"},
-			[]string{"in order,", "50 req/s"}, nil},
-		{[]string{"lesson reorder", "set flight=2", "seek stop=price"},
-			[]string{"out of order,", "93 req/s"}, nil},
+		{[]string{"lesson reorder", "seek stop=round-trips"},
+			[]string{"In order, but slower", "8 responses in 160 ms", "8 responses in 90 ms"}, nil},
 	} {
 		do(t, s, c.lines...)
 		for _, size := range []draw.Pt{{X: 760, Y: 340}, {X: 390, Y: 520}} {
@@ -57,6 +54,16 @@ func TestTheTimeDiagramTellsWhatHappened(t *testing.T) {
 				assert.NotContains(t, text, unwanted, "%v %v", c.lines, size)
 			}
 		}
+	}
+}
+
+func TestAProducerSaysThatItIsNotIdempotent(t *testing.T) {
+	s := atTheEnd(t, "producer", `cluster
+topic orders
+producer shop enable.idempotence=false
+produce shop orders records=(alice=paid)`, "subject=(key:alice)")
+	for _, size := range pageStages {
+		assert.Contains(t, stageTexts(s, size), "not idempotent", size)
 	}
 }
 

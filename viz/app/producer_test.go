@@ -70,17 +70,17 @@ func TestLosingAResponseByPointing(t *testing.T) {
 // TestVerbsSayWhyTheyCannot: a verb that cannot act is there, is off, and has a reason.
 func TestVerbsSayWhyTheyCannot(t *testing.T) {
 	s := open(t, Options{})
-	do(t, s, "lesson reorder", "seek stop=flight")
+	do(t, s, "lesson reorder", "seek stop=under-way")
 	for thing, want := range map[string][]string{
-		"m15":               {"drop", "delay", "delay-long"},
-		"m99":               {"drop!", "delay!", "delay-long!"},
-		"shop/b1":           {"cut", "drop-response", "stall", "disconnect"},
-		"shop/b3":           {"cut", "drop-response", "stall", "disconnect"},
-		"shop":              {"send", "burst", "drop-response", "crash", "restart"},
-		"shop/B2":           {"drop", "delay", "delay-long"},
-		"shop/B1":           {"drop!", "delay!", "delay-long!"},
-		"order_events-0/b2": {"stop", "kill", "make-leader!"},
-		"b1":                {"stop", "kill"},
+		"m3":          {"drop", "delay", "delay-long"},
+		"m99":         {"drop!", "delay!", "delay-long!"},
+		"shop/b1":     {"cut", "drop-response", "stall", "disconnect"},
+		"shop/b3":     {"cut", "drop-response", "stall", "disconnect"},
+		"shop":        {"send", "burst", "drop-response", "crash", "restart"},
+		"shop/B2":     {"drop", "delay", "delay-long"},
+		"shop/B1":     {"drop!", "delay!", "delay-long!"},
+		"orders-0/b2": {"stop", "kill", "make-leader!"},
+		"b1":          {"stop", "kill"},
 	} {
 		do(t, s, "select "+thing)
 		var got []string
@@ -104,7 +104,7 @@ func TestVerbsSayWhyTheyCannot(t *testing.T) {
 // rows select the thing.
 func TestTheSceneInWords(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
-	do(t, s, "lesson reorder", "variant idempotent", "seek stop=refused")
+	do(t, s, "lesson reorder", "variant article-idempotent", "seek stop=rejected")
 	titles := map[string]Table{}
 	for _, tab := range s.Status().Tables {
 		titles[strings.SplitN(tab.Title, ",", 2)[0]] = tab

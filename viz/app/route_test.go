@@ -100,7 +100,8 @@ func TestAReleasedLinkToAnOpeningShowsItsFailure(t *testing.T) {
 		st := openOnRoute(t, "#opening=on&route="+route.ID).Status()
 		require.Equal(t, route.Opening, course.Stop{Lesson: st.Lesson, ID: st.Stop})
 		require.NotNil(t, st.Slider, route.ID)
-		assert.Contains(t, []string{"warn", "bad"}, st.Slider.Positions[st.Slider.At].Tone,
-			route.ID)
+		shown := st.Slider.Positions[st.Slider.At]
+		assert.NotEmpty(t, shown.Outcome, route.ID)
+		assert.NotEqual(t, "good", shown.Tone, route.ID)
 	}
 }

@@ -150,14 +150,12 @@ func TestAFigureDoesNotWaitForAChoiceThatIsMade(t *testing.T) {
 	lessons := map[string]string{"moves choose": buttons, "buttons choose": without("one|two|off"),
 		"a move chooses nothing": without("one|two")}
 	for _, c := range []struct{ lesson, keys, rests string }{
-		{"moves choose", "v=8", "first"},
-		{"moves choose", "v=7", "off"},
+		{"moves choose", "", "first"},
 		{"moves choose", "set.orders=1", "off"},
 		{"moves choose", "set.orders=2&control=none", "off"},
 		{"moves choose", "set.orders=2&show=moves", "first"},
 		{"moves choose", "hide=moves", "off"},
-		{"buttons choose", "v=8", "first"},
-		{"buttons choose", "v=7", "off"},
+		{"buttons choose", "", "first"},
 		{"buttons choose", "set.orders=2", "off"},
 		{"buttons choose", "set.orders=2&show=moves", "first"},
 		{"buttons choose", "hide=moves", "off"},

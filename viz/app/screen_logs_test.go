@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/assets"
 	"highwater/viz/draw"
 )
 
@@ -14,6 +15,15 @@ import (
 func figure(screen, commands, options string) Source {
 	return Source{Name: "figure.lesson", Text: "lesson id=figure screen=" + screen +
 		"\nen: Figure\n\n" + commands + "\n\nsay at=end why=none " + options + "\nen: The end.\n"}
+}
+
+// atTheEnd opens such a lesson at its last stop.
+func atTheEnd(t *testing.T, screen, commands, options string) *Session {
+	s, err := New(Options{Lessons: []Source{figure(screen, commands, options)},
+		Texts: assets.Texts, Chrome: Canvas, Lang: "en", Motion: "none"})
+	require.NoError(t, err)
+	do(t, s, "seek stop=end")
+	return s
 }
 
 const twoReplicas = "cluster brokers=2\ntopic t replicas=2\nproducer p acks=1\n"

@@ -45,6 +45,24 @@ func tapButton(t *testing.T, s *Session, label string) {
 	}
 }
 
+// twoSites begins a lesson about a mirror.
+const twoSites = `cluster brokers=3 latency=1ms mirror.version=1
+cluster brokers=3 latency=1ms mirror.version=1
+`
+
+// divergedSites leaves four records only in A, and three only in B.
+const divergedSites = twoSites + `topic orders replicas=3
+producer shop linger.ms=0
+mirror a-to-b start from=1 on=2 topics=(orders)
+produce shop orders count=2 key=k%d value=placed every=1s
+wait 5s
+mirror a-to-b stop topics=(orders)
+wait 5s
+produce shop orders count=4 first=2 key=k%d value=placed every=1s
+restart shop on=2
+produce shop orders count=3 first=11 key=k%d value=placed every=1s
+wait 5s`
+
 func TestAnArrowShowsWhatItDeletesBeforeItIsPressed(t *testing.T) {
 	const arrow = "--start B → A"
 	tap := func(s *Session) { tapButton(t, s, arrow) }
@@ -60,8 +78,8 @@ func TestAnArrowShowsWhatItDeletesBeforeItIsPressed(t *testing.T) {
 			s.Key("ArrowUp")
 		}},
 	} {
-		s := open(t, Options{Start: "failback", Chrome: Canvas, Lang: "en", Motion: "none"})
-		require.NoError(t, s.OpenLink("#lesson=failback&v=8&at=diverged&motion=none"))
+		s := atTheEnd(t, "mirror", divergedSites,
+			"subject=(all) show=(tiles, state-graph, losses)")
 		assert.NotContains(t, sitesText(s), "delete", name)
 		by.aim(s)
 		assert.Contains(t, sitesText(s), "would delete 4 records", name)
@@ -122,7 +140,7 @@ func TestTwoClustersOpenAsSitesWithTheGridOneClickAway(t *testing.T) {
 	assert.True(t, s.Status().Playing)
 	assert.NotContains(t, sitesText(requireLinkReopens(t, s)), "writes to A")
 	tapButton(t, s, "Sites")
-	perform(t, s, "restart app on=2; 300ms")
+	perform(t, s, "restart shop on=2; 300ms")
 	assert.Contains(t, sitesText(s), "shop|moving")
 	perform(t, s, "1s")
 	assert.Contains(t, sitesText(s), "shop|cannot write")

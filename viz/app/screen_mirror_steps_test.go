@@ -51,30 +51,55 @@ func TestEachStopOfAMirrorsStopAddsOneStep(t *testing.T) {
 	s := mirrorLessonAt(t, "failover", "lagging")
 	do(t, s, "variant article")
 	results := []string{"STOPPING", "LME 0, offset 2", "10 → 11", "ABORT", "MIRROR_PID_RESET"}
-	stops := []string{"running", "unplugged", "saved", "bumped", "closed", "forgotten"}
-	for done, stop := range stops {
+	for done := range len(results) + 1 {
+		stop := fmt.Sprint("step-", done)
 		do(t, s, "seek stop="+stop)
 		text := sitesText(s)
 		for i, result := range results {
 			assert.Equal(t, i < done, strings.Contains(text, result), "%s: %s", stop, result)
 		}
-		assert.Contains(t, text, "read-only", stop)
-		assert.Equal(t, done > 0, strings.Contains(text, "not copying"), stop)
+		isOver := done == len(results)
+		assert.Equal(t, isOver, strings.Contains(text, "B takes writes"), stop)
+		assert.Equal(t, done > 0 && !isOver, strings.Contains(text, "not copying"), stop)
 	}
 }
 
 func TestAPartitionWalksThroughEveryState(t *testing.T) {
-	s := mirrorLessonAt(t, "pause-resume", "states")
-	do(t, s, "variant article")
-	for stop, state := range map[string]string{
-		"aligning": "LOG_ALIGNMENT", "fencing": "EPOCH_FENCING", "mirroring": "MIRRORING",
-		"pausing": "PAUSING", "paused": "PAUSED", "resumed": "MIRRORING", "failed": "FAILED",
-		"recovering": "ULE_RECOVERY", "recovered": "MIRRORING", "stopping": "STOPPING",
-		"stopped": "STOPPED",
-	} {
-		do(t, s, "seek stop="+stop)
-		assert.Equal(t, "mirror state: "+state, thingsByPath(s)["life-cycle"].Say, stop)
+	s := atTheEnd(t, "mirror", twoSites+`topic payments assignment=(b2:b3) min.insync.replicas=1
+alter payments unclean.leader.election.enable=true
+producer shop
+produce shop payments records=(alice=paid)
+
+say at=start subject=(all) show=(life-cycle)
+en: No mirror copies the topic yet.
+
+mirror standby start from=1 on=2 topics=(payments)
+wait 5s
+mirror standby pause topics=(payments)
+wait 1s
+stop b3
+produce shop payments records=(bob=paid)
+alter payments on=2 mirror.unclean.leader.election.enable=true
+mirror standby resume topics=(payments)
+wait 2s
+stop b2
+wait 100ms
+start b3
+wait 2s
+produce shop payments records=(carol=paid)
+wait 2s
+mirror standby stop topics=(payments)
+wait 1s`, "")
+	var states []string
+	for step := range s.Status().Steps + 1 {
+		do(t, s, fmt.Sprint("seek ", step))
+		if state, ok := strings.CutPrefix(thingsByPath(s)["life-cycle"].Say, "mirror state: "); ok {
+			states = append(states, state)
+		}
 	}
+	assert.Equal(t, []string{"UNKNOWN", "LOG_ALIGNMENT", "EPOCH_FENCING", "MIRRORING", "PAUSING",
+		"PAUSED", "MIRRORING", "FAILED", "MIRRORING", "ULE_RECOVERY", "MIRRORING", "STOPPING",
+		"STOPPED"}, slices.Compact(states))
 }
 
 func TestTheBandsOfDifferentEpochsDifferInColour(t *testing.T) {

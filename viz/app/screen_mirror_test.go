@@ -3,30 +3,13 @@
 package app
 
 import (
-	"archive/zip"
-	"io/fs"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 
-	"highwater/assets"
 	"highwater/viz/draw"
 )
-
-// releasedMirrorLesson opens a lesson's file of the sixth release.
-func releasedMirrorLesson(t *testing.T, id string) *Session {
-	archive, err := zip.OpenReader("../../internal/course/published/lessons/6.zip")
-	require.NoError(t, err)
-	defer archive.Close()
-	text, err := fs.ReadFile(archive, id+".lesson")
-	require.NoError(t, err)
-	s, err := New(Options{Lessons: []Source{{Name: id + ".lesson", Text: string(text)}},
-		Texts: assets.Texts, Chrome: Canvas, Motion: "none"})
-	require.NoError(t, err)
-	return s
-}
 
 // mirrorPicture is a text that a stop must show at every size, and one that it must not.
 type mirrorPicture struct{ stop, shown, hidden string }
@@ -47,7 +30,7 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 		"epoch-ratchet": {{"predict", "saw epoch 2", "stall"}, {"arrived", "stalled: saw epoch 2",
 			"bumped"}},
 		"epoch-ratchet bump=on": {{"arrived", "bumped to 10", "stall"},
-			{"margin", "B: epoch 10", "18"}, {"ratchet", "B: epoch 18", "epoch 10"}},
+			{"far", "B: epoch 10", "18"}, {"jumped", "B: epoch 18", "B: epoch 10"}},
 		"failover": {{"stranded", "read-only", "stopped"},
 			{"guess-repeats", "2 only in A", "twice"},
 			{"chosen", "stopped", "read-only"}, {"silent", "COMMIT", "ABORT"},
@@ -84,21 +67,26 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 	}
 }
 
-// Only the released files have these stops.
-func TestReleasedMirrorPicturesMatchTheirCaptions(t *testing.T) {
-	for lesson, pictures := range map[string][]mirrorPicture{
-		"epoch-ratchet": {{"begun", "EPOCH_FENCING", "18"}, {"leap", "epoch 7", ""}},
-		"failover": {{"position", "STOPPING", "bump threshold"}, {"aborted", "STOPPED",
-			"fenced in"}},
-		"failback": {{"own", "LME 0", ""}, {"switched", "#510", "lost"}},
-		"unclean-source": {{"alone", "brokers 2, 3 offline", "only in"}, {"guess", "#5", "only in"},
-			{"decided", "the prototype truncates", ""}},
-	} {
-		s := releasedMirrorLesson(t, lesson)
-		for _, picture := range pictures {
-			picture.check(t, s, lesson)
-		}
-	}
+func TestTheFullPictureOfAMirrorHasItsStateAndItsLastEpoch(t *testing.T) {
+	s := mirrorLessonAt(t, "failback", "two-histories")
+	do(t, s, "picture full")
+	mirrorPicture{"two-histories", "LME 0", "bump threshold"}.check(t, s, "failback")
+	assert.Contains(t, stageTexts(s, stageSizes[0]), "STOPPED")
+
+	do(t, s, "lesson unclean-source", "set rule=article")
+	mirrorPicture{"verdict", "the prototype truncates", ""}.check(t, s, "unclean-source")
+}
+
+func TestASiteNamesItsOfflineFollowers(t *testing.T) {
+	s := atTheEnd(t, "mirror", twoSites+`topic orders replicas=3 min.insync.replicas=1
+producer shop
+mirror a-to-b start from=1 on=2 topics=(orders)
+wait 5s
+stop b2
+stop b3
+produce shop orders records=(alice=placed)
+wait 2s`, "subject=(all) show=(losses, followers)")
+	mirrorPicture{"end", "brokers 2, 3 offline", "only in"}.check(t, s, "followers")
 }
 
 func TestMirrorDiagramsFollowTheSimulation(t *testing.T) {
@@ -113,10 +101,8 @@ func TestMirrorDiagramsFollowTheSimulation(t *testing.T) {
 			map[string]int{"zstd · 2630": 2, "zstd": 2, "writes uncompressed": 1}},
 		{"offsets-mm2", "codec=zstd", "batches",
 			map[string]int{"zstd · 2630": 2, "zstd": 3, "decompresses": 1, "compresses again": 1}},
-		{"first-mirror", "mirrors=1", "components",
+		{"first-mirror", "link=300", "noted",
 			map[string]int{"MirrorFetcherThread": 1, "ClusterMirrorCoordinator": 1}},
-		{"first-mirror", "mirrors=2", "threads", map[string]int{"MirrorFetcherThread": 3,
-			"its own credentials": 2, "bills-0, bills-1": 1, "ClusterMirrorCoordinator": 0}},
 	} {
 		do(t, s, "lesson "+c.lesson, "set "+c.setting, "seek stop="+c.stop)
 		for _, size := range stageSizes {
@@ -124,6 +110,23 @@ func TestMirrorDiagramsFollowTheSimulation(t *testing.T) {
 			for label, n := range c.times {
 				assert.Equal(t, n, strings.Count(text, label), "%s, %v: %s", label, size, text)
 			}
+		}
+	}
+}
+
+func TestEachMirrorHasAThreadForEachLeaderThatItCopies(t *testing.T) {
+	s := atTheEnd(t, "mirror", `cluster brokers=2 latency=1ms mirror.version=1
+cluster latency=1ms mirror.version=1
+topic prices assignment=(b1, b2)
+topic bills assignment=(b2, b2)
+mirror a-to-b start from=1 on=2 topics=(prices)
+mirror finance start from=1 on=2 topics=(bills)
+wait 5s`, "subject=(all) show=(mirror-components)")
+	for _, size := range stageSizes {
+		text := stageText(s, size)
+		for label, n := range map[string]int{"MirrorFetcherThread": 3, "its own credentials": 2,
+			"bills-0, bills-1": 1, "ClusterMirrorCoordinator": 0} {
+			assert.Equal(t, n, strings.Count(text, label), "%s, %v: %s", label, size, text)
 		}
 	}
 }
@@ -207,14 +210,49 @@ func TestAMirrorFetchesBeforeItFindsAConflictThatTheLogsShow(t *testing.T) {
 		}))
 }
 
-func TestTheReleasedDrillCountsEachToolByItself(t *testing.T) {
-	s := releasedMirrorLesson(t, "drill")
+func TestAFailoverCountsEachToolByItself(t *testing.T) {
+	s := atTheEnd(t, "mirror", `cluster latency=1ms mirror.version=1
+cluster latency=1ms mirror.version=1
+topic orders
+producer shop
+produce shop orders count=350
+consume reporter orders group=report
+commit reporter
+produce shop orders count=650
+consume invoicer orders group=billing
+commit invoicer
+mirror a-to-b start from=1 on=2 topics=(orders)
+mirrormaker mm from=1 on=2 topics=(orders) sync.group.offsets.enabled=true
+wait 2m
+produce shop orders count=50
+consume invoicer orders group=billing
+commit invoicer
+wait 100ms
+cut b1 2b1
+cut b1 mm
+produce shop orders count=20
+kill b1
+mirror a-to-b stop topics=(orders)
+wait 1s
+consume invoicer-b orders group=billing on=2
+consume invoicer-b A.orders group=billing on=2
+consume reporter-b orders group=report on=2
+consume reporter-b A.orders group=report on=2
+
+say at=again subject=(offset:349, offset:999, client:billing, client:report) show=(positions, costs)
+en: Both groups read both copies.
+
+start b1
+heal b1 2b1
+wait 1m
+mirror b-to-a start from=2 on=1 topics=(orders)
+wait 5s`, "")
 	do(t, s, "picture full", "seek stop=again")
 	for _, size := range stageSizes {
 		assert.Subset(t, stageTexts(s, size), []string{"report reread 349", "billing reread 50"})
 		assert.NotContains(t, stageTexts(s, size), "lost for good")
 	}
 	assert.Subset(t, stageTexts(s, stageSizes[0]), []string{"missing at failover", "399"})
-	do(t, s, "seek stop=cut")
+	do(t, s, "seek stop=end")
 	assert.Subset(t, stageTexts(s, stageSizes[0]), []string{"missing at failover", "lost for good"})
 }

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,19 +36,16 @@ func TestPicturesTellTheStory(t *testing.T) {
 		lesson, stop  string
 		shown, hidden []string
 	}{
-		{"mcco-mtro", "deleted", []string{"tombstone"}, []string{"received MTRO 4"}},
-		{"mcco-mtro", "one-gone", []string{"reported MCCO 4", "previous report: 6"}, nil},
-		{"mcco-mtro", "reports", []string{"reported MCCO 6", "MTRO = min(7, 4, 6) = 4"},
-			[]string{"received MTRO 4"}},
-		{"mcco-mtro", "limit", []string{"received MTRO 4"}, nil},
-		{"mxfo-mxro", "ended", []string{"Weakened rule", "MXRO = min(4, 4) = 4"}, nil},
-		{"mxfo-mxro", "real-rule", []string{"MXRO = min(0, 0) = 0"}, []string{"Weakened rule"}},
+		{"mcco-mtro", "unasked", []string{"tombstone"}, []string{"received MTRO 2"}},
+		{"mcco-mtro", "collected", []string{"reported MCCO 4", "MTRO = min(4, 4, 2) = 2"},
+			[]string{"received MTRO 2"}},
+		{"mcco-mtro", "announced", []string{"received MTRO 2"}, nil},
+		{"mxfo-mxro", "missed", []string{"MXRO = min(1, 1, 1) = 1"}, []string{"Weakened rule"}},
+		{"mxfo-mxro", "data-removed", []string{"reported MXFO 1", "previous report: 1"}, nil},
 		{"transactions", "fenced", []string{"INVALID_PRODUCER_EPOCH"}, nil},
 		{"transactions", "ended", []string{"LSO 5"}, nil},
-		{"new-replica", "never-falls", []string{"min = 0, MTRO stays 5", "MTRO 5"}, nil},
-		{"high-watermark", "copied", []string{"fetch from offset 5"}, nil},
+		{"new-replica", "steady", []string{"min = 0, MTRO stays 3", "MTRO 3"}, nil},
 		{"power-loss", "acked", []string{"acknowledged"}, nil},
-		{"unclean-election", "nobody", []string{"unavailable to consumers"}, []string{"—"}},
 		{"in-sync-is-safe", "behind", []string{"frozen, in ISR"}, nil},
 		{"transactions", "open", []string{"bank"}, nil},
 		{"stuck-lso", "cured", []string{"250"}, nil},
@@ -55,8 +53,7 @@ func TestPicturesTellTheStory(t *testing.T) {
 			"INVALID_PRODUCER_EPOCH", "PID 1: epoch 0", "PID 1: epoch 1"}, nil},
 		{"cure-lets-a-zombie-in", "zombie", []string{"wrote offset 7"}, nil},
 		{"new-leader", "guess", []string{"min(?, 5, ?) = ?"}, []string{"not counted"}},
-		{"mxfo-mxro", "real-rule", []string{"MXFO 0"}, nil},
-		{"failover", "moved", []string{"4 only in A"}, nil},
+		{"failover", "reopened", []string{"2 only in A"}, nil},
 	} {
 		do(t, s, "lesson "+c.lesson, "picture full", "seek stop="+c.stop)
 		for _, size := range stageSizes {
@@ -69,6 +66,47 @@ func TestPicturesTellTheStory(t *testing.T) {
 	}
 }
 
+func TestOnlyAWeakenedRuleIsAnnounced(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Motion: "none", Start: "take-a-rule-away"})
+	for ignores, isWeakened := range map[string]bool{"nothing": false, "unknown-blocks": true} {
+		do(t, s, "set ignores="+ignores, "picture full", "seek stop=decided")
+		for _, size := range stageSizes {
+			assert.Equal(t, isWeakened, strings.Contains(stageText(s, size), "|Weakened rule|"),
+				"%s %v", ignores, size)
+		}
+	}
+}
+
+func TestAFetchInFlightNamesItsOffset(t *testing.T) {
+	s := atTheEnd(t, "replicas", `cluster brokers=2 latency=1ms
+topic orders replicas=2
+producer shop linger.ms=0
+produce shop orders records=(alice=placed)
+wait 1s
+send shop orders records=(bob=placed)
+wait 4ms`, "subject=(offset:1) show=(fetches)")
+	for _, size := range stageSizes {
+		assert.Contains(t, stageTexts(s, size), "fetch from offset 2", size)
+	}
+}
+
+func TestAPartitionWithoutALeaderIsUnavailableAndNotEmpty(t *testing.T) {
+	s := atTheEnd(t, "replicas", `cluster brokers=2
+topic orders replicas=2 min.insync.replicas=1
+producer shop
+produce shop orders records=(alice=placed)
+wait 1s
+stop b2
+produce shop orders records=(alice=paid)
+kill b1
+start b2
+wait 15s`, "subject=(all) show=(table)")
+	for _, size := range stageSizes {
+		assert.Contains(t, stageTexts(s, size), "unavailable to consumers", size)
+		assert.NotContains(t, stageTexts(s, size), "—", size)
+	}
+}
+
 // A small stage drops these, to keep the outcome and legible text.
 func TestALargeStageHasTheDetails(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
@@ -78,8 +116,8 @@ func TestALargeStageHasTheDetails(t *testing.T) {
 	}{
 		{"deleted-comes-back", "first-pass", []string{"removed by compaction"}},
 		{"stuck-lso", "cured", []string{"never replicated"}},
-		{"mxfo-mxro", "real-rule", []string{"transactional flag"}},
-		{"price-of-safety", "way-out", []string{"ann", "ben", "cat"}},
+		{"mxfo-mxro", "missed", []string{"transactional flag", "MXFO 1"}},
+		{"mcco-mtro", "applied", []string{"a new consumer", "leader epoch 0"}},
 	} {
 		do(t, s, "lesson "+c.lesson, "picture full", "seek stop="+c.stop)
 		assert.Subset(t, stageTexts(s, stageSizes[0]), c.shown, "%s %s", c.lesson, c.stop)
@@ -144,13 +182,35 @@ func TestSingleRecordIsNotAPile(t *testing.T) {
 }
 
 func TestFollowerAwaitsTheLeadersMTRO(t *testing.T) {
-	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "seek stop=reports")
+	s := atTheEnd(t, "replicas", `cluster brokers=3 compaction=coordinated \
+  log.cleaner.backoff.ms=864000000
+topic accounts replicas=3 cleanup.policy=compact segment.ms=9500 min.cleanable.dirty.ratio=0.01
+producer shop linger.ms=0
+produce shop accounts records=(alice=100, bob=250, carol=75, alice, bob) every=10s
+clean b2
+wait 10s
+produce shop accounts records=(dave=10)
+clean b1
+clean b3
+wait 59m11s`, // the reports come after an hour, and the announcement a little later
+		"subject=(key:alice, key:bob) show=(mtro, reports, tombstones) hide=(clients)")
 	assert.Subset(t, stageTexts(s, stageSizes[0]), []string{"awaits MTRO", "awaits broker 2"})
 }
 
 func TestPanelFollowsTheClusterOnStage(t *testing.T) {
-	s := open(t, Options{Chrome: Canvas, Motion: "none"})
+	s := atTheEnd(t, "replicas", `cluster brokers=3
+cluster brokers=3
+topic accounts replicas=3
+topic accounts replicas=3 on=2
+producer shop
+producer shop-b on=2
+produce shop accounts records=(alice=100)
+
+say at=first subject=(all)
+en: The first cluster.
+
+produce shop-b accounts records=(bob=250)
+wait 1s`, "focus=2b1")
 	buttons := func() (lines string) {
 		for _, c := range s.Status().Verbs {
 			if !c.Off {
@@ -159,9 +219,8 @@ func TestPanelFollowsTheClusterOnStage(t *testing.T) {
 		}
 		return lines
 	}
-	do(t, s, "lesson mxfo-mxro")
-	for _, c := range [][3]string{{"joined", "Broker 1", "alice 250 (undecided), missed COMMIT"},
-		{"free", "Broker 1 (B)", "Broker 3: alice 250, COMMIT"}} {
+	for _, c := range [][3]string{{"first", "Broker 1", "Broker 3: alice 100"},
+		{"end", "Broker 1 (B)", "Broker 3: bob 250"}} {
 		do(t, s, "seek stop="+c[0])
 		st := s.Status()
 		require.Len(t, st.Tables, 3)
@@ -171,11 +230,12 @@ func TestPanelFollowsTheClusterOnStage(t *testing.T) {
 		assert.NotEmpty(t, st.Lanes[0].Spans, "it is the leader")
 		assert.Contains(t, st.Description, c[2])
 	}
-	assert.Contains(t, buttons(), "do send app2 accounts")
+	do(t, s, "select shop-b")
+	assert.Contains(t, buttons(), "shop-b accounts")
 	do(t, s, "select 2b2")
 	assert.Contains(t, buttons(), "do elect accounts preferred to=2b2")
 
-	do(t, s, "lesson first-mirror", "seek stop=free")
+	s = mirrorLessonAt(t, "first-mirror", "free")
 	tables := s.Status().Tables
 	assert.NotContains(t, tables[0].Title, "(B)")
 	assert.Contains(t, tables[len(tables)-1].Title, "(B)")

@@ -2,6 +2,7 @@ package app
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -22,16 +23,16 @@ func replicaGroups(s *Session) map[string]draw.Group {
 
 func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
 	s := builtinLesson(t, "mcco-mtro")
-	do(t, s, "seek stop=start") // as released
+	do(t, s, "seek stop=behind")
 	assert.Empty(t, replicaGroups(s)["b1/cleaner"].Say, "it has not tried yet")
-	do(t, s, "seek stop=held")
+	do(t, s, "seek stop=overdue")
 	assert.Equal(t, "the MTRO stops the cleaner", replicaGroups(s)["b1/cleaner"].Say)
-	for stop, want := range map[string][2]string{
-		"week-later": {"2", "Waiting does not help"},
-		"let-go":     {"4", "Safely removed"},
+	for attempt, want := range map[string][2]string{
+		"wait":  {"1", "The tombstone stays"},
+		"start": {"4", "Safely removed"},
 	} {
 		mcco, outcome := want[0], want[1]
-		do(t, s, "seek stop="+stop)
+		do(t, s, "set attempt="+attempt, "seek stop=settled")
 		groups := replicaGroups(s)
 		assert.Equal(t, "MCCO "+mcco, groups["b3/MCCO"].Say)
 		assert.InDelta(t, groups["b3/MCCO"].Box.Right(), groups["MTRO"].Box.Mid().X, 0.1, mcco)
@@ -42,13 +43,20 @@ func TestTheSlowestReplicaHoldsTheTombstone(t *testing.T) {
 func TestALateAnnouncementWaitsAndIsThenIgnored(t *testing.T) {
 	s := builtinLesson(t, "new-leader")
 	textsOf := func(stop string) string {
-		require.NoError(t, s.OpenLink("#ui=bare&lesson=new-leader&scene=late-message&at="+stop))
+		require.NoError(t, s.OpenLink("#ui=bare&scene=stale-message&show=reports&at="+stop))
 		return writtenIn(figureFrame(s, wideFigure))
 	}
-	assert.Contains(t, textsOf("inherited"), "MTRO not received")
-	assert.NotContains(t, textsOf("resent"), "MTRO not received")
-	assert.Contains(t, textsOf("advanced"), "stuck: MTRO 2 from broker 1")
-	assert.Contains(t, textsOf("ignored"), "ignored: MTRO 2 from broker 1")
+	assert.Contains(t, textsOf("untold"), "stuck: MTRO 2 from broker 1")
+	assert.Contains(t, textsOf("told"), "stuck: MTRO 2 from broker 1")
+	assert.Contains(t, textsOf("discarded"), "ignored: MTRO 2 from broker 1")
+}
+
+func TestAFollowerSaysThatItLacksTheMTROUntilItIsAnnounced(t *testing.T) {
+	s := builtinLesson(t, "mcco-mtro")
+	do(t, s, "seek stop=collected")
+	assert.Contains(t, sitesText(s), "MTRO not received")
+	do(t, s, "seek stop=announced")
+	assert.NotContains(t, sitesText(s), "MTRO not received")
 }
 
 func TestALateAnnouncementIsDrawnWithoutTheReports(t *testing.T) {
@@ -70,10 +78,7 @@ func TestAnAbortedTransactionsBarSparesAnOrdinaryRecord(t *testing.T) {
 
 func TestABrokerOutsideTheCastAppearsOnceTheLearnerChangesIt(t *testing.T) {
 	s := builtinLesson(t, "mcco-mtro")
-	do(t, s, "seek stop=held")
-	assert.Equal(t, "Brokers 1, 2", replicaGroups(s)["b1"].Say)
-	assert.Equal(t, "Brokers 1, 2 (leader: 1)",
-		replicaGroups(builtinLesson(t, "stuck-lso"))["b1"].Say)
+	assert.Equal(t, "Brokers 1, 2 (leader: 1)", replicaGroups(s)["b1"].Say)
 	assert.NotContains(t, replicaGroups(s), "b2")
 	do(t, s, "kill b2", "end")
 	assert.Contains(t, replicaGroups(s)["b2"].Say, "offline")
@@ -100,8 +105,8 @@ func TestNamedRecordsOfReplicasHaveOneSize(t *testing.T) {
 func TestAnMCCOGrowsOnlyAfterTheOldValueHasGone(t *testing.T) {
 	const frames = 100
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Motion: "full"})
-	do(t, s, "lesson mcco-mtro", "seek stop=held")
-	from, to := s.playhead.Beat, s.run().StopBeat(s.run().FindStop("let-go"))
+	do(t, s, "lesson mcco-mtro", "seek stop=overdue")
+	from, to := s.playhead.Beat, s.run().StopBeat(s.run().FindStop("settled"))
 	held, grown := replicaGroups(s)["b3/MCCO"].Box.W, 0
 	for frame := range frames {
 		s.rest(draw.Lerp(from, to, float32(frame)/frames))
@@ -123,18 +128,37 @@ func TestLargeRecordsEndACompactedLogAfterTheSubject(t *testing.T) {
 	assert.Contains(t, replicaGroups(s), "b3/accounts-0/6", "the learner's record is in view")
 }
 
+// afterAnOutage deletes 50 keys before broker 3 stops, and 50 more on each day that it is away.
+func afterAnOutage(t *testing.T, days int) map[string]draw.Group {
+	commands := `cluster brokers=3 compaction=coordinated
+topic accounts replicas=3 min.insync.replicas=1 cleanup.policy=compact segment.ms=600000
+alter accounts min.cleanable.dirty.ratio=0.01
+producer shop enable.idempotence=false
+produce shop accounts key=%03d count=100 value=100
+wait 20m
+`
+	deletes := func(first int) string {
+		keys := "produce shop accounts key=%03d count=50 first=" + strconv.Itoa(first)
+		return keys + " value=100\n" + keys + " tombstone\n"
+	}
+	commands += deletes(100) + "wait 1h\nstop b3\n"
+	for day := range days {
+		commands += "wait 1d\n" + deletes(200+100*day)
+	}
+	return replicaGroups(atTheEnd(t, "replicas", commands+"wait 5m",
+		"subject=(segment:0) show=(mtro, tombstones) hide=(clients, leader)"))
+}
+
 func TestEachDayOfAnOutageAddsAPileOfTombstones(t *testing.T) {
-	s := builtinLesson(t, "price-of-safety")
-	for outage, want := range map[string]int{"1d": 1, "60h": 3, "4d": 4} {
-		do(t, s, "set outage="+outage, "seek stop=piled")
-		piles := 0
-		for path, group := range replicaGroups(s) {
+	for _, days := range []int{1, 3, 4} {
+		groups, piles := afterAnOutage(t, days), 0
+		for path, group := range groups {
 			if strings.HasPrefix(path, "b1/accounts-0/") && group.Say == "50 tombstones" {
 				piles++
 			}
 		}
-		assert.Equal(t, want, piles, outage)
-		assert.Equal(t, "100 records", replicaGroups(s)["b3/accounts-0/0"].Say)
+		assert.Equal(t, days, piles)
+		assert.Equal(t, "100 records", groups["b3/accounts-0/0"].Say)
 	}
 }
 
@@ -150,15 +174,10 @@ func TestAManualAbortCarriesAnOlderEpochThanTheBatchBeforeIt(t *testing.T) {
 }
 
 func TestOnlyExpiredTombstonesCountAsTheCostOfAnOutage(t *testing.T) {
-	s := builtinLesson(t, "price-of-safety")
-	for outage, want := range map[string]string{
-		"1d": "not expired",
-		"2d": "50 expired, but held",
-		"4d": "150 expired, but held",
-	} {
-		do(t, s, "set outage="+outage, "seek stop=piled")
-		assert.Equal(t, want, replicaGroups(s)["b1/piles from 100"].Say, outage)
-	}
+	short := afterAnOutage(t, 2)
+	assert.Equal(t, "50 expired, but held", short["b1/piles from 100"].Say)
+	assert.Equal(t, "not expired", short["b1/piles from 200"].Say)
+	assert.Equal(t, "150 expired, but held", afterAnOutage(t, 4)["b1/piles from 100"].Say)
 }
 
 func TestTheMXROKeepsTheMarkerWithoutStoppingTheCleaner(t *testing.T) {

@@ -3,6 +3,7 @@
 package app
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -42,17 +43,20 @@ func TestAConsumerKeepsTheSubject(t *testing.T) {
 
 func TestAnOutcomeStandsInItsOwner(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Lang: "en", Motion: "none"})
-	for lesson, stop := range map[string]string{"deleted-comes-back": "back",
-		"tombstone-calendar": "late"} {
-		do(t, s, "lesson "+lesson, "seek stop="+stop)
-		owner := s.run().Stops[s.run().FindStop(stop)].Picture.Owner
+	for _, c := range []struct{ lesson, stop, outcome string }{
+		{"deleted-comes-back", "back", "alice = 100"},
+		{"tombstone-calendar", "caught-up", "Still has alice"},
+	} {
+		do(t, s, "lesson "+c.lesson, "seek stop="+c.stop)
+		owner := s.run().Stops[s.run().FindStop(c.stop)].Picture.Owner
 		for _, size := range []draw.Pt{{X: 1440, Y: 644}, {X: 390, Y: 460}} {
 			f := s.Frame(size.X, size.Y)
 			card := slices.IndexFunc(f.Hits,
 				func(h draw.Hit) bool { return h.Line == "select "+owner })
 			text := slices.IndexFunc(f.Ops,
-				func(op draw.Op) bool { return op.Text == "alice = 100" })
-			assert.True(t, f.Hits[card].Box.Holds(f.Ops[text].Box(), 0), "%s at %v", lesson, size)
+				func(op draw.Op) bool { return op.Text == c.outcome })
+			require.True(t, card >= 0 && text >= 0, "%v at %v", c, size)
+			assert.True(t, f.Hits[card].Box.Holds(f.Ops[text].Box(), 0), "%v at %v", c, size)
 		}
 	}
 }
@@ -103,22 +107,25 @@ func TestATallPhoneHasARowForEachReplica(t *testing.T) {
 }
 
 func TestConfigsAreDrawnOnlyAtTheStopThatShowsThem(t *testing.T) {
-	assert.Subset(t, textsAt(t, wideStage, "high-watermark", "setting", "set least=1"),
-		[]string{"Topic orders", "min.insync.replicas=1", "acks=1", "acks=all"})
-	assert.NotContains(t, textsAt(t, wideStage, "high-watermark", "appended"), "Topic orders")
+	assert.Subset(t, textsAt(t, wideStage, "high-watermark", "stuck", "set least=1"),
+		[]string{"Topic orders", "min.insync.replicas=1", "acks=1"})
+	assert.NotContains(t, textsAt(t, wideStage, "high-watermark", "back"), "Topic orders")
 
-	const unclean = "unclean.leader.election.enable=true"
-	assert.Contains(t, textsAt(t, wideStage, "unclean-election", "setting"), unclean)
-	assert.NotContains(t,
-		textsAt(t, wideStage, "unclean-election", "setting", "set unclean=false"), unclean)
+	for _, isOn := range []bool{true, false} {
+		config := fmt.Sprint("unclean.leader.election.enable=", isOn)
+		s := atTheEnd(t, "replicas", "cluster brokers=2\ntopic orders replicas=2 "+config,
+			"subject=(all) show=(configs)")
+		assert.Equal(t, isOn, slices.Contains(stageTexts(s, wideStage), config), config)
+	}
 }
 
 func TestReportsGoUpAndTheLimitComesBack(t *testing.T) {
-	assert.Subset(t, textsAt(t, wideStage, "mcco-mtro", "reports"),
-		[]string{"MTRO = min(7, 4, 6) = 4", "reported MCCO 4", "reported MCCO 6"})
-	assert.Equal(t, 2, timesWritten(textsAt(t, wideStage, "mcco-mtro", "limit"), "received MTRO 4"))
-	assert.Contains(t, textsAt(t, wideStage, "new-replica", "never-falls"),
-		"min = 0, MTRO stays 5", "the MTRO is not that minimum")
+	assert.Subset(t, textsAt(t, wideStage, "mcco-mtro", "collected"),
+		[]string{"MTRO = min(4, 4, 2) = 2", "reported MCCO 4", "reported MCCO 2"})
+	assert.Equal(t, 2,
+		timesWritten(textsAt(t, wideStage, "mcco-mtro", "announced"), "received MTRO 2"))
+	assert.Contains(t, textsAt(t, wideStage, "new-replica", "steady"),
+		"min = 0, MTRO stays 3", "the MTRO is not that minimum")
 }
 
 func TestAMissedMarkerJoinsTwoTransactions(t *testing.T) {

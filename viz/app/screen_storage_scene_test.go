@@ -39,14 +39,13 @@ func TestStorageCastHasALogAndAnOutcomeForEachTopic(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
 	do(t, s, "lesson policies")
 	for _, c := range []struct{ day, topic, offsets, outcome string }{
-		{"4d", "both", "01234", "All, so far"},
 		{"6d", "recent", "01234", "All, so far"},
 		{"6d", "both", "034", "Latest of each key"},
 		{"8d", "recent", "234", "Recent records"},
 		{"8d", "latest", "034", "Latest of each key"},
 		{"8d", "both", "34", "Latest, if recent"},
 	} {
-		do(t, s, "set day="+c.day, "seek stop=expired")
+		do(t, s, "set day="+c.day, "seek stop=aged")
 		for _, size := range pageStages {
 			f, box := s.Frame(size.X, size.Y), "b1:orders-"+c.topic
 			var live string
@@ -59,9 +58,19 @@ func TestStorageCastHasALogAndAnOutcomeForEachTopic(t *testing.T) {
 			outcomes := storageGroups(f, draw.RoleOutcome, box)
 			require.Len(t, outcomes, 1, "%v %v", c, size)
 			assert.Equal(t, c.outcome, outcomes[0].Say)
-			assert.Contains(t, stageText(s, size), "|cleaner runs|")
-			assert.Contains(t, stageText(s, size), "|retention.ms = 7 d|")
 		}
+	}
+}
+
+func TestAStripOfAgeMarksCompactionAndRetention(t *testing.T) {
+	s := atTheEnd(t, "stage", `cluster
+topic orders cleanup.policy=(compact,delete) segment.ms=3600000 min.cleanable.dirty.ratio=0.1
+producer shop
+produce shop orders records=(alice=placed, alice=paid, bob=placed) every=1d
+wait 6d`, "subject=(all) time=(age, compaction, retention)")
+	for _, size := range pageStages {
+		assert.Contains(t, stageText(s, size), "|cleaner runs|")
+		assert.Contains(t, stageText(s, size), "|retention.ms = 7 d|")
 	}
 }
 

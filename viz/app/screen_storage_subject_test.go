@@ -44,7 +44,7 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		{"compaction", "", "before", "|alice|v1|,|alice|v3|,|dave|v1|", "erin,billing"},
 		{"compaction", "", "pass", "|alice|v1|,records left", "|removed|,search"},
 		{"compaction", "variant short", "pass", "|biz-key-1|round3|,|biz-key-8|", "…,search"},
-		{"compaction", "variant short", "read", "|search|consumer|,258 of 284,biz-key-8", "fill"},
+		{"compaction", "variant short", "second", "506 of 534,biz-key-8", "fill"},
 		{"tombstone-calendar", "", "caught-up", "Still has alice,|alice|100|", "dirty"},
 		{"tombstone-calendar", "set away=12h", "caught-up", "Deleted alice", "Still"},
 		{"policies", "", "aged", "Recent records,|bob|", ".log"},
@@ -57,8 +57,6 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		{"crash-while-cleaning", "", "killed", ".log.cleaned,offline,|bob|,|carol|", ".swap"},
 		{"recovery", "", "down", "incomplete batch,missing", ".snapshot"},
 		{"recovery", "", "checked", "lost: 1", ".snapshot"},
-		{"recovery", "", "producers", "replayed after .snapshot,|20|,|23|", "lost"},
-		{"recovery", "variant stopped", "producers", ".snapshot", "replayed"},
 		{"configs", "", "own", "records kept", "deleted by retention"},
 	} {
 		storageStop(t, s, c.lesson, c.setup, c.stop)
@@ -75,6 +73,34 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 	}
 }
 
+func TestOnlyACrashReplaysTheBatchesAfterTheSnapshot(t *testing.T) {
+	for end, isCrash := range map[string]bool{"kill b1 torn": true, "stop b1": false} {
+		s := atTheEnd(t, "start", `cluster
+topic orders segment.bytes=1048576
+producer shop linger.ms=0
+produce shop orders count=25 size=100000 every=10s
+`+end+"\nstart b1", "focus=b1 subject=(segment:20) show=(startup, snapshot)")
+		for _, size := range pageStages {
+			text := stageText(s, size)
+			assert.Contains(t, text, "|.snapshot|", end)
+			assert.Contains(t, text, "|20|21|22|23|", end)
+			assert.Equal(t, isCrash, strings.Contains(text, "replayed after .snapshot"), end)
+		}
+	}
+}
+
+func TestALargeSegmentTellsTheAgesOfItsRecords(t *testing.T) {
+	s := atTheEnd(t, "calendar", `cluster
+topic events retention.ms=3600000 segment.bytes=1048576
+producer shop
+produce shop events count=600 size=5000 every=5s
+wait 20m`, "subject=(segment:0) show=(time-axis)")
+	assert.Contains(t, stageText(s, pageStages[0]),
+		"|oldest record is 1 h 9 min old|newest record is 52 min old|")
+	do(t, s, "select events-0/b1/206.log")
+	assert.Regexp(t, `age of the newest record 35.min`, fmt.Sprint(s.Status().Selected))
+}
+
 func TestFullStoragePictureHasEveryPartThatIsNotHidden(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
 	for _, c := range []struct{ lesson, stop, part, text string }{
@@ -85,9 +111,9 @@ func TestFullStoragePictureHasEveryPartThatIsNotHidden(t *testing.T) {
 		{"segments", "setting", "zoom", "zoom"},
 		{"codecs", "compared", "codecs", "|lz4|"},
 		{"codecs", "setting", "batches", "52 records"},
-		{"retention", "guess", "time-axis", "oldest record is"},
+		{"retention", "predict", "time-axis", "older than the limit"},
 		{"retention", "size", "retention-size", "log size"},
-		{"tombstone-calendar", "setting", "pointers", "group billing"},
+		{"tombstone-calendar", "away", "positions", "group billing"},
 		{"compaction", "before", "table", "has read 8"},
 		{"tiers", "local", "log-start", "log start offset"},
 		{"index", "offset", "time-index", ".timeindex"},
@@ -97,7 +123,7 @@ func TestFullStoragePictureHasEveryPartThatIsNotHidden(t *testing.T) {
 		{"configs", "file", "source-notes", "read at startup"},
 		{"recovery", "checked", "startup", "Startup"},
 		{"recovery", "checked", "snapshot", ".snapshot"},
-		{"recovery", "checked", "recovery-point", "recovery point"},
+		{"recovery", "checked", "page-cache", "recovery point"},
 	} {
 		s.figure.Hide = nil
 		storageStop(t, s, c.lesson, "picture full", c.stop)
@@ -196,18 +222,15 @@ func TestTablesHaveWhatTheStoragePictureLeavesOut(t *testing.T) {
 		storageStop(t, s, "tombstone-calendar", "", stop)
 		return strings.Join(strings.Fields(fmt.Sprint(s.Tables())), " ")
 	}
-	early, late := tablesAt("setting"), tablesAt("late")
-	for _, fact := range []string{"[alice 100 (the consumer missed the delete) 0]", "read up to 20",
-		"tombstone of alice written", "delete horizon of alice", "tombstone of alice removed",
-		"last write"} {
+	early, late := tablesAt("buried"), tablesAt("caught-up")
+	for _, fact := range []string{"[alice 100 (the consumer missed the delete) 0]", "read up to 4",
+		"delete horizon of alice", "tombstone of alice removed"} {
 		assert.Contains(t, late, fact)
 		assert.NotContains(t, early, fact)
 	}
-	assert.Contains(t, early, "[alice 100 0]")
-
-	storageStop(t, s, "retention", "", "guess")
-	do(t, s, "select events-0/b1/206.log")
-	assert.Regexp(t, `age of the newest record 35.min`, fmt.Sprint(s.Status().Selected))
+	assert.Contains(t, early, "tombstone of alice written")
+	assert.Contains(t, early, "last write")
+	assert.Contains(t, tablesAt("away"), "[alice 100 0]")
 }
 
 func TestTheChecklistNamesARemedyOnceTheQuestionIsAnswered(t *testing.T) {

@@ -28,8 +28,8 @@ func TestStorageAndProducerStagesShowWhatCaptionsSay(t *testing.T) {
 		{"consumer-groups", "", "reread", []string{"2 read twice"}},
 		{"lost-response", "", "sent", []string{"Broker 1", "|OK on its way|"}},
 		{"first-sequence", "", "guess", []string{"|in ISR", "not in ISR", "NOT_ENOUGH_REPLICAS"}},
-		{"reorder", "", "order", []string{"shipped|", "paid|", "out of order"}},
-		{"five-in-flight", "", "flight", []string{"seq 6", "seq 9", "seq 10"}},
+		{"reorder", "", "final-order", []string{"sent|", "paid|", "Out of order"}},
+		{"five-in-flight", "", "sixth", []string{"seq 0", "seq 4", "seq 5"}},
 		{"idempotence", "", "twice", []string{"seq 0", "seq 1", "Written twice"}},
 		{"beyond-idempotence", "", "reread", []string{"billing", "Read twice"}},
 	} {
@@ -50,10 +50,12 @@ func TestStorageAndProducerStagesShowWhatCaptionsSay(t *testing.T) {
 
 func TestRejectionIsShownOnlyAtItsOwnStop(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson tiers", "seek stop=refused")
-	assert.Contains(t, stageText(s, pageStages[1]), "INVALID_CONFIG")
+	do(t, s, "lesson configs", "seek stop=fixed")
+	assert.Contains(t, stageText(s, pageStages[1]), "INVALID_REQUEST")
 	do(t, s, "seek stop=free")
+	assert.NotContains(t, stageText(s, pageStages[1]), "INVALID_REQUEST")
+	do(t, s, "lesson tiers", "seek stop=free")
 	assert.NotContains(t, stageText(s, pageStages[1]), "INVALID_CONFIG")
-	do(t, s, "alter events remote.storage.enable=false", "end")
+	do(t, s, "alter payments cleanup.policy=compact", "end")
 	assert.Contains(t, stageText(s, pageStages[1]), "INVALID_CONFIG")
 }

@@ -257,7 +257,7 @@ func TestWrongLines(t *testing.T) {
 // TestPointer: a click acts on release, sliding off cancels, the playhead is dragged both ways.
 func TestPointer(t *testing.T) {
 	s := open(t, Options{})
-	do(t, s, "link #lesson=segments&v=6", "begin")
+	do(t, s, "lesson segments", "begin")
 	f := s.Frame(1440, 900)
 	var x, y float32
 	for _, h := range f.Hits {
@@ -275,24 +275,23 @@ func TestPointer(t *testing.T) {
 	assert.Equal(t, s.run().Steps[0], s.Status().Step)
 
 	do(t, s, "experiment on")
-	y = 0
-	for _, h := range s.Frame(1440, 900).Hits {
-		if h.Line == "seek beat=" {
-			y = h.Box.Mid().Y
-		}
+	at := hitOf(t, s, "seek beat=")
+	for f = s.Frame(1440, 900); f.HitAt(at).Line != "seek beat="; { // off the mark of a stop
+		at.X++
 	}
-	s.Pointer(760, y, PointerDown) // between the marks of two stops
+	x, y = at.X, at.Y
+	s.Pointer(x, y, PointerDown)
 	a := s.Status().Beat
 	s.Frame(1440, 900)
-	s.Pointer(900, y, PointerMove)
+	s.Pointer(x+140, y, PointerMove)
 	b := s.Status().Beat
 	s.Frame(1440, 900)
-	s.Pointer(500, y, PointerMove)
+	s.Pointer(x-260, y, PointerMove)
 	c := s.Status().Beat
-	s.Pointer(500, y, PointerUp)
+	s.Pointer(x-260, y, PointerUp)
 	assert.Greater(t, b, a)
 	assert.Less(t, c, a)
-	s.Pointer(900, y, PointerMove)
+	s.Pointer(x+140, y, PointerMove)
 	assert.Equal(t, c, s.Status().Beat, "released")
 }
 

@@ -129,25 +129,29 @@ func checkFlips(t *testing.T, lesson, stop string) {
 }
 
 func TestStillsLabelTheirIntervals(t *testing.T) {
+	labels := func(s *Session) (got []string) {
+		for _, lane := range stripNow(s).Lanes {
+			got = append(got, strings.Join(strings.Fields(lane.Details[0]), " "))
+		}
+		return got
+	}
 	for link, want := range map[string][]string{
 		"tiers&at=price&set.latency=10s": {"remote.fetch.max.wait.ms = 500 ms", "10 s"},
 		"deleted-comes-back&at=deleted":  {"no removal time yet", "2 s so far"},
-		"migration&at=read&v=7":          {"52 s", "12 s", "5.1 s"},
 		"rolling&at=late": {
 			"50 min until timestamp, then segment.ms = 30 min", "1 h so far"},
 		"in-sync-is-safe&at=caught&set.pause=8s": {
 			"the rest of the 9 s broker.session.timeout.ms", "8.2 s"},
-		"committed-becomes-aborted&at=leads&set.retain=3h&set.outage=4h30m&v=7": {
+		"committed-becomes-aborted&at=leads&set.retain=3h&set.outage=4h30m": {
 			"2 h until countdown, then delete.retention.ms = 3 h", "4 h 30 min"},
 	} {
 		s := open(t, Options{Motion: "none"})
 		require.NoError(t, s.OpenLink("#ui=bare&lang=en&lesson="+link))
-		var got []string
-		for _, lane := range stripNow(s).Lanes {
-			got = append(got, strings.Join(strings.Fields(lane.Details[0]), " "))
-		}
-		assert.Equal(t, want, got, link)
+		assert.Equal(t, want, labels(s), link)
 	}
+	s := openCutover(t)
+	require.NoError(t, s.OpenLink("#ui=bare&at=end"))
+	assert.Equal(t, []string{"50 s", "12 s", "5.1 s"}, labels(s))
 }
 
 func TestASliderOverASteadyChangeHasNoThreshold(t *testing.T) {

@@ -64,15 +64,15 @@ func TestAProducerCannotTellWhatIsLost(t *testing.T) {
 // right answer is.
 func TestTheStageKeepsTheAnswerToItself(t *testing.T) {
 	for _, c := range []struct {
-		lesson string
-		other  []string
+		lesson, stop string
+		other        []string
 	}{
-		{"idempotence", []string{"set seq=0", "set seq=4", "set seq=5"}},
-		{"first-sequence", []string{"variant older", "variant newer"}},
+		{"failback", "guess-fate", []string{"set way=b-to-a", "set way=a-to-b"}},
+		{"first-sequence", "guess", []string{"variant older", "variant newer"}},
 	} {
 		var first []string
 		for _, line := range c.other {
-			s := stageSession(t, "lesson "+c.lesson, line, "seek stop=guess")
+			s := stageSession(t, "lesson "+c.lesson, line, "seek stop="+c.stop)
 			now := saidUnder(s, "", draw.RoleBroker, draw.RoleRecord, draw.RoleMarker, draw.RoleMessage,
 				draw.RoleOutcome)
 			require.NotEmpty(t, now)

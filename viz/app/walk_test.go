@@ -58,10 +58,10 @@ func TestReadingOrder(t *testing.T) {
 // cannot act says why, Enter performs the other, Escape leaves the list and then the thing.
 func TestEnterOpensTheVerbs(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson retention", "seek stop=written")
+	do(t, s, "lesson retention", "seek stop=joined")
 	s.Frame(1440, 900)
 	assert.False(t, s.Key("Escape"), "nothing to leave")
-	do(t, s, "select events-0/b1/0.log")
+	do(t, s, "select orders-0/b1/0.log")
 	s.Key("Enter")
 	require.Equal(t, "verbs", s.Status().Panel)
 	for range 4 {
