@@ -45,3 +45,7 @@ require (
 	golang.org/x/mod v0.44.0 // indirect
 	golang.org/x/sys v0.51.0 // indirect
 )
+
+// Later releases compress as liblz4 1.12 does, so their bytes differ from those of the lz4-java in
+// Kafka 4.2. franz-go asks for a later one, but works with this.
+replace github.com/pierrec/lz4/v4 => github.com/pierrec/lz4/v4 v4.2.0

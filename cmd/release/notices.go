@@ -18,8 +18,8 @@ func notices() ([]byte, error) {
 	// The directories to search, and those that must have a licence, by their titles.
 	dirs := map[string]string{"Fonts": "assets/fonts"}
 	required := map[string]bool{"Fonts": true}
-	const format = "{{with .Module}}{{if not .Main}}{{.Path}}@{{.Version}}\t{{.Dir}}\t{{$.Dir}}" +
-		"{{end}}{{end}}"
+	const format = "{{with .Module}}{{if not .Main}}{{.Path}}@{{(or .Replace .).Version}}" +
+		"\t{{.Dir}}\t{{$.Dir}}{{end}}{{end}}"
 	for _, target := range append(slices.Clone(targets), "js/wasm") {
 		packages := []string{"./cmd/highwater", "./cmd/desktop"}
 		if target == "js/wasm" {

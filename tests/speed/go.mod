@@ -14,3 +14,6 @@ require (
 )
 
 replace highwater => ../..
+
+// The program's go.mod says why.
+replace github.com/pierrec/lz4/v4 => github.com/pierrec/lz4/v4 v4.2.0
