@@ -3,12 +3,14 @@ package clientconfig
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha1"
 	"crypto/x509"
 	"encoding/asn1"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/pavlo-v-chernykh/keystore-go/v4"
@@ -129,12 +131,17 @@ func (st *store) decodePKCS12(data []byte) error {
 
 func (st *store) decodeJKS(data []byte) error {
 	jks := keystore.New(keystore.WithOrderedAliases(), keystore.WithCaseExactAliases())
-	switch err := jks.Load(bytes.NewReader(data), jksPassword(st.password)); {
-	case err == nil:
-	case !strings.Contains(err.Error(), "invalid digest"):
+	in := bytes.NewReader(data)
+	err := jks.Load(in, jksPassword(st.password))
+	if err != nil && strings.Contains(err.Error(), "invalid digest") {
+		if st.password != "" || st.withKeys {
+			return errStorePassword
+		}
+		// Java reads a trust store without its password, but keystore-go insists on the digest.
+		err = jks.Load(bytes.NewReader(withoutJKSPassword(data[:len(data)-in.Len()])), nil)
+	}
+	if err != nil {
 		return fmt.Errorf("damaged JKS file: %w", err)
-	case st.password != "" || st.withKeys: // Java reads a trust store without its password.
-		return errStorePassword
 	}
 	for _, alias := range jks.Aliases() {
 		if err := st.addJKSEntry(jks, alias); err != nil {
@@ -142,6 +149,14 @@ func (st *store) decodeJKS(data []byte) error {
 		}
 	}
 	return nil
+}
+
+// withoutJKSPassword replaces the digest that ends a JKS file with that of an empty password.
+func withoutJKSPassword(file []byte) []byte {
+	const salt = "Mighty Aphrodite"
+	body := file[:len(file)-sha1.Size]
+	digest := sha1.Sum(slices.Concat([]byte(salt), body))
+	return slices.Concat(body, digest[:])
 }
 
 // jksPassword encodes a password for keystore-go, which takes each byte for a character.
