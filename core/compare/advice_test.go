@@ -209,7 +209,8 @@ func (c *cluster) checkAudit(seen coverage) {
 	for i := range replicas {
 		replicas[i].Files = inspect.Logs(replicas[i].Files)
 	}
-	p := clusteraudit.Compare([]int32{0, 1, 2}, replicas, 1000)
+	pairs := compare.All(replicas, compare.Options{Compacted: true, Most: 1000})
+	p := clusteraudit.Merge([]int32{0, 1, 2}, replicas, pairs)
 	var r repair
 	for _, f := range p.Findings {
 		c.requireWholeKey(f.Kind, f.Key)

@@ -19,12 +19,8 @@ func (l *Lesson) Language() string {
 // fillIn gives each text that lacks a language the wording of the other.
 func (t *translations) fillIn(b *Block) {
 	for i := range b.Says {
-		c := &b.Says[i]
-		for _, text := range c.texts() {
+		for _, text := range b.Says[i].texts() {
 			t.fillText(text)
-		}
-		if len(c.Hints) > 0 {
-			c.Hint = c.Hints[0]
 		}
 	}
 	for i := range b.Answers {

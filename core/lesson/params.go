@@ -120,7 +120,7 @@ func (b *Block) say(holds judge) CaseSay {
 		picked.Note = cmp.Or(picked.Note, b.Says[0].Note)
 	}
 	if len(picked.Hints) == 0 {
-		picked.Hint, picked.Hints = b.Says[0].Hint, b.Says[0].Hints
+		picked.Hints = b.Says[0].Hints
 	}
 	picked.Replies = inherit(picked.Replies, b.Says[0].Replies, len(b.Answers))
 	picked.holds = inherit(picked.holds, b.Says[0].holds, len(b.Answers))

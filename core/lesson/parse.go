@@ -62,8 +62,7 @@ type CaseSay struct {
 	Watch Say
 	// Why is the question that the stop raises; Because answers it.
 	Why Say
-	// Hint helps with a task. It is the first of Hints, which open one by one.
-	Hint  Say
+	// Hints help with a task, and open one by one.
 	Hints []Say
 	// Note is drawn in the picture, with an arrow.
 	Note Say

@@ -96,7 +96,7 @@ func (l *Lesson) checkTask(b *Block, names *declared) error {
 	}
 	until, isTask := ln.Get("until")
 	for _, c := range b.Says {
-		if c.Hint != (Say{}) && !isTask && b.Verb != "round" {
+		if len(c.Hints) > 0 && !isTask && b.Verb != "round" {
 			return errors.New("a hint belongs to a task, or to a sandbox stop with until=")
 		}
 	}

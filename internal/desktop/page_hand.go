@@ -39,7 +39,6 @@ type pageStop struct {
 	nudge func(by int)
 	// drag, if set, replaces press for the pointer.
 	drag func(at draw.Pt, first bool)
-	drop func(completed bool)
 	tie  tie
 	// movesOf is the id of the figure whose move it makes, if it does, and waits is set in a scene.
 	movesOf string
@@ -121,7 +120,7 @@ func (c pageColumn) offer(stop pageStop) (hovered bool) {
 	}
 	pointer := control{click: stop.press, enter: stop.enter, cursor: "pointer"}
 	if stop.drag != nil {
-		pointer = control{drag: stop.drag, drop: stop.drop, cursor: "grab"}
+		pointer = control{drag: stop.drag, cursor: "grab"}
 	}
 	return c.register(stop.box, "page/"+stop.id, stop.label, pointer)
 }

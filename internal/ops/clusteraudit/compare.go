@@ -32,7 +32,7 @@ func (s *scan) compareRecords(found findings) (truncated bool) {
 		replicas = append(replicas, compare.Replica{Start: s.from,
 			Files: append(segments, indexes...)})
 	}
-	result := merge(brokers, replicas, s.comparePairs(brokers, replicas))
+	result := Merge(brokers, replicas, s.comparePairs(brokers, replicas))
 	s.notes = append(s.notes, result.Notes...)
 	for _, p := range result.Problems {
 		if !slices.ContainsFunc(s.replicas, func(r *replica) bool {
@@ -85,13 +85,8 @@ func (s *scan) comparePairs(brokers []int32, replicas []compare.Replica) *compar
 	return group
 }
 
-// Compare merges the differences of every pair of the brokers' replicas, at most limit per pair.
-func Compare(ids []int32, replicas []compare.Replica, limit int) *Partition {
-	options := compare.Options{Compacted: true, Most: limit}
-	return merge(ids, replicas, compare.All(replicas, options))
-}
-
-func merge(ids []int32, replicas []compare.Replica, group *compare.Group) *Partition {
+// Merge joins the differences of every pair of the brokers' replicas into one verdict.
+func Merge(ids []int32, replicas []compare.Replica, group *compare.Group) *Partition {
 	result, found := &Partition{Replicas: ids, starts: map[int32]int64{}}, findings{}
 	for _, pair := range group.Pairs {
 		brokers := [2]int32{ids[pair.A], ids[pair.B]}

@@ -36,15 +36,6 @@ type Reading struct {
 	Resolved *kafkaconfig.Result
 }
 
-// Paste reads one pasted text. The workload is taken from the given topic.
-func Paste(text string, workload forecast.Topic) (Reading, error) {
-	file, err := kafkaconfig.Parse("pasted", []byte(text))
-	if err != nil {
-		return Reading{}, err
-	}
-	return Read(kafkaconfig.Request{Files: []*kafkaconfig.File{file}}, workload)
-}
-
 // Read resolves a request. The workload is taken from the given topic, and configs that the request
 // does not set get Kafka's defaults.
 func Read(q kafkaconfig.Request, workload forecast.Topic) (Reading, error) {

@@ -6,7 +6,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/model/forecast"
+	"highwater/internal/ops/kafkaconfig"
 )
+
+func readText(t *testing.T, text string, workload forecast.Topic) (Reading, error) {
+	file, err := kafkaconfig.Parse("pasted", []byte(text))
+	require.NoError(t, err)
+	return Read(kafkaconfig.Request{Files: []*kafkaconfig.File{file}}, workload)
+}
 
 func TestPastedForms(t *testing.T) {
 	for _, c := range []struct{ name, text, want string }{
@@ -28,7 +35,7 @@ func TestPastedForms(t *testing.T) {
 		{"no cleaner", "log.cleaner.enable=false\n", "log.cleaner.enable:false"},
 		{"a limit beyond all time", "retention.ms=9999999999999\n", "retention.ms:-1"},
 	} {
-		r, err := Paste(c.text, forecast.Topic{})
+		r, err := readText(t, c.text, forecast.Topic{})
 		require.NoError(t, err, c.name)
 		require.Equal(t, c.want, r.Topic.String(), c.name)
 		require.Empty(t, r.NotModelled, c.name)
@@ -38,13 +45,13 @@ func TestPastedForms(t *testing.T) {
 func TestAPasteReplacesConfigsAndKeepsTheWorkload(t *testing.T) {
 	before, err := forecast.Parse("rate:0,segment.ms:1h,log.cleaner.backoff.ms:1s")
 	require.NoError(t, err)
-	r, err := Paste("retention.ms=1000\nsegment.jitter.ms=5\npreallocate=false\n", before)
+	r, err := readText(t, "retention.ms=1000\nsegment.jitter.ms=5\npreallocate=false\n", before)
 	require.NoError(t, err)
 	require.Equal(t, "rate:0,retention.ms:1s,segment.jitter.ms:5ms", r.Topic.String())
 	require.Equal(t, []string{"segment.jitter.ms=5"}, r.NotModelled)
 }
 
 func TestABadValueNamesItsLine(t *testing.T) {
-	_, err := Paste("retention.ms=1\nlog.cleaner.backoff.ms=soon\n", forecast.Topic{})
+	_, err := readText(t, "retention.ms=1\nlog.cleaner.backoff.ms=soon\n", forecast.Topic{})
 	require.ErrorContains(t, err, `pasted:2: log.cleaner.backoff.ms cannot be "soon"`)
 }
