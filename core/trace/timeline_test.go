@@ -224,7 +224,7 @@ func TestDamagedLinksSayWhatCouldNotBeRead(t *testing.T) {
 		"has no commands":                  "",
 		`has version "z", this program`:    "z" + link[1:],
 		"damaged at character 20":          link[:19] + "!" + link[20:],
-		"is damaged after":                 link[:len(link)/2],
+		"is damaged after":                 link[:1+len(link)/8*4], // whole groups of base64
 		"characters; the limit is":         "a" + strings.Repeat("A", LinkBytesMax),
 		`expected "highwater 2" first`:     packed.Pack("hello\n"),
 		"this program reads 2":             packed.Pack("highwater 3\n"),
