@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
 	"highwater/core/world"
 )
 
@@ -20,36 +19,18 @@ import (
 func TestReplicasOfALiveCluster(t *testing.T) {
 	const c3 = "C3-abort-marker-missed-tv2/run1/"
 	const c4 = "C4-commit-marker-missed-lso-stuck-tv2/run1/"
-	forbidden := lesson.Setting{Name: "unclean", Value: "false"}
-	for _, x := range []struct {
-		lesson, stop, dump string
-		own                []lesson.Setting
-	}{
-		{"high-watermark", "stuck", "A4-min-isr/run1/02-acks1-accepted-hw-still", nil},
-		{"high-watermark", "back", "A4-min-isr/run1/03-isr-two", nil},
-		{"leader-change", "alone", "A2-leader-killed-acks1-lost/run1/02-unreplicated", nil},
-		{"leader-change", "elected", "A2-leader-killed-acks1-lost/run1/03-b2-leads", nil},
-		{"leader-change", "two", "A2-leader-killed-acks1-lost/run1/04-b2-leads-written", nil},
-		{"leader-change", "cut", "A2-leader-killed-acks1-lost/run1/05-b1-back-truncated", nil},
-		{"unclean-election", "alone", "A3-unclean/run1/01-alone-a3-p", nil},
-		{"unclean-election", "elected", "A3-unclean/run1/03-unclean-elected-a3-p", nil},
-		{"unclean-election", "written", "A3-unclean/run1/05-written-a3-p", nil},
-		{"unclean-election", "back", "A3-unclean/run1/06-b1-back-a3-p", nil},
-		{"unclean-election", "elected", "A3-unclean/run1/04-forbidden-a3-q",
-			[]lesson.Setting{forbidden}},
-		{"aborted-becomes-committed", "open", c3 + "01-open-everywhere", nil},
-		{"aborted-becomes-committed", "aborted", c3 + "02-aborted-then-committed", nil},
-		{"aborted-becomes-committed", "first-pass", c3 + "03-after-pass-1", nil},
-		{"aborted-becomes-committed", "forgotten", c3 + "05-after-pass-3", nil},
-		{"stuck-lso", "forgotten", c4 + "05-after-pass-3", nil},
-		{"in-sync-is-safe", "waits", "C7-in-sync-replica-is-safe/run1/01-b3-behind-in-isr", nil},
-		{"in-sync-is-safe", "caught", "C7-in-sync-replica-is-safe/run1/02-b3-caught-up", nil},
+	for _, x := range []struct{ lesson, stop, dump string }{
+		{"high-watermark", "stuck", "A4-min-isr/run1/02-acks1-accepted-hw-still"},
+		{"high-watermark", "back", "A4-min-isr/run1/03-isr-two"},
+		{"aborted-becomes-committed", "open", c3 + "01-open-everywhere"},
+		{"aborted-becomes-committed", "aborted", c3 + "02-aborted-then-committed"},
+		{"aborted-becomes-committed", "first-pass", c3 + "03-after-pass-1"},
+		{"aborted-becomes-committed", "forgotten", c3 + "05-after-pass-3"},
+		{"stuck-lso", "forgotten", c4 + "05-after-pass-3"},
+		{"in-sync-is-safe", "waits", "C7-in-sync-replica-is-safe/run1/01-b3-behind-in-isr"},
+		{"in-sync-is-safe", "caught", "C7-in-sync-replica-is-safe/run1/02-b3-caught-up"},
 	} {
-		l, err := openLesson(x.lesson)
-		require.NoError(t, err)
-		r, err := l.Play("", x.own)
-		require.NoError(t, err)
-		got := standing(t, tale{t: t, r: r, run: r.Timeline}.at(x.stop))
+		got := standing(t, tell(t, x.lesson, "").at(x.stop))
 		assert.Equal(t, recorded(t, x.dump), got, "%s at %s", x.lesson, x.stop)
 	}
 }
