@@ -14,6 +14,8 @@ import (
 
 	"highwater/assets"
 	"highwater/core/trace"
+	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
 )
@@ -106,7 +108,7 @@ func TestDamagedLinksOpenTheNearestThing(t *testing.T) {
 	for link, says := range map[string]string{
 		"#lesson=nosuch":                 "nosuch",
 		"#lesson=segments&at=nowhere":    "nowhere",
-		"#lesson=segments&at=999":        "999",
+		"#lesson=segments&at=full~x":     "full~x",
 		"#lesson=segments&variant=zzz":   "zzz",
 		"#lesson=segments&j=zAAAA":       "version",
 		"#lesson=segments&theme=pink":    "pink",
@@ -141,7 +143,7 @@ func withActs(t *testing.T, name string, count int, line string) string {
 	for i := range count {
 		j.Lines = append(j.Lines, trace.Entry{At: tl.Len() + i, Text: line})
 	}
-	return "#lesson=" + name + "&j=" + j.Link()
+	return link.To(name).With("j", j.Link()).With("v", strconv.Itoa(migrate.Version)).String()
 }
 
 // TestALongHistoryOpens: a link of thousands of acts is played at once; the last of them can be

@@ -167,13 +167,13 @@ func TestATermLeadsToItsObjectUnderANewName(t *testing.T) {
 
 func TestATermShowsTheSameAfterAnotherButLeavesAReaderAlone(t *testing.T) {
 	u, _ := openPost(t, "[Common](#object=part:match) [Reverse](#object=mirror)\n\n"+
-		"```highwater\nlesson: failback\nscene: return\n```\n")
+		"```highwater\nlesson: failback\nscene: homecoming\n```\n")
 	u.click("Common")
 	u.click("Reverse")
-	assert.Equal(t, "aligned", u.player(0).Report.Stop)
-	u.player(0).GoTo("diverged")
+	assert.Equal(t, "matched", u.player(0).Report.Stop)
+	u.player(0).GoTo("two-histories")
 	u.click("Reverse")
-	assert.Equal(t, "diverged", u.player(0).Report.Stop)
+	assert.Equal(t, "two-histories", u.player(0).Report.Stop)
 }
 
 func TestATermOfAMachineLightsTheMoveThatBringsItsObject(t *testing.T) {

@@ -109,7 +109,7 @@ func has(t *testing.T, id, kind, name string) bool {
 	case "name":
 		return hasObject(t, id, "", name)
 	default:
-		require.Equal(t, "set", kind)
+		require.Contains(t, []string{"set", "control"}, kind)
 	}
 	if !hasValue {
 		return slices.ContainsFunc(l.Params, func(p lesson.Param) bool { return p.Name == param })

@@ -1,8 +1,10 @@
 package interval_test
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
+	"os"
 	"strings"
 	"testing"
 
@@ -17,12 +19,20 @@ import (
 	"highwater/internal/model/interval"
 )
 
-// find returns the intervals at a stop of a built-in lesson, played with a setting.
+// lessonText returns a lesson of the book, or one in testdata with intervals that the book lacks.
+func lessonText(t *testing.T, name string) []byte {
+	text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
+	if errors.Is(err, fs.ErrNotExist) {
+		text, err = os.ReadFile("testdata/" + name + ".lesson")
+	}
+	require.NoError(t, err)
+	return text
+}
+
+// find returns the intervals at a stop of a lesson, played with a setting.
 func find(t *testing.T, place, setting, items string) []interval.Interval {
 	name, stop, _ := strings.Cut(place, "/")
-	text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
-	require.NoError(t, err)
-	l, err := lesson.Parse(name, text)
+	l, err := lesson.Parse(name, lessonText(t, name))
 	require.NoError(t, err)
 	key, value, _ := strings.Cut(setting, "=")
 	settings := []lesson.Setting{{Name: key, Value: value}}
@@ -62,7 +72,7 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 		{"lost-response/retry", "delay=35s", "response:shop request-timeout:shop", api.Second,
 			[]int64{35, 30}},
 		{"lost-response/retry", "delay=365d", "response:shop", api.Second, []int64{open}},
-		{"tombstone-calendar/returned", "resume=14d", "away:billing offsets:billing", api.Day,
+		{"absence/returned", "away=14d", "away:billing offsets:billing", api.Day,
 			[]int64{14, 7}},
 		{"consumer-groups/reread", "uptime=4s",
 			"running:billing-2 auto-commit:billing-2 session:billing-2", api.Second,
@@ -72,7 +82,7 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 		{"when-it-fails/verdict", "outage=1h", "offline:b1 retries", api.Minute, []int64{60, 46}},
 		// Both begin as a burst of 2 s ends, but segment.ms counts from its first timestamp.
 		{"rolling/closed", "type=CreateTime", "segment roll", api.Minute, []int64{300, 29}},
-		{"migration/read", "patience=1m", "cutover mirroring offset-sync", api.Second,
+		{"cutover/moved", "patience=1m", "cutover mirroring offset-sync", api.Second,
 			[]int64{60, 12, 51}},
 	} {
 		var got []int64
@@ -99,8 +109,8 @@ func TestAnUnreachedLimitEndsWhereALongerRunReachesIt(t *testing.T) {
 		{"when-it-fails/verdict", "retries", "outage=45m", "outage=2h"},
 		{"in-sync-is-safe/caught", "fencing:b3", "pause=1s", "pause=30s"},
 		{"consumer-groups/reread", "auto-commit:billing-2", "uptime=0s", "uptime=5s"},
-		{"migration/read", "mirroring", "patience=1ms", "patience=1m"},
-		{"migration/waited", "offset-sync", "patience=1s", "patience=1m"},
+		{"cutover/moved", "mirroring", "patience=1ms", "patience=1m"},
+		{"cutover/waited", "offset-sync", "patience=1s", "patience=1m"},
 	} {
 		short, long := find(t, c.place, c.short, c.item)[0], find(t, c.place, c.long, c.item)[0]
 		require.False(t, short.To.Known(short.AtStop.Step), c.item)

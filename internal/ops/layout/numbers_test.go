@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/base/link"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
 )
@@ -129,12 +130,13 @@ func TestCheckOfTheSandboxKeepsTheNumbers(t *testing.T) {
 func TestOlderLinksHaveTheirBrokersBesideTheJournal(t *testing.T) {
 	l, err := Form{3, 0, 1, 3, 2}.Layout()
 	require.NoError(t, err)
-	link, s := check(t, l, "all").Table(speaker(t, i18n.EN), "sandbox").Link, newSandbox(t)
-	openInSandbox(t, s, link+"&brokers=11,12,13")
+	todays := check(t, l, "all").Table(speaker(t, i18n.EN), "sandbox").Link
+	older, s := link.MustParse(todays).Without("v"), newSandbox(t)
+	openInSandbox(t, s, older.With("brokers", "11,12,13").String())
 	openInSandbox(t, s, s.Link())
 	assert.Contains(t, onScreen(s), "Broker 13")
 	for _, ids := range []string{"x", "2,1", "1,2,3,4", "1) seed=(2"} {
-		assert.ErrorContains(t, s.OpenLink(link+"&brokers="+ids), "brokers", ids)
+		assert.ErrorContains(t, s.OpenLink(older.With("brokers", ids).String()), "brokers", ids)
 		assert.Contains(t, onScreen(s), "Broker 3", ids)
 	}
 }

@@ -20,7 +20,7 @@ func twoScenes() *Run {
 			Params: []lesson.Param{{Name: "acks"}, {Name: "outage"}}},
 		Stops: []lesson.Stop{
 			{ID: "a", Scene: first, Slider: "acks", Declares: true, Say: lesson.Say{EN: "One"},
-				Picture: lesson.Picture{Show: []string{"pointers"}, Hide: []string{"outcome"}}},
+				Picture: lesson.Picture{Show: []string{"positions"}, Hide: []string{"outcome"}}},
 			{ID: "b", Scene: first, Outcome: "lost", Say: lesson.Say{EN: "Longest", RU: "Да"}},
 			{ID: "c", Scene: first, Say: lesson.Say{RU: "Третий"}},
 			{ID: "d", Scene: second, Slider: "outage", Outcome: "lost"},
@@ -39,7 +39,7 @@ func TestAStopFollowsTheDeclarationsOfItsOwnScene(t *testing.T) {
 	assert.Equal(t, "mirror", r.ScreenAt(4), "the learner goes on in the last scene")
 	assert.Equal(t, subject.Switch, r.FormOf(acks, 0))
 	assert.Equal(t, subject.Handle, r.FormOf(outage, 0))
-	assert.Equal(t, []string{"positions"}, r.partsAt(2, false).Shown, "under its current name")
+	assert.Equal(t, []string{"positions"}, r.partsAt(2, false).Shown)
 	assert.Empty(t, r.partsAt(3, false).Shown)
 	assert.Equal(t, []*lesson.Param{outage}, (&Figure{Control: "acks"}).Controls(r, "second"))
 	assert.Equal(t, []*lesson.Param{acks},
