@@ -322,7 +322,7 @@ func TestPagesHaveTheirWords(t *testing.T) {
 
 var (
 	// A call names a text, or two of them to choose from: t(i ? "next" : "previous").
-	pageCalls = regexp.MustCompile(`\b(?:t|without)\(\s*(?:[^"()]*\? )?["'` + "`" +
+	pageCalls = regexp.MustCompile(`(?:\bt|[^.\w]without)\(\s*(?:[^"()]*\? )?["'` + "`" +
 		`]([a-z0-9-]+)(?:" : "([a-z0-9-]+))?|\blabel: "([a-z-]+)"`)
 	pageMarks = regexp.MustCompile(`\.(?:T|Say) "([a-z0-9-]+)"|data-t(?:-label)?="([a-z0-9-]+)"`)
 )

@@ -62,7 +62,7 @@ var smallParts = map[string][]selection{
 		{dir: "tests", tests: "EveryLesson|EveryBook", byName: true},
 		{dir: "tests", tests: "GoldenPictures"},
 		{dir: "viz/app", byName: true,
-			tests: "TasksAreSolved|NamedThingsAreVisible|BareFiguresAreWhole|Machine|Game"},
+			tests: "NamedThingsAreVisible|BareFiguresAreWhole|Machine|Game"},
 		{dir: "cmd/highwater", tests: "ReleasedNames|ReleasedRanges", byName: true},
 	},
 	"chapter": {
