@@ -72,8 +72,8 @@ func checkContinuations(input []string, firstLine int, found *problems) {
 		word, _, _ := strings.Cut(text, " ")
 		verb, known := line.Find(word)
 		// A line of prose may start with one of these words.
-		ordinary := []string{"feedback", "remedy", "outcome", "section", "incident", "scene", "move",
-			"drill", "counter"}
+		ordinary := []string{"feedback", "remedy", "outcome", "section", "incident", "scene",
+			"move", "drill", "counter"}
 		if slices.Contains(ordinary, word) {
 			known = strings.Contains(text, "=")
 		}

@@ -20,7 +20,8 @@ func TestALessonFileGetsTodaysGrammar(t *testing.T) {
 		"lesson id=sandbox screen=cluster|variant a|variant challenge-b": "lesson id=sandbox " +
 			"screen=cluster clock=running|variant a|variant challenge-b challenge",
 	} {
-		assert.Equal(t, now, strings.ReplaceAll(Lesson(strings.ReplaceAll(old, "|", "\n")), "\n", "|"))
+		migrated := Lesson(strings.ReplaceAll(old, "|", "\n"))
+		assert.Equal(t, now, strings.ReplaceAll(migrated, "\n", "|"))
 	}
 }
 

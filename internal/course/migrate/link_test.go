@@ -16,7 +16,8 @@ import (
 
 func noLesson(string) *lesson.Lesson { return nil }
 
-// migrated takes a journal's entries parted by semicolons, and returns them so, with the other keys.
+// migrated takes a journal's entries parted by semicolons. It returns the other keys, and the
+// entries in the same form.
 func migrated(t *testing.T, keys, journal string) (nowKeys, nowEntries string) {
 	old := link.MustParse(keys).With("j", packed.Pack(strings.ReplaceAll(journal, "; ", "\n")+"\n"))
 	l, err := Link(old, noLesson)
@@ -100,8 +101,8 @@ func TestABadValueIsNamed(t *testing.T) {
 func TestAUsersCopyOfALessonKeepsItsNames(t *testing.T) {
 	const address = "lesson=aborted-becomes-committed&at=setting"
 	opened := func(stop string) string {
-		file, err := lesson.Skim("copy", []byte("lesson id=aborted-becomes-committed screen=stage\n"+
-			"en: A copy\n\nsay at="+stop+"\nen: A stop.\n"))
+		file, err := lesson.Skim("copy", []byte("lesson id=aborted-becomes-committed "+
+			"screen=stage\nen: A copy\n\nsay at="+stop+"\nen: A stop.\n"))
 		require.NoError(t, err)
 		l, err := Link(link.MustParse(address), func(string) *lesson.Lesson { return file })
 		require.NoError(t, err)
