@@ -13,7 +13,7 @@ func TestDeferredParsingChangesNothing(t *testing.T) {
 	eager, err := New(Options{Lessons: sources(t), Texts: assets.Texts})
 	require.NoError(t, err)
 	deferred := open(t, Options{})
-	for _, line := range []string{"next", "link #lesson=retention&variant=large&set.pace=3ms",
+	for _, line := range []string{"next", "link #lesson=segments&variant=snappy&set.written=5",
 		"lesson failover", "lang ru", "lesson retention"} {
 		do(t, eager, line)
 		do(t, deferred, line)

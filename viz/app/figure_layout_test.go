@@ -87,7 +87,7 @@ func TestBareFigureSpellsItsOneLongValue(t *testing.T) {
 func TestStillHasNoMarksThatOnlyWorkLive(t *testing.T) {
 	s := builtinLesson(t, "committed-becomes-aborted")
 	s.chrome = Plate
-	do(t, s, "picture full", "seek stop=aborted")
+	do(t, s, "picture full", "seek stop=next-aborts")
 	s.figure.Hide = []string{"table", "time-axis"}
 	for _, size := range []draw.Pt{{X: 362, Y: 700}, {X: 760, Y: 580}} {
 		f := s.Frame(size.X, size.Y)

@@ -165,7 +165,7 @@ func TestPreparedStepsAreThoseThatWouldHaveOpened(t *testing.T) {
 func TestNoLineCrossesTheWordsOfAProducersWhatIf(t *testing.T) {
 	for _, c := range []struct{ lesson, scene, moves string }{
 		{lesson: "idempotence", scene: "order", moves: "steps to=10; steps if=1"},
-		{lesson: "five-in-flight", scene: "memory", moves: "steps to=5; steps if=2"},
+		{lesson: "five-in-flight", scene: "five-slots", moves: "steps to=5; steps if=2"},
 		{lesson: "segments", scene: "roll", moves: "steps to=1; steps if=1"},
 	} {
 		s := figureOfScene(t, c.lesson, "lang=ru&scene="+c.scene)

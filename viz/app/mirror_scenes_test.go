@@ -51,7 +51,7 @@ func TestTheReplicaThatLacksAnOrderIsShownBeforeItLeads(t *testing.T) {
 
 func TestAMirrorCountsDownInWholeSeconds(t *testing.T) {
 	s := bareScene(t, "lesson=when-it-fails&scene=patience&set.outage=45m")
-	text := strings.Join(saidOnTheWay(t, s, "waits", wideFigure), "|")
+	text := strings.Join(saidOnTheWay(t, s, "verdict", wideFigure), "|")
 	assert.Contains(t, text, "retrying in")
 	assert.NotRegexp(t, `retrying in (\d+ min )?\d+\.\d`, text)
 }

@@ -80,8 +80,9 @@ func TestSandboxHistoryStaysShort(t *testing.T) {
 }
 
 func TestPlayRunsTheClockAfterAnActionInALesson(t *testing.T) {
-	for _, id := range []string{"retention", "lost-response", "high-watermark", "failover"} {
-		s := operate(t, "lesson "+id+"; seek stop=setting; kill b1; end")
+	for id, stop := range map[string]string{"retention": "placed", "lost-response": "setting",
+		"high-watermark": "in-step", "failover": "lagging"} {
+		s := operate(t, "lesson "+id+"; seek stop="+stop+"; kill b1; end")
 		start := s.playhead.World().Now
 		perform(t, s, "toggle")
 		for range 20 {

@@ -64,7 +64,7 @@ func TestAFigureSaysWhatItRestsOn(t *testing.T) {
 		{"failover&scene=blackout", "prototype refuses", "hide=notes"},
 		{"first-mirror&scene=in-the-broker", "proposal KIP-1279", "hide=notes"},
 		{"pause-resume&scene=maintenance", "long pause misses", "hide=notes"},
-		{"mcco-mtro&scene=long-wait", "Redpanda", "hide=notes"},
+		{"mcco-mtro&scene=held-tombstone", "Redpanda", "hide=notes"},
 		{"new-leader&set.rule=unknown-blocks", "missing reports are ignored", "hide=notes"},
 		{"stuck-lso&scene=frozen&variant=coordinated", "Redpanda", "variant=kafka"},
 		{"lost-response&scene=duplicate", "Idempotence is off", "variant=idempotent"},

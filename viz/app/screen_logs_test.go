@@ -82,9 +82,13 @@ func TestLogsShowTheCause(t *testing.T) {
 
 func TestQuestionsHideTheVerdict(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none", Lang: "en"})
-	for lesson, verdict := range map[string]string{"deleted-comes-back": "missed",
-		"leader-change": "lost", "mcco-mtro": "awaits", "high-watermark": "consumers wait"} {
-		do(t, s, "lesson "+lesson, "seek stop=guess")
-		assert.NotContains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), verdict, lesson)
+	for _, c := range []struct{ lesson, question, verdict string }{
+		{"deleted-comes-back", "guess", "missed"},
+		{"diverged-logs", "guess", "lost"},
+		{"mcco-mtro", "which", "holds the MTRO back"},
+		{"high-watermark", "guess", "consumers wait"},
+	} {
+		do(t, s, "lesson "+c.lesson, "seek stop="+c.question)
+		assert.NotContains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), c.verdict, c.lesson)
 	}
 }

@@ -36,7 +36,7 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 			{"chosen", "stopped", "read-only"}, {"silent", "COMMIT", "ABORT"},
 			{"aborted", "ABORT", "fenced in"}},
 		"pause-resume": {{"states", "PAUSED", "only in"}},
-		"first-mirror": {{"changed", "replicas", ""}},
+		"first-mirror": {{"edited", "replicas", ""}},
 		"offsets-mm2": {{"guess-start", "rounded down", "twice"},
 			{"batches", "MirrorMaker", ""},
 			{"price", "offset pairs", ""}},
@@ -50,9 +50,11 @@ func TestMirrorPicturesMatchTheirCaptions(t *testing.T) {
 			{"verdict", "keeps bob's records", "deleted for good"}},
 		"unclean-source rule=follow standby=offline": {
 			{"recovery", "RECOVERY", "FAILED"}},
-		"wrong-address": {{"connected", "expected cluster ID 1", "only in"}},
-		"when-it-fails": {{"ladder", "offline", ""}, {"ladder", "failed attempts: 6 of 20", "×"},
-			{"guess", "failed attempts: 20|", "no retries left"}, {"waits", "no retries left", ""}},
+		"wrong-address": {{"repointed", "expected cluster ID 1", "only in"}},
+		"when-it-fails": {{"retrying", "offline", ""},
+			{"retrying", "failed attempts: 6 of 20", "×"},
+			{"predict", "failed attempts: 20|", "no retries left"},
+			{"verdict", "no retries left", ""}},
 		"drill": {{"predict", "If A failed now, you would lose", "only in"},
 			{"dark", "6 only in A", "If A failed"}},
 	} {
@@ -142,7 +144,7 @@ func TestMissingRecordsAreMarkedAfterTheAnswer(t *testing.T) {
 
 func TestMirroredRecordIsSelectableAfterSourceTopicIsDeleted(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson when-it-fails", "seek stop=deleted", "select orders-0/2b1/0")
+	do(t, s, "lesson when-it-fails", "seek stop=orphaned", "select orders-0/2b1/0")
 	assert.Contains(t, strings.Join(stageTexts(s, stageSizes[0]), "|"), "CRC")
 }
 
@@ -159,8 +161,8 @@ func TestMirrorSlidersFindTheirThresholds(t *testing.T) {
 		{"unclean-source", "verdict", "rule=prototype", "loses bob's records, and halts"},
 		{"offsets-mm2", "repeats", "sync=false", "All 6 billed twice"},
 		{"offsets-mm2", "repeats", "sync=true", "2 billed twice"},
-		{"when-it-fails", "waits", "outage=45m", "The mirror caught up"},
-		{"when-it-fails", "waits", "outage=1h", "The mirror gave up"},
+		{"when-it-fails", "verdict", "outage=45m", "The mirror caught up"},
+		{"when-it-fails", "verdict", "outage=1h", "The mirror gave up"},
 		{"migration", "cut-over", "moment=now", "2 orders missing in B"},
 		{"migration", "cut-over", "moment=orders", "2 orders billed twice"},
 		{"migration", "cut-over", "moment=commit", "No loss, no rereads"},

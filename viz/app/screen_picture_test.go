@@ -126,14 +126,14 @@ func TestALargeStageHasTheDetails(t *testing.T) {
 
 func TestTableCountsEveryKey(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=setting",
+	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=unasked",
 		"produce shop accounts count=100 key=k%d value=v", "end")
 	assert.Contains(t, stageTexts(s, stageSizes[0]), "98 more keys", "5 of 103 keys have a row")
 }
 
 func TestKeysKeepTheirColours(t *testing.T) {
 	s := open(t, Options{Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "seek stop=deleted")
+	do(t, s, "lesson mcco-mtro", "seek stop=unasked")
 	for _, line := range []string{"produce shop accounts records=(x=1)",
 		"send shop accounts records=(y=1)"} {
 		before := s.still().Overview.Keys
@@ -175,7 +175,7 @@ func TestCatchUpMovesOnlyNewRecords(t *testing.T) {
 
 func TestSingleRecordIsNotAPile(t *testing.T) {
 	s := open(t, Options{Chrome: Canvas, Motion: "none"})
-	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=all-gone", "experiment on")
+	do(t, s, "lesson mcco-mtro", "picture full", "seek stop=applied", "experiment on")
 	texts := stageTexts(s, draw.P(320, 424))
 	assert.Contains(t, texts, "75")
 	assert.NotContains(t, texts, "×1")

@@ -141,7 +141,8 @@ func TestAMissedMarkerJoinsTwoTransactions(t *testing.T) {
 }
 
 func TestANewReplicaHasMissedNothing(t *testing.T) {
-	texts := textsAt(t, draw.P(1440, 644), "take-a-rule-away", "speed", "picture full")
+	texts := textsAt(t, draw.P(1440, 644), "new-replica", "added", "picture full")
+	assert.Equal(t, 3, timesWritten(texts, "removed"), "broker 3 never had the old value")
 	assert.NotContains(t, texts, "missed")
 }
 

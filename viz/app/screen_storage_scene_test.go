@@ -108,7 +108,7 @@ func TestStorageLookupByTimeReachesTheIndexesBeforeTheFile(t *testing.T) {
 
 func TestStorageKeepsALiveRecordThroughATombstonesLife(t *testing.T) {
 	var places []draw.Box
-	for _, stop := range []string{"idle", "pass-two"} {
+	for _, stop := range []string{"quiet", "revisited"} {
 		watchStorage(t, "tombstone-calendar", stop, func(f *draw.Frame) {
 			records := storageGroups(f, draw.RoleRecord, "b1/")
 			live := slices.IndexFunc(records,
@@ -146,7 +146,7 @@ func TestStorageDrawsNamedRecordsInTheirSegmentsInEveryForm(t *testing.T) {
 
 func TestAPassThatReplacesNothingIsStillSeen(t *testing.T) {
 	s := builtinLesson(t, "tombstone-calendar")
-	for stop, want := range map[string]bool{"idle": false, "pass-two": true} {
+	for stop, want := range map[string]bool{"quiet": false, "revisited": true} {
 		do(t, s, "seek stop="+stop)
 		assert.Equal(t, want, slices.Contains(stageTexts(s, draw.P(900, 700)), "pass 2"), stop)
 	}

@@ -10,8 +10,8 @@ import (
 
 func TestPreparingASliderChangesNothingVisible(t *testing.T) {
 	assert.False(t, builtinLesson(t, "recovery").PrepareSlider(), "it has no slider")
-	for lesson, stop := range map[string]string{"deleted-comes-back": "back", "migration": "read",
-		"retention": "taken", "lost-response": "retry"} {
+	for lesson, stop := range map[string]string{"deleted-comes-back": "back",
+		"migration": "cut-over", "retention": "dropped", "lost-response": "retry"} {
 		prepared, plain := builtinLesson(t, lesson), builtinLesson(t, lesson)
 		do(t, prepared, "seek stop="+stop)
 		do(t, plain, "seek stop="+stop)

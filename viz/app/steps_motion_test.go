@@ -174,7 +174,8 @@ func TestAPressMovesWithoutAJumpAndBackReversesIt(t *testing.T) {
 }
 
 func TestFiveRequestsInFlightAreFiveMessages(t *testing.T) {
-	for id, scene := range map[string]string{"five-in-flight": "memory", "reorder": "one-or-five"} {
+	for id, scene := range map[string]string{"five-in-flight": "five-slots",
+		"reorder": "one-or-five"} {
 		s, most := figureOfScene(t, id, "scene="+scene+"&steps=start"), 0
 		for range s.steps.Count() {
 			do(t, s, "steps next")

@@ -136,8 +136,8 @@ func TestStillsLabelTheirIntervals(t *testing.T) {
 		return got
 	}
 	for link, want := range map[string][]string{
-		"tiers&at=price&set.latency=10s": {"remote.fetch.max.wait.ms = 500 ms", "10 s"},
-		"deleted-comes-back&at=deleted":  {"no removal time yet", "2 s so far"},
+		"tiers&at=fetched&set.latency=10s": {"remote.fetch.max.wait.ms = 500 ms", "10 s"},
+		"deleted-comes-back&at=deleted":    {"no removal time yet", "2 s so far"},
 		"rolling&at=late": {
 			"50 min until timestamp, then segment.ms = 30 min", "1 h so far"},
 		"in-sync-is-safe&at=caught&set.pause=8s": {
