@@ -39,7 +39,7 @@ func (p *tab) assertStands(about string) {
 }
 
 func TestAnAuthorsMachineRunsAndItsStateIsALink(t *testing.T) {
-	p := openPost(t, setup{}, "lesson: machine-basics")
+	p := openPost(t, setup{}, "lesson: machine-bookmark")
 	p.await("the simulator, unasked", frameCount)
 	p.pressPart(moveButton("send-bob on=shop"))
 	p.awaitState(`^3 written, 3 read`)
@@ -77,7 +77,7 @@ func TestAnAuthorsMachineRunsAndItsStateIsALink(t *testing.T) {
 
 func TestAMachineWaitsToBeAskedIfTheReaderSavesDataAndMotion(t *testing.T) {
 	p, host := openProse(t, setup{before: savingData, media: reducedMotion()},
-		"```highwater\nlesson: machine-basics\nid: f\n```\n")
+		"```highwater\nlesson: machine-bookmark\nid: f\n```\n")
 	p.assertStands("under reduced motion")
 	p.assertNoSimulator()
 
@@ -178,6 +178,7 @@ func TestASharedLinkOpensItsOwnMachineOrSaysWhyNot(t *testing.T) {
 		{link: strings.Replace(link, "slow~", "slov~", 1), figure: "f", cause: "slov"},
 		{link: link[:strings.Index(link, "slow~")], figure: "f", cause: "incomplete"},
 		{link: strings.Replace(link, "acks~2", "gone", 1), figure: "first", cause: "machine-gone"},
+		{link: link[:strings.Index(link, "machine-acks~2")], figure: "first", cause: "incomplete"},
 	} {
 		p.do(fmt.Sprintf("location.href = %q", damaged.link))
 		p.awaitError(damaged.figure, damaged.cause)
@@ -213,14 +214,15 @@ func TestAFirstPressStartsTheReadersOwnGame(t *testing.T) {
 	assert.Empty(t, eval[[]string](p, "shifts"))
 }
 
-func TestARetiredMachineKeepsItsBlockAndItsPage(t *testing.T) {
+func TestTheBlockAndThePageOfARetiredMachineLeadToItsSuccessor(t *testing.T) {
 	p := openPost(t, setup{}, "lesson: machine-replication")
 	p.pressPart(moveButton("slow on=b2"))
 	p.partBox(moveButton("fast on=b2"))
 	for _, link := range []string{eval[string](p, `part("f", "a").href`),
 		siteURL + "en/machine-replication/"} {
 		p.visit(link)
-		p.await("its dares", loaded+` && highwater.last.goals[1].id === "safe"`)
+		p.await("its successor", loaded+` && highwater.last.lesson === "machine-acks"`)
+		assert.Empty(t, status[string](p, "alert"))
 	}
 }
 

@@ -56,7 +56,7 @@ export function followSharedGame() {
   followed = "";
   const link = currentLink();
   const name = link.get("machine");
-  if (!name) return;
+  if (name === null || link.anchor === "machine") return;
   const named = machines().find((machine) => nameOf(machine) === name);
   if (!named && document.querySelector(".awaited[aria-busy]")) return; // see web/js/chapter.js
   const figure = named ?? machines()[0] ?? bareFigures()[0];
