@@ -4,12 +4,16 @@ package browser
 
 import (
 	"fmt"
+	"io/fs"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
 )
 
 // savingData is what a browser says whose user has switched Save-Data on.
@@ -97,28 +101,34 @@ func TestATaskInAnArticlePlaysEveryMove(t *testing.T) {
 	assert.Empty(t, eval[[]string](p, failures))
 }
 
+// No lesson of the book has this control, so an author gives it to a copy of one.
 func TestAnArrowShowsItsPriceBeforeItIsPressed(t *testing.T) {
-	p := openPost(t, setup{w: 390, h: 844, before: savingData, media: reducedMotion()},
-		"lesson: failback\nscene: return") // as released
+	failback, err := fs.ReadFile(assets.Lessons(), "failback.lesson")
+	require.NoError(t, err)
+	own := strings.NewReplacer("id=failback", "id=arrows", "as=buttons", "as=arrows",
+		"show=(tiles, epochs,", "show=(tiles, state-graph,").Replace(string(failback))
+	p, _ := openProse(t, setup{w: 390, h: 844, before: savingData, media: reducedMotion()},
+		"```highwater\nid: f\nscene: homecoming\n"+own+"```\n")
 	const home, away = `part("f", ".arrows :first-child")`, `part("f", ".arrows :last-child")`
 	shows := p.awaitInPicture
 	p.await("the arrows", home)
 
 	p.do(home + `.click()`) // as a finger does, with no hover before it
-	shows("would delete 4 records")
-	assertValue(p, "price", `lastMoment("f").stop`)
+	shows("would delete 2 records")
+	assertValue(p, "compared", `lastMoment("f").stop`)
 	p.do(home + `.click()`)
-	shows("4 deleted:")
+	shows("2 deleted:")
 
 	p.do(home + `.focus()`)
 	p.press(kb.Tab)
-	shows("would delete all these; 3 have no copy")
+	shows("would delete all these; 2 have no copy")
 	assertValue(p, true, away+`.matches(":focus")`)
 	p.press(kb.Enter)
-	shows("3 deleted:")
+	p.await("the other way", machineLink+`.includes("set.way=a-to-b")`)
+	shows("2 deleted:")
 
 	p.do(home + `.dispatchEvent(new PointerEvent("pointermove", { pointerType: "mouse" }))`)
-	shows("would delete 4 records")
+	shows("would delete 2 records")
 	p.assertNoSimulator()
 }
 

@@ -147,10 +147,10 @@ func TestBareLinkOpensAFigure(t *testing.T) {
 	p.await("the figure", `heard.some((m) => m.stop === "hole" && m.link.includes("lang=ru"))`)
 }
 
-func TestReleasedFiguresPlayThroughInTheirOwnStory(t *testing.T) {
+func TestReleasedFiguresPlayThroughTodaysScenes(t *testing.T) {
 	for link, stops := range map[string][2]string{
-		"en/take-a-rule-away/#ui=bare&scene=no-exceptions&v=7": {"joins", "returned"},
-		"ru/failover/#ui=bare&scene=outage&set.first=nothing":  {"dark", "moved"},
+		"en/take-a-rule-away/#ui=bare&scene=no-exceptions&v=7": {"decided", "returned"},
+		"ru/failover/#ui=bare&scene=outage&set.first=nothing":  {"stranded", "reopened"},
 	} {
 		p := newTab(t, setup{before: heard})
 		p.visit("about:blank")

@@ -120,9 +120,9 @@ func TestArticleLeads(t *testing.T) {
 	assert.Regexp(t, `/en/deleted-comes-back/back\.svg$`, eval[string](p,
 		`document.querySelector('[lesson="deleted-comes-back"] img').src`))
 
-	p.do(`document.querySelector('[lesson="retention"]').say({ moment: "start" })`)
+	p.do(`document.querySelector('[lesson="retention"]').say({ moment: "emptied" })`)
 	p.await("what it was told",
-		`heard.some((m) => m.stop === "start" && m.lesson === "retention")`)
+		`heard.some((m) => m.stop === "emptied" && m.lesson === "retention")`)
 	p.expect("Highwater: ")
 	p.do(`document.querySelector('[lesson="retention"]').say({ do: "delete earlier records" })`)
 	p.await("its refusal", `heard.some((m) => m.type === "error" &&

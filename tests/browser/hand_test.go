@@ -239,23 +239,23 @@ func TestADocumentWithFiguresCanBeReplaced(t *testing.T) {
 
 func TestATermShowsTheSameAfterAnotherButLeavesAReaderAlone(t *testing.T) {
 	p, _ := openProse(t, setup{media: reducedMotion()}, "[A](#object=part:match) "+
-		"[B](#object=mirror)\n\n```highwater\nlesson: failback\nscene: return\nid: f\n```\n")
+		"[B](#object=mirror)\n\n```highwater\nlesson: failback\nscene: homecoming\nid: f\n```\n")
 	const pressMirror = `document.querySelector("[data-object=mirror]").click()`
 	p.do(`document.querySelector("[data-object]").click()`)
-	p.awaitStop("f", "price")
+	p.awaitStop("f", "compared")
 	p.do(pressMirror)
-	p.awaitStop("f", "aligned")
+	p.awaitStop("f", "matched")
 	p.do(`part("f", ".row .slider").focus()`)
 	p.press(kb.ArrowLeft)
-	p.awaitStop("f", "cut")
+	p.awaitStop("f", "trimmed")
 	p.do(pressMirror)
 	p.press(kb.ArrowLeft)
-	p.awaitStop("f", "price")
+	p.awaitStop("f", "compared")
 }
 
 func TestATermOfAMachineLightsTheMoveThatBringsItsObject(t *testing.T) {
 	p, _ := openProse(t, setup{},
-		"[A](#object=tombstone)\n\n```highwater\nlesson: machine-storage\nid: f\n```\n")
+		"[A](#object=tombstone)\n\n```highwater\nlesson: machine-cleanup\nid: f\n```\n")
 	const ring = `getComputedStyle(part("f", '[data-names~="move:delete"]')).stroke`
 	p.do(`document.querySelector("[data-object]").click()`)
 	p.await("the move", ring+` !== "none"`)

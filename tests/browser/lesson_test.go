@@ -85,7 +85,7 @@ func TestSpacePlays(t *testing.T) {
 func TestAnAnswer(t *testing.T) {
 	for _, z := range []setup{{}, {w: 390, h: 844, scale: 1, touch: true},
 		{w: 760, h: 460}} {
-		p := warm(t, z, "ru/tombstone-calendar/#at=guess")
+		p := warm(t, z, "ru/tombstone-calendar/#at=trigger")
 		p.atRest()
 		name := fmt.Sprintf("%dx%d", z.w, z.h)
 		seen := `(() => {
@@ -96,10 +96,10 @@ func TestAnAnswer(t *testing.T) {
 		p.look("ask-" + name)
 		assertValue(p, true, seen, "%s: the question is in sight", name)
 		p.do(`document.querySelector("#question .pills button").click()`)
-		p.await("the next stop", `highwater.last.stop !== "guess" && !highwater.last.playing`)
+		p.await("the next stop", `highwater.last.stop !== "trigger" && !highwater.last.playing`)
 		p.assertOnScreen("#verdict")
 		assert.NotEmpty(t, p.text("#verdict"))
-		p.say("seek stop=guess")
+		p.say("seek stop=trigger")
 		p.await("the answer", "highwater.last.question?.answered")
 		p.look("answer-" + name)
 		assertValue(p, true, seen, "%s: the answer is in sight", name)

@@ -73,7 +73,7 @@ func TestMenuByPointer(t *testing.T) {
 }
 
 func TestMenuByKeyboard(t *testing.T) {
-	p := warm(t, setup{}, "en/high-watermark/#v=6&at=free&theme=dark&motion=none").experiment()
+	p := warm(t, setup{}, "en/high-watermark/#at=free&theme=dark&motion=none").experiment()
 	p.atRest()
 	p.do(`document.querySelector("[data-id=actions]").focus()`)
 	press := func(key, focused string) {
@@ -92,7 +92,7 @@ func TestMenuByKeyboard(t *testing.T) {
 	p.look("menu-keyboard")
 	p.axe("an open menu")
 	press(kb.Enter, "actions")
-	assert.Contains(t, status[string](p, "caption"), "Broker 2 became the leader")
+	assert.Contains(t, status[string](p, "caption"), "Broker 1 crashed")
 	p.await("the announcement",
-		`document.getElementById("live").textContent.includes("Broker 2 became the leader")`)
+		`document.getElementById("live").textContent.includes("Broker 1 crashed")`)
 }

@@ -266,7 +266,7 @@ func TestLiveRegion(t *testing.T) {
 func TestDamagedLinks(t *testing.T) {
 	for _, hash := range []string{
 		"#lesson=no-such-lesson", "#lesson=compaction&at=no-such-stop",
-		"#lesson=compaction&j=aAAAA", "#lesson=compaction&at=99999999", "en/segments/#%%%&&&===",
+		"#lesson=compaction&j=aAAAA", "#lesson=compaction&v=soon", "en/segments/#%%%&&&===",
 	} {
 		p := newTab(t, setup{}).open(hash)
 		p.expect("no-such-stop.svg")

@@ -120,16 +120,16 @@ func TestAnEmbeddedFigureShowsItsControlsOnRequest(t *testing.T) {
 }
 
 func TestStopsAndChoicesWhileReading(t *testing.T) {
-	p := warm(t, setup{}, "en/retention/#at=written&motion=none")
+	p := warm(t, setup{}, "en/index/#at=setting&motion=none")
 	p.assertHidden("#caption-choices")
-	x, y := p.box("#ticks span:nth-child(8)").mid()
+	x, y := p.box("#ticks span:nth-child(4)").mid()
 	p.drag([][2]float64{{x + 20, y}}, func(int) {})
-	p.await("the nearest stop", `highwater.last.stop === "size"`)
-	assert.Contains(t, p.text("#caption-choices"), "retention.bytes")
+	p.await("the nearest stop", `highwater.last.stop === "offset"`)
+	assert.Contains(t, p.text("#caption-choices"), "index.interval.bytes")
 	caption := p.text("#caption")
 	p.clickAndWait("#caption-choices [aria-pressed=false]")
 	assert.NotEqual(t, caption, p.text("#caption"))
-	assertStatus(p, "size", "stop")
+	assertStatus(p, "offset", "stop")
 	p.assertHidden("#undo")
 }
 

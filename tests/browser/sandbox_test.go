@@ -202,7 +202,7 @@ func TestAVerdictIsWholeAndLeavesThePictureInPlace(t *testing.T) {
 		v := visitSandbox(t, setup{w: size[0], h: size[1]}, "en")
 		const stage = `JSON.stringify(document.getElementById("stage").getBoundingClientRect())`
 		before := eval[string](v.tab, stage)
-		for _, line := range []string{"restart app acks=1", "wait 10s", "split brokers=(b1)",
+		for _, line := range []string{"restart shop acks=1", "wait 10s", "split brokers=(b1)",
 			"wait 20s", "pause"} {
 			v.say(line)
 		}
