@@ -29,24 +29,27 @@ func TestModulesHaveGosOwnLibraryAndNeitherLessonsNorTheBundler(t *testing.T) {
 		packages, err := cmd.Output()
 		require.NoError(t, err, name)
 		require.Contains(t, string(packages), "highwater/core/record", name)
-		packages = sandboxExample.ReplaceAll(packages, nil)
+		packages = carriedLesson.ReplaceAll(packages, nil)
 		for _, unwanted := range []string{"esbuild", ".lesson", ".zip"} {
 			assert.NotContains(t, string(packages), unwanted, name)
 		}
 	}
 }
 
-// sandboxExample matches the only lesson files that a module carries. No page downloads these, and
-// any history may name one in its goal line.
-var sandboxExample = regexp.MustCompile(`\bexamples/[\w-]+\.lesson`)
+// carriedLesson matches the only lesson files that a module carries. No page downloads these. Any
+// history may name an example in its goal line, and an old game needs its former machine's setup.
+var carriedLesson = regexp.MustCompile(`\b(examples|machines)/[\w.-]+\.lesson`)
 
-func TestTheExamplesInTheModulesStaySmall(t *testing.T) {
+func TestTheLessonFilesInTheModulesStaySmall(t *testing.T) {
 	const bytesMost = 32_000
-	names, err := filepath.Glob("../../course/lessonfile/examples/*.lesson")
+	names, err := filepath.Glob("../../course/*/*/*.lesson")
 	require.NoError(t, err)
 	require.NotEmpty(t, names)
 	size := 0
 	for _, name := range names {
+		if !carriedLesson.MatchString(filepath.ToSlash(name)) {
+			continue
+		}
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)
 		size += len(text)
