@@ -12,6 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 	"highwater/internal/testutil/released"
 	"highwater/internal/testutil/suite"
 	"highwater/viz/app"
@@ -32,7 +34,8 @@ func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
 		if isBare && link.File == "" { // its page is a figure, without a status
 			p.visit("about:blank")
 			p.do(fmt.Sprintf("location.href = %q", siteURL+link.Link))
-			p.await(link.Name, fmt.Sprintf("heard.some((m) => m.stop === %q)", link.State.Stop))
+			p.await(link.Name, fmt.Sprintf("heard.some((m) => m.stop === %q)", todaysStop(link)))
+			assert.Empty(t, eval[[]string](p, failures), link.Name)
 			continue
 		}
 		if link.File != "" {
@@ -56,6 +59,13 @@ func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
 		got := p.wholeStatus()
 		t.Run(link.Name, func(t *testing.T) { link.Check(t, got) })
 	}
+}
+
+// todaysStop is the nearest one to the stop that a link showed when it was made.
+func todaysStop(old released.Link) string {
+	lesson := link.MustParse(old.Link).Get("lesson")
+	place, _ := migrate.Place(link.To(lesson).With("at", old.State.Stop))
+	return place.Get("at")
 }
 
 func TestReleasedProgressIsKept(t *testing.T) {
