@@ -23,7 +23,7 @@ import (
 var storedGzipped = regexp.MustCompile(`\.wasm$|/lessons\.\w+\.json$`)
 
 // storedLevel is the level of gzip that it uses.
-const storedLevel = 8
+const storedLevel = gzip.BestCompression
 
 // publishedSize is the size of a served file in a published site.
 func publishedSize(path string, body []byte) (int64, error) {

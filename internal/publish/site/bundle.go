@@ -3,7 +3,6 @@ package site
 import (
 	"archive/zip"
 	"bytes"
-	"compress/gzip"
 	"errors"
 	"io"
 	"io/fs"
@@ -11,7 +10,7 @@ import (
 	"strings"
 	"sync"
 
-	fastgzip "github.com/klauspost/compress/gzip"
+	"github.com/klauspost/compress/gzip"
 	"golang.org/x/sync/errgroup"
 )
 
@@ -71,19 +70,11 @@ func packBundle(files fs.FS, compiled modules, notices []byte) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// gzipModule uses the standard library, whose output for WebAssembly is a few percent smaller than
-// that of the faster compressor.
-func gzipModule(body []byte) ([]byte, error) {
-	var out bytes.Buffer
-	w, err := gzip.NewWriterLevel(&out, 8)
-	if err == nil {
-		err = squeeze(w, body)
-	}
-	return out.Bytes(), err
-}
+// gzipModule spares no effort, because a module is most of what a reader downloads.
+func gzipModule(body []byte) ([]byte, error) { return compress(body, "gzip", full.gzip) }
 
 func gunzip(body []byte) ([]byte, error) {
-	r, err := fastgzip.NewReader(bytes.NewReader(body))
+	r, err := gzip.NewReader(bytes.NewReader(body))
 	if err != nil {
 		return nil, err
 	}

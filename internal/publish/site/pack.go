@@ -73,7 +73,7 @@ const window = 24
 // compress encodes body as "br" or "gzip".
 func compress(body []byte, coding string, level int) (packed []byte, err error) {
 	if coding == "gzip" && level > light.gzip && bytes.HasPrefix(body, []byte(wasmHeader)) {
-		return gzipModule(body)
+		level = full.gzip // see gzipModule
 	}
 	var out bytes.Buffer
 	var w io.WriteCloser
