@@ -295,9 +295,28 @@ func TestAQuestionASliderAndATaskByKeyboardAlone(t *testing.T) {
 	}
 }
 
+const stoppedMirror = `lesson id=stopped screen=mirror
+en: A stopped mirror
+
+cluster mirror.version=1
+cluster mirror.version=1
+topic orders
+producer shop linger.ms=0
+mirror a-to-b start from=1 on=2 topics=(orders)
+produce shop orders count=2
+wait 1m
+mirror a-to-b stop topics=(orders)
+wait 5s
+restart shop on=2
+produce shop orders count=3
+
+say at=diverged subject=(all) show=(tiles, state-graph, losses)
+en: Three orders are only in B.
+`
+
 func TestAFocusedArrowShowsWhatItWouldDelete(t *testing.T) {
-	u := launch(t, Options{Lesson: "failback", Lang: "en"})
-	require.NoError(t, u.session.Do("seek stop=diverged"))
+	file := tempFile(t, "stopped.lesson", stoppedMirror)
+	u := launch(t, Options{Args: []string{file}, At: "diverged", Lang: "en"})
 	u.tabTo("do mirror a-to-b start topics=(orders)")
 	assert.Contains(t, u.text(), "would delete all these; 3")
 	u.press("Tab")

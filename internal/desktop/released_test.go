@@ -17,13 +17,14 @@ import (
 
 func TestReleasedSettingsAreUsedAndKept(t *testing.T) {
 	checkSettings(t, released.Dir3425614a, "Продолжить", "compaction", "pass", "ru", "dark", "hour")
-	checkSettings(t, released.DirBc47ebae, "Continue", "idempotence", "repeat", "en", "light")
+	checkSettings(t, released.DirBc47ebae, "Continue", "idempotence", "once", "en", "light")
 }
 
 func TestReleasedPlaceInsideAMoveIsKept(t *testing.T) {
 	u := checkSettings(t, released.Dir26caff11, "Продолжить",
-		"deleted-comes-back", "free", "ru", "light", "kafka")
+		"deleted-comes-back", "first-pass", "ru", "light", "kafka")
 	assert.Equal(t, 51, u.session.Status().Step)
+	assert.Equal(t, []string{"start b3", "wait 10s"}, u.session.Status().Fork.Lines)
 	assert.Contains(t, u.session.Link(), "&move=bring-back/start&")
 }
 
