@@ -371,10 +371,14 @@ const loaded = `!!window.highwater?.last && ` +
 
 func (p *tab) visit(url string) {
 	p.t.Helper()
-	for _, address := range []string{"about:blank", url} {
+	navigate := func(address string) {
 		_, err := try(p, chromedp.Navigate(address))
 		require.NoError(p.t, err, "going to %s", address)
 	}
+	navigate("about:blank")
+	// Navigate returns early if the page that is being left rewrites its address just then.
+	p.await("an empty tab", `location.href === "about:blank"`)
+	navigate(url)
 }
 
 // eval evaluates JavaScript in the page.
