@@ -70,7 +70,7 @@ func TestBareFigureFromAttributesAlone(t *testing.T) {
 	assertValue[int](p, 1, frameCount)
 	assertValue(p, "<b>K</b> stays", `part("f", ".caption").innerText`)
 	assert.Regexp(t, `/en/deleted-comes-back/#lesson=[a-z-]+&variant=kafka&rename=alice%3DK&`+
-		`v=15&at=first-pass&lang=en&back=http[^&]+%23f$`,
+		`at=first-pass&lang=en&back=http[^&]+%23f$`,
 		eval[string](p, `part("f", "a").href`))
 	assert.Contains(t, eval[string](p, `part("f", "[role=img]").ariaLabel`), "roker")
 
@@ -147,9 +147,9 @@ func TestBareLinkOpensAFigure(t *testing.T) {
 	p.await("the figure", `heard.some((m) => m.stop === "hole" && m.link.includes("lang=ru"))`)
 }
 
-func TestReleasedFiguresPlayThroughTodaysScenes(t *testing.T) {
-	for link, stops := range map[string][2]string{
-		"en/take-a-rule-away/#ui=bare&scene=no-exceptions&v=7": {"decided", "returned"},
+func TestReleasedFiguresPlayTodaysScenes(t *testing.T) {
+	for link, stops := range map[string][]string{
+		"en/take-a-rule-away/#ui=bare&scene=no-exceptions&v=7": {"silent"}, // it now waits there
 		"ru/failover/#ui=bare&scene=outage&set.first=nothing":  {"stranded", "reopened"},
 	} {
 		p := newTab(t, setup{before: heard})

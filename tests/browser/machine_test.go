@@ -42,16 +42,16 @@ func TestAnAuthorsMachineRunsAndItsStateIsALink(t *testing.T) {
 	p := openPost(t, setup{}, "lesson: machine-bookmark")
 	p.await("the simulator, unasked", frameCount)
 	p.pressPart(moveButton("send-bob on=shop"))
-	p.awaitState(`^3 written, 3 read`)
-	p.await("the counters, told", `/3 written/.test(`+announcedText+`)`)
+	p.await("the news, told", fmt.Sprintf("%s.includes(%q)", announcedText,
+		wordsOf(t, "machine-bookmark", "outcome news given=(b1.leo>2", "\nen: ")))
 	p.axe("a machine")
 
-	p.awaitState(`^3 written, 3 read, 0 behind`)
+	p.awaitState(`group billing: 3`)
 	p.afterTimers(time.Second) // the bookmark has to arrive
 	x, y := p.partBox(".grip").mid()
 	first, _ := p.partBox(moveButton("seek on=0")).mid()
 	p.drag([][2]float64{{x, y}, {x - 10, y}, {first, y}}, func(int) {})
-	p.awaitState(`^3 written, 6 read.*Done`)
+	p.awaitState(`Repeated bills: 3.*Done`)
 
 	p.do(fmt.Sprintf(`part("f", %q).focus()`, moveButton("off on=billing")))
 	p.press(kb.Enter)
@@ -63,11 +63,11 @@ func TestAnAuthorsMachineRunsAndItsStateIsALink(t *testing.T) {
 	p.await("its session to close", "!f.ready")
 	p.do(`scrollTo(0, 0)`)
 	p.await("it to go on", `part("f", "[data-state=playing]")`)
-	p.awaitState(`^3 written, 6 read.*Done`)
+	p.awaitState(`Repeated bills: 3.*Done`)
 
 	link := eval[string](p, `part("f", "a").href`)
 	p.pressPart(".back")
-	p.awaitState(`^2 written, 2 read(?!.*Done)`)
+	p.awaitState(`Repeated bills: 0(?!.*Done).*group billing: 2`)
 	assert.Empty(t, eval[[]string](p, failures))
 	assert.Empty(t, eval[[]string](p, "shifts"))
 
@@ -89,11 +89,12 @@ func TestAMachineWaitsToBeAskedIfTheReaderSavesDataAndMotion(t *testing.T) {
 
 	require.NoError(t, os.Rename(frame+".away", frame))
 	p.pressPart(moveButton("send-bob on=shop"))
-	p.await("the move", machineLink+`.includes("&own=")`)
+	p.await("the move", machineLink+`.includes("send-bob")`)
+	p.awaitState(`group billing: 3`) // its result, without the motion
 	p.assertStands("after a move")
-	p.awaitState(`^2 written`)
+	stood := eval[string](p, machineLink)
 	p.pressPart(".play")
-	p.awaitState(`^3 written`)
+	p.await("the clock", fmt.Sprintf("%s !== %q", machineLink, stood))
 }
 
 func machineButton(command string) string {
