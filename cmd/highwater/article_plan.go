@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"highwater/internal/ops/savefile"
 	"highwater/internal/publish/article"
 )
 
@@ -64,34 +65,12 @@ func (in articleInput) writeSourceCopy(doc *article.Document, log io.Writer) err
 	if in.sourceCopy == "" {
 		return nil
 	}
-	if err := replaceFile(in.sourceCopy, doc.Source()); err != nil {
+	if err := os.MkdirAll(filepath.Dir(in.sourceCopy), 0o755); err != nil {
+		return err
+	}
+	if err := savefile.Write(in.sourceCopy, doc.Source(), 0o644); err != nil {
 		return err
 	}
 	fmt.Fprintf(log, "wrote %s with the blocks (figures: %d)\n", in.sourceCopy, len(doc.Figures))
 	return nil
-}
-
-// replaceFile leaves the old content in place if the new one cannot be written whole.
-func replaceFile(name string, content []byte) error {
-	old, err := os.Stat(name)
-	if errors.Is(err, fs.ErrNotExist) {
-		if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
-			return err
-		}
-		return os.WriteFile(name, content, 0o644)
-	}
-	target, errOfLink := filepath.EvalSymlinks(name)
-	if err := errors.Join(err, errOfLink); err != nil {
-		return err
-	}
-	temp, err := os.CreateTemp(filepath.Dir(target), ".highwater-*")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(temp.Name())
-	_, err = temp.Write(content)
-	if err := errors.Join(err, temp.Chmod(old.Mode()), temp.Close()); err != nil {
-		return err
-	}
-	return os.Rename(temp.Name(), target)
 }

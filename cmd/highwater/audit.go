@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -16,6 +17,7 @@ import (
 
 	"highwater/internal/ops/clientconfig"
 	"highwater/internal/ops/clusteraudit"
+	"highwater/internal/ops/savefile"
 )
 
 const auditHelp = `
@@ -166,11 +168,15 @@ func auditCluster(ctx context.Context, flags auditFlags, out, progress io.Writer
 }
 
 func saveAuditReport(dir string, result *auditResult) error {
-	f, err := os.OpenFile(filepath.Join(dir, auditReportFile), os.O_WRONLY|os.O_CREATE, 0o600)
+	var report bytes.Buffer
+	if err := printJSON(&report, result); err != nil {
+		return err
+	}
+	err := savefile.Write(filepath.Join(dir, auditReportFile), report.Bytes(), 0o600)
 	if err != nil {
 		return fmt.Errorf("-o: %w", err)
 	}
-	return errors.Join(printJSON(f, result), f.Close())
+	return nil
 }
 
 func prepareAuditOutput(dir string) error {

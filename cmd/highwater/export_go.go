@@ -9,6 +9,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/trace"
+	"highwater/internal/ops/savefile"
 )
 
 // linkClone makes the module importable: its path cannot be downloaded.
@@ -71,7 +72,7 @@ func (e *exporting) writeTest(r *lesson.Run, step int, out io.Writer) error {
 		_, err := io.WriteString(out, text)
 		return err
 	}
-	if err := os.WriteFile(e.out, []byte(text), 0o644); err != nil {
+	if err := savefile.Write(e.out, []byte(text), 0o644); err != nil {
 		return plain(err)
 	}
 	_, err := fmt.Fprintf(out, "%s: %d commands, %d assertions\n"+

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -17,6 +16,7 @@ import (
 
 	"highwater/assets"
 	"highwater/internal/base/link"
+	"highwater/internal/ops/savefile"
 	"highwater/internal/publish/article"
 	"highwater/internal/publish/inventory"
 	"highwater/internal/publish/picture"
@@ -119,7 +119,7 @@ func runShot(args []string, out io.Writer) (int, error) {
 	if err := picture.Write(&image, s, options); err != nil {
 		return exitUsage, err
 	}
-	if err := os.WriteFile(o.out, image.Bytes(), 0o666); err != nil {
+	if err := savefile.Write(o.out, image.Bytes(), 0o666); err != nil {
 		return exitUsage, plain(err)
 	}
 	height := cmp.Or(options.Height, s.FigureHeight(options.Width))
@@ -159,7 +159,7 @@ func (o *shotFlags) writeHistory(out io.Writer, s *app.Session, options picture.
 	if err != nil {
 		return exitUsage, err
 	}
-	if err := os.WriteFile(o.out, image.Bytes(), 0o666); err != nil {
+	if err := savefile.Write(o.out, image.Bytes(), 0o666); err != nil {
 		return exitUsage, plain(err)
 	}
 	fmt.Fprintf(out, "%s: the whole history, %.0f×%.0f\n", o.out, options.Width, height)

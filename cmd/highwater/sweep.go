@@ -1,12 +1,12 @@
 package main
 
 import (
+	"bytes"
 	"encoding/csv"
 	"errors"
 	"flag"
 	"fmt"
 	"io"
-	"os"
 	"runtime"
 	"strconv"
 	"strings"
@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 
 	"highwater/core/sweep"
+	"highwater/internal/ops/savefile"
 )
 
 const sweepHelp = `
@@ -60,8 +61,8 @@ func runSweep(args []string, out io.Writer) (int, error) {
 				runsMax)
 		}
 		if *file != "" { // a name that cannot be written is told before the work, not after it
-			if err := writeCounts(*file, &s, nil, *runs); err != nil {
-				return exitUsage, err
+			if err := savefile.Check(*file); err != nil {
+				return exitUsage, plain(err)
 			}
 		}
 		counts, err := rollAll(&s, *runs, *seed, min(*workers, workersMax))
@@ -108,19 +109,17 @@ func rollAll(s *sweep.Study, runs int, seed uint64, workers int) ([]int64, error
 }
 
 func writeCounts(name string, s *sweep.Study, counts []int64, runs int) error {
-	f, err := os.Create(name)
-	if err != nil {
-		return plain(err)
-	}
-	w := csv.NewWriter(f)
-	err = w.Write([]string{s.Name, "ms", "broken", "runs"})
+	rows := [][]string{{s.Name, "ms", "broken", "runs"}}
 	for i, n := range counts {
 		v := s.Values[i]
-		err = errors.Join(err, w.Write([]string{v.String(), strconv.FormatInt(v.MS(), 10),
-			strconv.FormatInt(n, 10), strconv.Itoa(runs)}))
+		rows = append(rows, []string{v.String(), strconv.FormatInt(v.MS(), 10),
+			strconv.FormatInt(n, 10), strconv.Itoa(runs)})
 	}
-	w.Flush()
-	return errors.Join(err, w.Error(), f.Close())
+	var table bytes.Buffer
+	if err := csv.NewWriter(&table).WriteAll(rows); err != nil {
+		return err
+	}
+	return plain(savefile.Write(name, table.Bytes(), 0o666))
 }
 
 // printCounts draws a bar for each value.

@@ -20,6 +20,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/ops/savefile"
 	"highwater/internal/publish/site"
 )
 
@@ -90,13 +91,13 @@ func writeArchives(c *compiler, out, only string) error {
 		if err != nil {
 			return err
 		}
-		if err := os.WriteFile(filepath.Join(out, name), archive, 0o644); err != nil {
+		if err := savefile.Write(filepath.Join(out, name), archive, 0o644); err != nil {
 			return err
 		}
 		fmt.Fprintf(&sums, "%x  %s\n", sha256.Sum256(archive), name)
 	}
 	fmt.Print(sums.String())
-	return os.WriteFile(filepath.Join(out, "SHA256SUMS"), []byte(sums.String()), 0o644)
+	return savefile.Write(filepath.Join(out, "SHA256SUMS"), []byte(sums.String()), 0o644)
 }
 
 // companions are what lies beside the program: some of it the program itself prints.

@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"strings"
 
+	"highwater/internal/ops/savefile"
 	"highwater/internal/publish/site"
 )
 
@@ -94,10 +95,7 @@ func (c *compiler) install(dir string) error {
 	for _, p := range programs {
 		// A running program can be replaced, but not overwritten.
 		path := filepath.Join(dir, p.name)
-		if err := os.WriteFile(path+".new", p.data, 0o755); err != nil {
-			return err
-		}
-		if err := os.Rename(path+".new", path); err != nil {
+		if err := savefile.Write(path, p.data, 0o755); err != nil {
 			return err
 		}
 		fmt.Println("installed", path)

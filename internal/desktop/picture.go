@@ -2,12 +2,12 @@ package desktop
 
 import (
 	"bytes"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"highwater/assets"
+	"highwater/internal/ops/savefile"
 	"highwater/internal/publish/picture"
 	"highwater/viz/app"
 )
@@ -83,5 +83,5 @@ func (m snapshot) write(path string) error {
 	if err := picture.Write(&image, s, options); err != nil {
 		return err
 	}
-	return os.WriteFile(path, image.Bytes(), 0o666)
+	return savefile.Write(path, image.Bytes(), 0o666)
 }

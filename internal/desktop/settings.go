@@ -15,6 +15,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/internal/course"
 	"highwater/internal/course/migrate"
+	"highwater/internal/ops/savefile"
 )
 
 // settings are what the app remembers between runs.
@@ -161,16 +162,7 @@ func replaceFile(path string, data []byte) error {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return err
 	}
-	temp, err := os.CreateTemp(filepath.Dir(path), "desktop-*.tmp")
-	if err != nil {
-		return err
-	}
-	defer os.Remove(temp.Name())
-	_, err = temp.Write(data)
-	if err := errors.Join(err, temp.Close()); err != nil {
-		return err
-	}
-	return os.Rename(temp.Name(), path)
+	return savefile.Write(path, data, 0o600)
 }
 
 // readFile reads at most limit bytes of a regular file. Opening a pipe could block the window.

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"highwater/internal/ops/savefile"
 )
 
 // gzipKept is gzipModule with the last result for each module kept in the user's cache. An author
@@ -27,7 +29,7 @@ func gzipKept(name string, body []byte) ([]byte, error) {
 	}
 	err = os.MkdirAll(filepath.Dir(file), 0o755)
 	if err == nil {
-		err = os.WriteFile(file, packed, 0o644)
+		err = savefile.Write(file, packed, 0o644)
 	}
 	if err != nil {
 		fmt.Fprintf(os.Stderr, "warning: the next build will compress %s again: %v\n", name, err)
