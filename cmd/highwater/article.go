@@ -23,7 +23,8 @@ recorded figures in their place. Their files, and the lessons that they link to,
 DIR/highwater. DIR can be a Hugo page bundle or a folder in the docs of MkDocs. If any block or
 #at= link is wrong, nothing is written. Also prints the common claims that the lessons contradict.
 
-  -o DIR           output directory
+  -o DIR           output directory. If a file that you have added or edited is in the way, nothing
+                   is written
   -page            write a finished page, DIR/index.html, in place of the Markdown. Its link preview
                    has a picture if -url is a whole address
   -plan PLAN       first insert the blocks of a plan into their sections: storage, producer,

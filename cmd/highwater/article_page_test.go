@@ -50,7 +50,7 @@ func TestAPageNeedsNoCloneAndReplacesOnlyItsOwnFiles(t *testing.T) {
 	args := []string{"article", "post.md", "-page", "-site", "/kafka/", "-o", "out"}
 	status, text := highwater(args...)
 	assert.Equal(t, exitUsage, status)
-	assert.Contains(t, text, "cat.png exists and was not copied")
+	assert.Contains(t, text, "cat.png exists and was not written")
 	assert.NoFileExists(t, "out/index.html")
 
 	require.NoError(t, os.Remove("out/cat.png"))

@@ -45,7 +45,7 @@ func TestArticleReplacesOnlyItsOwnFiles(t *testing.T) {
 	assert.FileExists(t, "out/highwater/01-basics.png")
 	for args, want := range map[string]string{
 		"index.md -o .":                "is the input itself",
-		"post.md -o .":                 "index.md exists and was not written from post.md",
+		"post.md -o .":                 "index.md exists and was not written by this command",
 		"other.md -o out":              "was not written from other.md",
 		"post.md -o new -assets out":   "is not empty",
 		"post.md -o new -assets new":   "among the assets",
@@ -89,7 +89,7 @@ func TestArticlesShareImagesAndSurviveTheirDeletion(t *testing.T) {
 	put(t, "one", "index.md", []byte("My own page.\n\n![A log](../img/01-basics.png)\n"))
 	status, text = write("one", articleText)
 	assert.Equal(t, exitUsage, status)
-	assert.Contains(t, text, "was not written from one.md")
+	assert.Contains(t, text, "index.md has been edited")
 }
 
 func TestArticleForAHostedSiteNeedsNoCheckout(t *testing.T) {

@@ -15,6 +15,7 @@ import (
 	"highwater/internal/course"
 	"highwater/internal/course/lessonfile"
 	"highwater/internal/publish/article"
+	"highwater/internal/publish/folder"
 	"highwater/viz/app"
 )
 
@@ -168,8 +169,12 @@ func newSessionWith(name string, o app.Options) (*app.Session, error) {
 	return s, s.OpenLesson(app.Source{Name: name, Text: string(text)})
 }
 
-// errorLines splits the errors of a lesson file or an article. Any other error stays on one line.
+// errorLines splits the errors of a lesson file, an article or an output folder. Any other error
+// stays on one line.
 func errorLines(err error) []string {
+	if refusal, found := errors.AsType[folder.Refusal](err); found {
+		return refusal
+	}
 	_, inArticle := errors.AsType[article.Problems](err)
 	if _, inLesson := errors.AsType[*lesson.Error](err); inLesson || inArticle {
 		return strings.Split(err.Error(), "\n")

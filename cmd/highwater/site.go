@@ -34,7 +34,8 @@ const siteHelp = `
 Writes a site that works on any static host, under any path. Each LESSON is a name from
 highwater lessons or a .lesson file. Without LESSON or -article, the whole site is written.
 
-  -o DIR           output directory: new, empty or previously written by this command
+  -o DIR           output directory: new, empty or previously written by this command. If a file
+                   that you have added or edited is in the way, nothing is written
   -article NAME    include a chapter's page and lessons: basics, replication, storage, producer,
                    compaction-bug, mirroring or design; can be repeated
   -url URL         the site's public URL; adds a link preview for every stop

@@ -193,31 +193,6 @@ func (f *Figure) lessonAddress(site, back string) string {
 	return keys.With("back", back).On(site + f.lang + "/" + page + "/").String()
 }
 
-// Resembles reports whether a file looks like the result of Markdown for some version of the
-// document: it has a figure from the same root, and most of its other lines are the document's.
-func (d *Document) Resembles(file []byte, root string) bool {
-	now := d.Markdown(root)
-	figure := regexp.MustCompile(` src="` + regexp.QuoteMeta(escapeAttribute(root)) + `figures/|` +
-		`(?:\]\(| src=")` + regexp.QuoteMeta(root) + `(?:[\w-]+/)?\d+-[\w-]+\.(?:png|gif)[)"]`)
-	known := map[string]bool{}
-	for line := range bytes.Lines(slices.Concat(now, []byte("\n"), d.source)) {
-		known[string(bytes.TrimSpace(line))] = true
-	}
-	figures, same, other := 0, 0, 0
-	for line := range bytes.Lines(file) {
-		switch {
-		case isBlank(line):
-		case figure.Match(line):
-			figures++
-		case known[string(bytes.TrimSpace(line))]:
-			same++
-		default:
-			other++
-		}
-	}
-	return bytes.Equal(file, now) || figures > 0 && same >= other
-}
-
 func isBlank(line []byte) bool { return len(bytes.Trim(line, "> \t\r\n")) == 0 }
 
 func precedesListItem(n ast.Node) bool {

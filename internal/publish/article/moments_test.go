@@ -102,7 +102,6 @@ func TestWithPlainImagesAStillFollowsItsParagraphInItsQuoteOrList(t *testing.T) 
 		d := drawn(t, prose, "png")
 		assert.True(t, strings.HasSuffix(proseOf(d), want), "%q", proseOf(d))
 		assert.Contains(t, d.Files(), "01-orders_01.png")
-		assert.True(t, d.Resembles(append(d.Markdown("/"), "More.\n"...), "/"))
 	}
 	d := drawn(t, "[](#cue=written)A.\n", "png")
 	d.Habr = true

@@ -1,7 +1,6 @@
 package site
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -9,7 +8,6 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"highwater/core/inspect"
@@ -20,8 +18,8 @@ import (
 const linkedFileMost = 100 << 20
 
 // pageFiles reads the images and the linked files that go beside an article's page, by their paths
-// from it. copied lists those that an earlier run has put there: no other file is replaced.
-func (o ArticleOutput) pageFiles(doc *article.Document, copied []string) (site, error) {
+// from it.
+func (o ArticleOutput) pageFiles(doc *article.Document) (site, error) {
 	if !o.IsPage {
 		return nil, nil
 	}
@@ -31,6 +29,9 @@ func (o ArticleOutput) pageFiles(doc *article.Document, copied []string) (site, 
 	}
 	defer folder.Close()
 	files := site{}
+	// If the page lies beside its source, they are the author's originals, and not ours to list.
+	outputDir, err := os.Stat(filepath.Dir(o.Markdown))
+	isInPlace := err == nil && isSameFile(outputDir, filepath.Dir(doc.Name))
 	for _, link := range doc.Addresses() {
 		name, isLocal := localPath(link.Address)
 		if !isLocal {
@@ -44,10 +45,9 @@ func (o ArticleOutput) pageFiles(doc *article.Document, copied []string) (site, 
 				fmt.Sprintf("%s: %.80q %v, so it is not copied", link.Place, link.Address, err)))
 			continue
 		}
-		if err := o.checkCopy(doc, name, body, copied); err != nil {
-			return nil, err
+		if !isInPlace {
+			files.page(name, body)
 		}
-		files.page(name, body)
 	}
 	return files, nil
 }
@@ -91,18 +91,4 @@ func (o ArticleOutput) readLinked(folder *os.Root, name string) ([]byte, error) 
 		return nil, fmt.Errorf("cannot be read (%w)", err)
 	}
 	return body, nil
-}
-
-func (o ArticleOutput) checkCopy(doc *article.Document, name string, body []byte,
-	copied []string) error {
-	target := filepath.Join(filepath.Dir(o.Markdown), filepath.FromSlash(name))
-	present, err := os.ReadFile(target)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return nil
-	case err == nil && !slices.Contains(copied, name) && !bytes.Equal(present, body):
-		return fmt.Errorf("%s exists and was not copied for %s; remove it, or choose another -o",
-			target, doc.Name)
-	}
-	return err
 }

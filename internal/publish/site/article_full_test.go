@@ -20,8 +20,7 @@ func TestAnArticleGetsOnlyTheFilesThatItNeeds(t *testing.T) {
 	require.NoError(t, WriteArticle(playedArticle(t, "post.md", earlier), o))
 	require.NoError(t, WriteArticle(playedArticle(t, "post.md", draftText), o))
 
-	names, err := readManifest(o.Assets)
-	require.NoError(t, err)
+	names := writtenNames(t, o.Assets)
 	written := site{}
 	for _, name := range names {
 		body, err := os.ReadFile(filepath.Join(o.Assets, name))

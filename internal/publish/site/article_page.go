@@ -22,8 +22,6 @@ import (
 // postPage is the data of web/post.html: an author's article as a page that needs no generator.
 type postPage struct {
 	Lang, Title, Summary string
-	// Generator tells a later run that it may replace the page.
-	Generator string
 	// Root is the address of the assets, and StyleSheet a path in them.
 	Root, StyleSheet string
 	// Script keeps the scenes in view. It is a path too, or empty for a post without cues.
@@ -40,7 +38,7 @@ type postPage struct {
 // and its link preview to the document's files. root is their address.
 func (s site) addPage(doc *article.Document, o ArticleOutput, root string) ([]byte, error) {
 	p := postPage{Lang: cmp.Or(o.Figures.Lang, doc.TextLang()), Root: root,
-		HasFigures: len(doc.Figures) > 0, Generator: generatorOf(doc)}
+		HasFigures: len(doc.Figures) > 0}
 	markup, err := fs.ReadFile(web.Scripts, "post.html")
 	if err == nil {
 		p.StyleSheet, err = s.addPageStyles()
@@ -145,9 +143,4 @@ func drawPreview(doc *article.Document, o article.Options) ([]byte, error) {
 	var image bytes.Buffer
 	err = soft.PNG(&image, frame, scale)
 	return image.Bytes(), err
-}
-
-// generatorOf names the program and, without giving its name away, the page's source.
-func generatorOf(doc *article.Document) string {
-	return "Highwater " + digest([]byte(filepath.Base(doc.Name)))
 }

@@ -1,16 +1,16 @@
 package site
 
 import (
-	"bytes"
 	"encoding/json"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
+
+	"highwater/internal/course/migrate"
+	"highwater/internal/publish/folder"
 )
 
 // seriesFile, among the assets, lists the articles that use them.
@@ -24,22 +24,20 @@ type post struct {
 	// first article has none.
 	Images string   `json:"images,omitempty"`
 	Files  []string `json:"files,omitempty"`
-	// Copied lists the author's own images and linked files that lie beside its page.
-	Copied []string `json:"copied,omitempty"`
 	// Lessons and Extras are its part of the player's Content. With none, it needs no player.
 	Lessons []string `json:"lessons,omitempty"`
 	Extras  []string `json:"extras,omitempty"`
+	migrate.Post
 }
 
 // series are the articles that share a directory.
 type series []post
 
 // readSeries fails if the directory holds anything but the assets of articles.
-func readSeries(dir string) (all series, err error) {
-	names, err := readManifest(dir)
-	switch {
-	case err != nil || names == nil:
-		return nil, err
+func readSeries(assets *folder.Folder, dir string) (all series, err error) {
+	switch names := assets.Names(); {
+	case len(names) == 0:
+		return nil, nil
 	case !slices.Contains(names, seriesFile):
 		return nil, fmt.Errorf("%s holds the files of a site; choose another -o or -assets", dir)
 	}
@@ -74,33 +72,26 @@ func (all series) take(markdown string) (own post, others series) {
 	return own, others
 }
 
-// write adds files to the directory, and removes those that no article needs any more. It replaces
-// no file that somebody else has put there.
-func (all series) write(dir string, files site) error {
+// putInto gives the directory its files, and lets those stay that an article still needs.
+func (all series) putInto(assets *folder.Folder, files site) error {
 	slices.SortFunc(all, func(a, b post) int { return strings.Compare(a.Markdown, b.Markdown) })
 	text, err := json.MarshalIndent(all, "", " ")
 	if err != nil {
 		return err
 	}
-	files.page(seriesFile, append(text, '\n'))
-	ours, err := readManifest(dir)
-	if err != nil {
-		return err
-	}
-	for _, name := range sorted(files) {
-		if slices.Contains(ours, name) {
-			continue
-		}
-		target := filepath.Join(dir, filepath.FromSlash(name))
-		body, err := os.ReadFile(target)
-		if !errors.Is(err, fs.ErrNotExist) && !bytes.Equal(body, files[name].body) {
-			return errors.Join(err, fmt.Errorf("%s exists and was not written by this command; "+
-				"remove it, or choose another -assets", target))
-		}
-	}
-	var kept []string
+	// It comes first: without it, what a killed run has left would be taken for a site.
+	assets.Put(seriesFile, append(text, '\n'))
+	files.putInto(assets)
 	for _, p := range all {
-		kept = append(kept, p.Files...)
+		assets.Keep(p.Files...)
 	}
-	return files.write(dir, kept...)
+	return nil
+}
+
+// openAround opens the directory of an article's text, whose path is given.
+func (p post) openAround(text string) (*folder.Folder, error) {
+	if p.Source == "" {
+		return folder.Around(text, "")
+	}
+	return folder.Around(text, p.Written(filepath.Base(text)))
 }

@@ -1,7 +1,6 @@
 package site
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -10,11 +9,12 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 
+	"highwater/internal/course/migrate"
 	"highwater/internal/publish/article"
+	"highwater/internal/publish/folder"
 )
 
 // ArticleOutput says where an author's article goes.
@@ -37,15 +37,23 @@ func WriteArticle(doc *article.Document, o ArticleOutput) error {
 	if err != nil {
 		return err
 	}
-	before, err := readSeries(o.Assets)
+	assets, err := folder.Own(o.Assets)
+	if err != nil {
+		return err
+	}
+	before, err := readSeries(assets, o.Assets)
 	if err != nil {
 		return err
 	}
 	own, others := before.take(back)
-	if err := o.checkMarkdown(doc, own.Source, root); err != nil {
+	if err := o.checkMarkdown(doc, own.Source); err != nil {
 		return err
 	}
-	linked, err := o.pageFiles(doc, own.Copied)
+	around, err := own.openAround(o.Markdown)
+	if err != nil {
+		return err
+	}
+	linked, err := o.pageFiles(doc)
 	if err != nil {
 		return err
 	}
@@ -53,34 +61,27 @@ func WriteArticle(doc *article.Document, o ArticleOutput) error {
 	if err != nil {
 		return err
 	}
-	folder := root
+	address := root
 	if !o.Live {
-		folder += own.Images
+		address += own.Images
 	}
-	text, err := o.text(doc, files, folder)
+	text, err := o.text(doc, files, address)
 	if err != nil {
 		return err
 	}
-	own.Files, own.Copied = sorted(files), sorted(linked)
+	own.Files = sorted(files)
 	all := append(slices.Clone(others), own)
 	player, err := o.buildPlayer(all)
 	if err != nil {
 		return err
 	}
 	maps.Copy(files, player)
-	if now, err := readSeries(o.Assets); err != nil || !reflect.DeepEqual(now, before) {
-		return errors.Join(err, fmt.Errorf("another run has written to %s meanwhile; write the "+
-			"articles that share it one at a time", o.Assets))
-	}
-	if err := all.write(o.Assets, files); err != nil {
+	if err := all.putInto(assets, files); err != nil {
 		return err
 	}
-	for name, f := range linked {
-		if err := put(filepath.Dir(o.Markdown), name, f.body); err != nil {
-			return err
-		}
-	}
-	if err := put(filepath.Dir(o.Markdown), filepath.Base(o.Markdown), text); err != nil {
+	linked.putInto(around)
+	around.Put(filepath.Base(o.Markdown), text)
+	if err := folder.Write(o.Log, assets, around); err != nil {
 		return err
 	}
 	fmt.Fprintf(o.Log, "wrote %s (figures: %d) and %s (files: %d), which it loads from %s\n",
@@ -101,11 +102,12 @@ func (o ArticleOutput) ownFiles(doc *article.Document, p *post, shared bool) (si
 	if p.Source == "" && shared {
 		p.Images = "images-" + digest([]byte(p.Markdown))[:6] + "/"
 	}
-	*p = post{Source: filepath.Base(doc.Name), Markdown: p.Markdown, Images: p.Images}
-	files, folder := site{}, ""
+	*p = post{Source: filepath.Base(doc.Name), Markdown: p.Markdown, Images: p.Images,
+		Post: migrate.Post{Version: migrate.Version}}
+	files, prefix := site{}, ""
 	switch {
 	case !o.Live:
-		folder = p.Images
+		prefix = p.Images
 	case len(doc.Figures) == 0:
 	case doc.Site == "":
 		content := articleContent(doc.Lessons(), doc.Played())
@@ -116,7 +118,7 @@ func (o ArticleOutput) ownFiles(doc *article.Document, p *post, shared bool) (si
 		}
 	}
 	for name, body := range doc.Files() {
-		files.page(folder+name, body)
+		files.page(prefix+name, body)
 	}
 	return files, nil
 }
@@ -159,9 +161,9 @@ func (o ArticleOutput) locate() (root, back string, err error) {
 	return root, filepath.ToSlash(back), err
 }
 
-// checkMarkdown refuses to replace a file that was not written from this document. Source is what
-// the assets name as the file's source; it is empty if they have been deleted.
-func (o ArticleOutput) checkMarkdown(doc *article.Document, source, root string) error {
+// checkMarkdown refuses to replace the input, or what was written from another one. Source is what
+// the assets name as the file's source; it is empty if they do not know the file.
+func (o ArticleOutput) checkMarkdown(doc *article.Document, source string) error {
 	existing, err := os.Stat(o.Markdown)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -170,14 +172,8 @@ func (o ArticleOutput) checkMarkdown(doc *article.Document, source, root string)
 		return err
 	case isSameFile(existing, doc.Name):
 		return fmt.Errorf("%s is the input itself; choose another -o or -name", o.Markdown)
-	case source == filepath.Base(doc.Name):
+	case source == "" || source == filepath.Base(doc.Name):
 		return nil
-	case source == "" && existing.Mode().IsRegular():
-		text, err := os.ReadFile(o.Markdown)
-		isOwnPage := o.IsPage && bytes.Contains(text, []byte(`"`+generatorOf(doc)+`"`))
-		if err != nil || isOwnPage || doc.Resembles(text, root) {
-			return err
-		}
 	}
 	return fmt.Errorf("%s exists and was not written from %s; remove it, or choose another -o or "+
 		"-name", o.Markdown, doc.Name)

@@ -139,8 +139,9 @@ func assemble(src sources, lessons renderedLessons) (site, error) {
 }
 
 // export writes the site to a directory, reusing what the previous build left there.
-func (b builder) export(dir string) (err error) {
-	if _, err := readManifest(dir); err != nil {
+func (b builder) export(dir string) error {
+	out, err := openSiteFolder(dir)
+	if err != nil {
 		return err
 	}
 	if b.address != "" {
@@ -166,14 +167,14 @@ func (b builder) export(dir string) (err error) {
 	if err != nil {
 		return err
 	}
-	if err := report.stage("writing "+dir, func() error { return cache.save(built) }); err != nil {
-		return err
-	}
-	written, err := readManifest(dir)
+	var notes strings.Builder // the stage writes to the log meanwhile
+	err = report.stage("writing "+dir, func() error { return cache.save(built, out, &notes) })
+	fmt.Fprint(b.log, notes.String())
 	if err != nil {
 		return err
 	}
-	report.printf("done: %d files, %d reused from the previous build", len(written), cache.reused)
+	report.printf("done: %d files, %d reused from the previous build", len(out.Names()),
+		cache.reused)
 	b.printSummary(built)
 	return nil
 }

@@ -2,11 +2,13 @@ package site
 
 import (
 	"encoding/json"
+	"io"
 	"os"
 	"path/filepath"
 	"runtime"
 	"sync"
 
+	"highwater/internal/publish/folder"
 	"highwater/viz/draw"
 	"highwater/viz/soft"
 )
@@ -85,14 +87,15 @@ func (c *buildCache) preview(name string, frame *draw.Frame) ([]byte, error) {
 }
 
 // save writes the site to the output directory, with the index for the next build.
-func (c *buildCache) save(s site) error {
+func (c *buildCache) save(s site, out *folder.Folder, log io.Writer) error {
 	index, err := json.Marshal(c.current)
 	if err != nil {
 		return err
 	}
 	s.page(cacheIndex, index)
 	s.page("_headers", hostHeaders())
-	return s.write(c.dir)
+	s.putInto(out)
+	return folder.Write(log, out)
 }
 
 // rendererDigest changes whenever the same frame could produce a different PNG file.

@@ -20,22 +20,28 @@ type tinyBuild struct {
 	effort         effort
 }
 
-func (b tinyBuild) write(t *testing.T, dir string) (files map[string]string, reused int) {
+func (b tinyBuild) save(t *testing.T, dir string) (reused int, err error) {
 	t.Helper()
 	s := site{"preview.png": {frame: draw.New(8, 8, draw.Hex(b.background))}}
 	s.page("index.html", []byte(strings.Repeat(b.text, 200)))
+	out, err := openSiteFolder(dir)
+	require.NoError(t, err)
 	cache := openCache(dir, b.renderer)
 	require.NoError(t, s.pack(b.effort, cache, newProgress(io.Discard)))
-	require.NoError(t, cache.save(s))
-	names, err := readManifest(dir)
+	return cache.reused, cache.save(s, out, io.Discard)
+}
+
+func (b tinyBuild) write(t *testing.T, dir string) (files map[string]string, reused int) {
+	t.Helper()
+	reused, err := b.save(t, dir)
 	require.NoError(t, err)
 	files = map[string]string{}
-	for _, name := range names {
+	for _, name := range writtenNames(t, dir) {
 		body, err := os.ReadFile(filepath.Join(dir, name))
 		require.NoError(t, err)
 		files[name] = string(body)
 	}
-	return files, cache.reused
+	return files, reused
 }
 
 func TestRebuildEqualsCleanBuild(t *testing.T) {
@@ -60,6 +66,10 @@ func TestRebuildEqualsCleanBuild(t *testing.T) {
 			}
 			if c.corrupt != "" {
 				require.NoError(t, os.WriteFile(filepath.Join(dir, c.corrupt), []byte("{"), 0o644))
+				reused, err := b.save(t, dir)
+				assert.ErrorContains(t, err, c.corrupt+" has been edited")
+				assert.Equal(t, c.reused, reused)
+				require.NoError(t, os.Remove(filepath.Join(dir, c.corrupt)))
 			}
 			rebuilt, reused := b.write(t, dir)
 			clean, _ := b.write(t, t.TempDir())

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -8,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/publish/folder"
 )
 
 func small(t *testing.T, words string) site {
@@ -19,11 +22,33 @@ func small(t *testing.T, words string) site {
 	return s
 }
 
+// write saves a site as the command does.
+func (s site) write(dir string) error {
+	out, err := openSiteFolder(dir)
+	if err != nil {
+		return err
+	}
+	return openCache(dir, "").save(s, out, io.Discard)
+}
+
+func writtenNames(t *testing.T, dir string) []string {
+	t.Helper()
+	out, err := folder.Own(dir)
+	require.NoError(t, err)
+	return out.Names()
+}
+
+// put writes a file as a user does.
+func put(dir, name string, body []byte) error {
+	path := filepath.Join(dir, name)
+	return errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, body, 0o644))
+}
+
 // TestWrittenTwice: the second site replaces the first one and leaves nothing of it behind.
 func TestWrittenTwice(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "site")
 	require.NoError(t, small(t, "one").write(dir))
-	require.NoError(t, openCache(dir, "").save(small(t, "two")))
+	require.NoError(t, small(t, "two").write(dir))
 	text, err := os.ReadFile(filepath.Join(dir, "index.html"))
 	require.NoError(t, err)
 	assert.Equal(t, "two", string(text))
@@ -39,21 +64,8 @@ func TestWrittenTwice(t *testing.T) {
 	assert.NotContains(t, string(headers), "/figures/*\n", "the box's figures keep their names")
 }
 
-// TestForeignFolder: a folder with other things in it is left as it is.
-func TestForeignFolder(t *testing.T) {
-	dir := t.TempDir()
-	mine := filepath.Join(dir, "thesis.txt")
-	require.NoError(t, os.WriteFile(mine, []byte("mine"), 0o644))
-	require.ErrorContains(t, small(t, "one").write(dir), "was not written by this command")
-	entries, err := os.ReadDir(dir)
-	require.NoError(t, err)
-	assert.Len(t, entries, 1)
-}
-
-// TestManifestThatLeadsOut: a list of files that was tampered with removes nothing elsewhere.
-func TestManifestThatLeadsOut(t *testing.T) {
-	dir := t.TempDir()
-	require.NoError(t, os.WriteFile(filepath.Join(dir, manifest), []byte("../../etc/hosts\n"),
-		0o644))
-	require.ErrorContains(t, small(t, "one").write(dir), "points outside the directory")
+func TestASiteLeavesTheAssetsOfArticlesAlone(t *testing.T) {
+	o := outputIn(t.TempDir(), nil)
+	require.NoError(t, WriteArticle(playedArticle(t, "post.md", "Text.\n"), o))
+	assert.ErrorContains(t, small(t, "one").write(o.Assets), "holds the assets of articles")
 }
