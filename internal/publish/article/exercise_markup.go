@@ -87,7 +87,7 @@ func (f *Figure) taskMarkup() string {
 // plainExercise is a block's question or task as paragraphs, for a page without HTML.
 func (f *Figure) plainExercise() (paragraphs []string) {
 	if f.task != nil {
-		return []string{escape(markup.Plain(f.goal()))}
+		return []string{escapeLine(markup.Plain(f.goal()))}
 	}
 	if f.question == nil {
 		return nil
@@ -95,7 +95,7 @@ func (f *Figure) plainExercise() (paragraphs []string) {
 	paragraphs = append(paragraphs, "**"+escape(markup.Plain(f.question.Text))+"**")
 	for _, answer := range f.question.Answers {
 		paragraphs = append(paragraphs, fmt.Sprintf("- %s — *%s* %s",
-			escape(markup.Plain(answer.Text)), f.verdict(answer),
+			escapeLine(markup.Plain(answer.Text)), f.verdict(answer),
 			escape(markup.Plain(answer.Reply))))
 	}
 	return paragraphs

@@ -25,7 +25,7 @@ func (d *Document) habrEdits() (edits []edit) {
 		title := edit{stop: end}
 		if first, _ := d.root.FirstChild().(*ast.Heading); d.title != "" &&
 			(first == nil || first.Level > 1) {
-			title.text = "# " + d.title + "\n"
+			title.text = "# " + escapeLine(d.title) + "\n"
 		}
 		edits = append(edits, title)
 	}

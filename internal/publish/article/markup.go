@@ -351,6 +351,15 @@ func escapeAlt(text string) string {
 	return innerUnderscore.ReplaceAllString(escape(text), "${1}_")
 }
 
+// lineMark is what begins a heading, a list or a rule in Markdown, or what closes a heading.
+var lineMark = regexp.MustCompile(`^(?:[#+-]|\d+[.)](?: |$))|#$`)
+
+// escapeLine is for a text that begins a line of Markdown, or is a heading.
+func escapeLine(text string) string {
+	return lineMark.ReplaceAllStringFunc(escapeAlt(strings.TrimSpace(text)),
+		func(mark string) string { return references(mark, "#+-.)") })
+}
+
 func escapeAttribute(text string) string { return references(text, "&<>\"{}\\`*[]") }
 
 func references(text, special string) string {
