@@ -4,7 +4,9 @@
 // which player the browser uses; the other modules are cached when they are first used.
 //
 // Pages are always requested from the host first, so a redeploy shows at once. They refer to assets
-// by content hash, so a page of one build never meets the module of another.
+// by content hash, so a page of one build never meets the module of another. An asset is kept only
+// if it has that hash, because the host is never asked for it again.
+import { matchesName } from "./js/checksum.js";
 import { gunzip } from "./js/download.js";
 import { Link } from "./js/fragment.js";
 
@@ -122,10 +124,21 @@ function isAsset(response) {
 
 /** Returns an asset, from a cache if a good copy is there. @param {string} file */
 async function download(file) {
-  let response = await caches.match(root + file) ?? await fetch(root + file, { cache: "force-cache" });
-  if (!isAsset(response)) response = await fetch(root + file, { cache: "reload" });
-  if (isAsset(response)) return response;
-  throw new Error(`${file}: HTTP ${response.status}, ${response.headers.get("Content-Type")}`);
+  return wholeAsset(root + file, await caches.match(root + file) ?? await fetch(root + file, { cache: "force-cache" }));
+}
+
+/**
+ * Returns a response that is the whole asset, or else asks the host once more. That also replaces
+ * a bad copy in the browser's own cache.
+ * @param {string} url
+ * @param {Response} first
+ */
+async function wholeAsset(url, first) {
+  if (isAsset(first) && await matchesName(url, first)) return first;
+  const second = await fetch(url, { cache: "reload" });
+  if (!isAsset(second)) throw new Error(`${url}: HTTP ${second.status}, ${second.headers.get("Content-Type")}`);
+  if (!await matchesName(url, second)) throw new Error(`${url}: the host has sent a cut or changed file`);
+  return second;
 }
 
 /** Returns a file whose name has no hash. @param {string} path */
@@ -188,11 +201,18 @@ async function asset(e) {
     await cache.match(url) ?? cache.match(url.replace(/\.gz$/, "")));
   if (cached) return cached;
   const response = await fetch(e.request).catch(() => Response.error());
-  if (isAsset(response)) {
-    const copy = response.clone();
-    e.waitUntil(caches.open(prefix + version).then((cache) => cache.put(url, copy)));
-  }
+  // The page does not wait for the check, so that it can compile a module while that arrives.
+  if (isAsset(response)) e.waitUntil(keepWhole(url, response.clone()));
   return response;
+}
+
+/**
+ * @param {string} url
+ * @param {Response} response
+ */
+async function keepWhole(url, response) {
+  const whole = await wholeAsset(url, response);
+  await (await caches.open(prefix + version)).put(url, whole);
 }
 
 /**

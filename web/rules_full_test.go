@@ -24,6 +24,10 @@ func TestTheServiceWorkerChoosesBetweenHostAndCopy(t *testing.T) {
 	runNodeTest(t, "testdata/keeper/keeper.test.mjs")
 }
 
+func TestTheServiceWorkerKeepsOnlyWholeFiles(t *testing.T) {
+	runNodeTest(t, "testdata/keeper/whole.test.mjs")
+}
+
 // Node runs on a copy, so that Go's test cache sees every file that it reads.
 func runNodeTest(t *testing.T, file string) {
 	dir := t.TempDir()

@@ -27,6 +27,8 @@ type host struct {
 	newer atomic.Bool
 	// missing, if set, begins the names of the assets for which it sends a page with status 200.
 	missing atomic.Pointer[string]
+	// cuts, while it is true, has it send half of the lessons as if that were all.
+	cuts atomic.Bool
 }
 
 var programName = regexp.MustCompile(`highwater\.[a-z0-9]+\.wasm`)
@@ -46,6 +48,12 @@ func newHost(t *testing.T) *host {
 			r.Out.URL.Path = strings.Replace(r.Out.URL.Path, newProgram, old, 1)
 		},
 		ModifyResponse: func(r *http.Response) error {
+			if h.cuts.Load() && strings.HasPrefix(r.Request.URL.Path, "/a/lessons.") {
+				body, err := io.ReadAll(r.Body)
+				r.Body = io.NopCloser(bytes.NewReader(body[:len(body)/2]))
+				r.Header.Del("Content-Length")
+				return err
+			}
 			if !strings.HasPrefix(r.Header.Get("Content-Type"), "text/html") {
 				return nil
 			}
@@ -137,7 +145,7 @@ func TestAChapterThatWasReadOpensOfflineAndAnotherPageSaysSo(t *testing.T) {
 	p.await("the figure", firstFigure+"?.ready")
 }
 
-func TestAFallbackPageIsNotKeptAsAnAsset(t *testing.T) {
+func TestAFallbackPageOrACutFileIsNotKeptAsAnAsset(t *testing.T) {
 	p := newTab(t, setup{})
 	h := newHost(t)
 	site := strings.Replace(h.URL, "127.0.0.1", "highwater.localhost", 1)
@@ -151,6 +159,9 @@ func TestAFallbackPageIsNotKeptAsAnAsset(t *testing.T) {
 	h.missing.Store(new("lessons."))
 	install("redundant")
 	h.missing.Store(new("later."))
+	h.cuts.Store(true)
+	install("redundant")
+	h.cuts.Store(false)
 	install("activated")
 
 	p.visit(site + "/en/compaction/sheet.html")

@@ -90,7 +90,7 @@ func (s site) addDownloads(src sources, a *hashed) (err error) {
 					return err
 				}
 			}
-			a.names[name] = s.asset(name+".gz", gzipped)
+			a.names[name] = s.packedAsset(name+".gz", gzipped, body)
 			continue
 		}
 		a.names[name] = s.asset(name, body)

@@ -20,8 +20,8 @@ func (s site) addFigureContent(src sources, a *hashed) error {
 		if err != nil {
 			return err
 		}
-		body, err = compress(body, "gzip", standard.gzip)
-		a.names[name] = s.asset(name, body)
+		packed, err := compress(body, "gzip", standard.gzip)
+		a.names[name] = s.packedAsset(name, packed, body)
 		return err
 	}
 	files := map[string]string{}

@@ -49,8 +49,9 @@ func (m *moduleStore) get(name string) (body []byte, err error) {
 	return m.files[name], err
 }
 
+// versioned does not look like a name with a hash, which web/keeper.js would check.
 func (m *moduleStore) versioned(name string) string {
-	return strings.TrimSuffix(name, ".wasm") + "." + m.version + ".wasm"
+	return strings.TrimSuffix(name, ".wasm") + ".run" + m.version + ".wasm"
 }
 
 // all compiles what is missing.

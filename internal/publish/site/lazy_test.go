@@ -67,8 +67,8 @@ func TestTheServerBuildsOnlyWhatIsAskedFor(t *testing.T) {
 	assert.Empty(t, builtParts(s))
 
 	_, page := fetch(t, v, "ru/reorder/")
-	assert.Contains(t, page, `data-finder="../../a/finder.v1.wasm"`)
-	for name, want := range map[string]int{"a/finder.v1.wasm": 200, "a/finder.v0.wasm": 404,
+	assert.Contains(t, page, `data-finder="../../a/finder.runv1.wasm"`)
+	for name, want := range map[string]int{"a/finder.runv1.wasm": 200, "a/finder.v0.wasm": 404,
 		"en/segments/index.svg": 200, "en/segments/nothing.svg": 404, "favicon.ico": 404,
 		"en/articles/storage": 301, "en/articles/storage/": 200} {
 		for range 2 {
@@ -77,7 +77,7 @@ func TestTheServerBuildsOnlyWhatIsAskedFor(t *testing.T) {
 		}
 	}
 	assert.Equal(t, []string{finder}, compiled)
-	assert.Equal(t, []string{"a/finder.v1.wasm", "en/segments/", "ru/reorder/",
+	assert.Equal(t, []string{"a/finder.runv1.wasm", "en/segments/", "ru/reorder/",
 		"ru/reorder/index.html"}, builtParts(s))
 }
 
@@ -94,13 +94,13 @@ func TestAFailedPartIsReportedAndTriedAgain(t *testing.T) {
 	v, _ := serving(t, b)
 	var terminal strings.Builder
 	v.errors = &terminal
-	status, body := fetch(t, v, "a/highwater.v1.wasm")
+	status, body := fetch(t, v, "a/highwater.runv1.wasm")
 	assert.Equal(t, http.StatusInternalServerError, status)
-	assert.Equal(t, "cannot build a/highwater.v1.wasm: main.go:3: undefined: x\n", body)
+	assert.Equal(t, "cannot build a/highwater.runv1.wasm: main.go:3: undefined: x\n", body)
 	assert.Equal(t, body, terminal.String())
 
 	broken = nil
-	response := get(t, v, http.MethodGet, "/a/highwater.v1.wasm", "br")
+	response := get(t, v, http.MethodGet, "/a/highwater.runv1.wasm", "br")
 	assert.Equal(t, http.StatusOK, response.StatusCode)
 	assert.Equal(t, "br", response.Header.Get("Content-Encoding"))
 }

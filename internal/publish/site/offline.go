@@ -90,8 +90,8 @@ func (s site) packPages(pages map[string]string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	body, err = gzipModule(body)
-	return path.Join(assetDir, s.asset("pages.json.gz", body)), err
+	packed, err := gzipModule(body)
+	return path.Join(assetDir, s.packedAsset("pages.json.gz", packed, body)), err
 }
 
 // precached reports whether a file is cached on the first visit. Offline, the page for opening

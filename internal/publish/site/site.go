@@ -63,9 +63,13 @@ func (s site) page(name string, body []byte) {
 }
 
 // asset adds a file under a name made from its content and returns that name, without the folder.
-func (s site) asset(name string, body []byte) string {
+func (s site) asset(name string, body []byte) string { return s.packedAsset(name, body, body) }
+
+// packedAsset is asset for a .gz file, whose name has the hash of the unpacked content. That is
+// what web/keeper.js can check, whether or not the host has made the browser unpack the file.
+func (s site) packedAsset(name string, body, content []byte) string {
 	ext := path.Ext(name)
-	hashed := strings.TrimSuffix(path.Base(name), ext) + "." + digest(body) + ext
+	hashed := strings.TrimSuffix(path.Base(name), ext) + "." + digest(content) + ext
 	s[path.Join(assetDir, hashed)] = &file{body: body, mime: typeOf(name), forever: true}
 	return hashed
 }

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { setImmediate as settle } from "node:timers/promises";
 import { runInNewContext } from "node:vm";
+import { matchesName } from "../../js/checksum.js";
 import { Link } from "../../js/fragment.js";
 
 const root = "https://example.org/kafka/";
@@ -54,7 +55,7 @@ function startWorker({ lessons = "a/lessons.json", storage = "sound" } = {}) {
       return timer;
     },
     clearTimeout: (timer) => timers.delete(timer),
-    AbortController, Response, URL, URLSearchParams, Link,
+    AbortController, Response, URL, URLSearchParams, Link, matchesName,
   };
   runInNewContext(readFileSync("keeper.js", "utf8").replace(/^import .*/gm, ""), scope);
   const passTime = async (isDone) => {
