@@ -98,19 +98,19 @@ const twoStops = "```highwater\nlesson: %s\nat: %s\nid: f\n%s```\n"
 // first post's script.
 func TestClientSideNavigationBetweenPosts(t *testing.T) {
 	host := func(dir string) string { return newStaticHost(t, dir).root }
-	first := convertArticle(t, fmt.Sprintf(twoStops, "reorder", "order", ""), host)
+	first := convertArticle(t, fmt.Sprintf(twoStops, "reorder", "final-order", ""), host)
 	var assets string
-	second := convertArticle(t, fmt.Sprintf(twoStops, "retention", "taken",
-		"line taken: <b>Gone</b>\n"), func(dir string) string {
+	second := convertArticle(t, fmt.Sprintf(twoStops, "retention", "dropped",
+		"line dropped: <b>Gone</b>\n"), func(dir string) string {
 		assets = host(dir)
 		return assets
 	})
 	p := newTab(t, setup{before: figureProbes})
 	p.visit(newStaticHost(t, t.TempDir()).post(first))
-	p.awaitStop("f", "order")
+	p.awaitStop("f", "final-order")
 	p.do(fmt.Sprintf(`history.pushState(null, "", "/second/"); document.body.innerHTML = %q`,
 		second))
-	p.awaitStop("f", "taken")
+	p.awaitStop("f", "dropped")
 	assert.Contains(t, eval[string](p, `part("f", "a").href`), assets+"en/retention/")
 	p.await("the fonts, without CORS headers", `[...document.fonts].length === 4`)
 	assertValue(p, "<b>Gone</b>", `part("f", ".line").textContent`)
