@@ -38,8 +38,9 @@ func withJournal(l link.Link, version int) (link.Link, error) {
 	if version < firstWithOffsetExpiry && !isOfNoLesson {
 		keepOffsets(j.Lines)
 	}
-	if own, _ := strconv.Atoi(l.Get("own")); version < firstWithFullThrottle &&
-		l.Get("lesson") != sandbox { // a running clock's steps do not depend on what happens
+	// A running clock's steps do not depend on what happens.
+	if version < firstWithFullThrottle && l.Get("lesson") != sandbox {
+		own, _ := strconv.Atoi(l.Get("own"))
 		finishThrottledCommands(j.Lines, own)
 	}
 	if !l.Has("own") {

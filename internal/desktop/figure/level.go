@@ -33,7 +33,8 @@ func (p *Player) Progress() (keys string, isOwn bool) {
 // Resume opens as much of a level's saved progress as still fits it.
 func (p *Player) Resume(saved string) {
 	keys, _ := link.Parse(saved) // the reader cannot mend a save
-	if keys = progressIn(keys); keys.Fragment() != "" && p.Level() != nil {
+	keys = progressIn(keys)
+	if keys.Fragment() != "" && p.Level() != nil {
 		_ = p.session.OpenLink(link.MustParse(p.Link).Merge(keys).String())
 		p.run(append(p.lookCommands(), "pause")...)
 	}
