@@ -80,7 +80,7 @@ var smallParts = map[string][]selection{
 	"player": {
 		{dir: "web"},
 		{dir: browserTests, files: "article|box|chapter|cues|embed|figure|front|hand|hosting|" +
-			"machine|markdown|offline|released_(files|script)|scene|series|tutorial"},
+			"machine|markdown|offline|released_files|released_script|scene|series|tutorial"},
 		{dir: browserTests, tests: "FiguresMoveNothing"},
 	},
 	"box": {
