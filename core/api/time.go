@@ -78,7 +78,10 @@ func (s Span) String() string {
 func (s Span) MS() int64 { return int64(s) / 1000 }
 
 // ParseSpan reads numbers with units: 26h, 3s, 1m30s, 40ms, 250us.
-func ParseSpan(text string) (Span, error) {
+func ParseSpan(text string) (Span, error) { return ParseSpanUpTo(text, SpanMax) }
+
+// ParseSpanUpTo is ParseSpan for a span that no clock has to run through, such as a record's age.
+func ParseSpanUpTo(text string, most Span) (Span, error) {
 	if text == "0" {
 		return 0, nil
 	}
@@ -98,8 +101,8 @@ func ParseSpan(text string) (Span, error) {
 				clip(text))
 		}
 		rest = rest[letters:]
-		if n > int64(SpanMax/unit) || sum+Span(n)*unit > SpanMax {
-			return 0, fmt.Errorf("%q is too long: at most %s", clip(text), SpanMax)
+		if n > int64(most/unit) || sum+Span(n)*unit > most {
+			return 0, fmt.Errorf("%q is too long: at most %s", clip(text), most)
 		}
 		sum += Span(n) * unit
 	}

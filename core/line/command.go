@@ -361,7 +361,7 @@ func timestampMS(text string) (ms int64, ok bool) {
 		return ms, true
 	}
 	length, isPast := strings.CutPrefix(text, "-")
-	span, err := api.ParseSpan(respellSpan(length))
+	span, err := api.ParseSpanUpTo(respellSpan(length), timestampMax*api.Millisecond)
 	if isPast {
 		span = -span
 	}
