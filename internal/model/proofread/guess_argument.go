@@ -119,6 +119,9 @@ func (g *guesser) guessWord(i int) {
 	key, value, _ := strings.Cut(w[i-1], "=")
 	withUnit, hasUnit := quantity.OfConfig(key).Parse(value + " " + w[i])
 	switch {
+	case isDigits(value) && strings.Contains(key, ".") && isDigits(w[i][:1]):
+		g.guessThousands(i)
+		return // without the word, the setting would have another value
 	case strings.TrimLeft(w[i], "-") == "from-beginning":
 		g.instead(w.replace(i).set("auto.offset.reset", "earliest"))
 	case hasUnit && !isNumber: // as in `retention.ms=7 days`
@@ -140,6 +143,21 @@ func (g *guesser) guessWord(i int) {
 	}
 	g.leaveOut(i)
 }
+
+// guessThousands joins the groups of a number, as in `retention.ms=86 400 000`. The word at index i
+// is the second.
+func (g *guesser) guessThousands(i int) {
+	const groupLength = 3
+	joined, w := g.words[i-1], g.words
+	for len(w.at(i)) == groupLength && isDigits(w[i]) {
+		joined, w = joined+w[i], w.replace(i)
+	}
+	if len(w) < len(g.words) {
+		g.instead(w.replace(i-1, joined)).Text = needsPlainNumber
+	}
+}
+
+func isDigits(text string) bool { return text != "" && strings.Trim(text, "0123456789") == "" }
 
 func isDuration(text string) bool {
 	_, isTime := quantity.Time.Parse(text)
