@@ -296,19 +296,27 @@ func (o runOptions) print(out io.Writer, name string, r *lesson.Run, broken erro
 		broken = checkEdits(r)
 	}
 	var warnings []*lesson.Error
-	if r.Lesson.ID == lesson.LinesID && broken == nil {
-		warnings = lessonfile.Remarks(r)
+	if broken == nil {
+		warnings = authorWarnings(name, r)
 	} else if isLessonFile(name) && r.Lesson.ID != lesson.LinesID {
 		warnings = r.Warnings
-		if broken == nil {
-			warnings = append(warnings, r.TrySliders()...)
-		}
 	}
 	if broken != nil && (o.until == "" || r.Lesson.ID == lesson.LinesID) {
 		reportRun(out, r.Failed, warnings)
 		return exitUsage, broken
 	}
 	return reportRun(out, r.Failed, append(warnings, lessonfile.Errors(broken)...)), nil
+}
+
+// authorWarnings are those of a user's file that has played to its end, in the order of its lines.
+func authorWarnings(name string, r *lesson.Run) (warnings []*lesson.Error) {
+	if r.Lesson.ID == lesson.LinesID {
+		warnings = lessonfile.Remarks(r)
+	} else if isLessonFile(name) {
+		warnings = slices.Concat(r.Warnings, r.TrySliders())
+	}
+	slices.SortStableFunc(warnings, func(a, b *lesson.Error) int { return a.Line - b.Line })
+	return warnings
 }
 
 // lastStep is the step of the stop until, or last if none is named.

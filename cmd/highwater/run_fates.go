@@ -19,6 +19,14 @@ type jsonFates struct {
 	Findings    []string   `json:"findings"`
 	Differences []string   `json:"differences"`
 	Records     []jsonFate `json:"records"`
+	// Warnings are about lines that play, but probably not as their author expects.
+	Warnings []jsonLineWarning `json:"warnings"`
+}
+
+// jsonLineWarning lets a script learn that a line was read in a surprising way.
+type jsonLineWarning struct {
+	Line int    `json:"line"`
+	Text string `json:"text"`
 }
 
 type jsonFatePlace struct {
@@ -72,7 +80,11 @@ func (o runOptions) printFates(out io.Writer, name string) (int, error) {
 		return exitUsage, err
 	}
 	t := fateTable{fate.Read(r.Timeline, 1, r.Timeline.Len(), nil)}
-	report := jsonFates{Schema: 1, TimeMS: t.World.Now.Since().MS(), Records: []jsonFate{}}
+	report := jsonFates{Schema: 1, TimeMS: t.World.Now.Since().MS(), Records: []jsonFate{},
+		Warnings: []jsonLineWarning{}}
+	for _, e := range authorWarnings(name, r) {
+		report.Warnings = append(report.Warnings, jsonLineWarning{Line: e.Line, Text: e.Err.Error()})
+	}
 	report.Findings, report.Differences = app.FateNotes(texts, i18n.Lang(o.lang), r)
 	for _, s := range t.Sections(nil) {
 		for _, row := range slices.Concat(s.Lines...) {
