@@ -81,6 +81,7 @@ func (b *bridge) connect() {
 		"incidentReport": js.FuncOf(b.incidentReport),
 
 		"commands":        js.FuncOf(commands),
+		"withoutSecrets":  js.FuncOf(withoutSecrets),
 		"isHistory":       js.FuncOf(isHistory),
 		"playAhead":       js.FuncOf(b.playFileAhead),
 		"stopAhead":       js.FuncOf(func(js.Value, []js.Value) any { return b.stopAhead() }),

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"highwater/core/lesson"
+	"highwater/internal/base/secret"
 	"highwater/internal/course/lessonfile"
 	"highwater/viz/app"
 )
@@ -25,6 +26,9 @@ func (b *bridge) refusal(file app.Source, err error) map[string]any {
 	}
 	return reply
 }
+
+// withoutSecrets is for a text that is saved while it is being typed.
+func withoutSecrets(_ js.Value, args []js.Value) any { return secret.Remove(args[0].String()) }
 
 func isHistory(_ js.Value, args []js.Value) any {
 	return lesson.IsHistory([]byte(args[0].String()))

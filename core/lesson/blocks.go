@@ -15,8 +15,7 @@ const separator = "----"
 
 // split cuts a file into blocks: a command, its texts, and optionally a separator and the output.
 // It returns false if the file is not worth checking any further.
-func split(src string, found *problems) (blocks []Block, ok bool) {
-	lines := linesOf(src)
+func split(lines []string, found *problems) (blocks []Block, ok bool) {
 	for i := 0; i < len(lines); {
 		b, next := lineAt(lines, i)
 		i = next

@@ -5,14 +5,13 @@ import (
 	"unicode"
 
 	"highwater/internal/base/charset"
+	"highwater/internal/base/secret"
 )
 
-// Normalize converts a file to UTF-8 with LF line endings, no byte order mark and no trailing
-// spaces. Line numbers do not change.
-func Normalize(src []byte) string { return strings.Join(linesOf(string(src)), "\n") }
-
-func linesOf(src string) []string {
-	src = charset.Decode([]byte(src))
+// Normalize converts a file to UTF-8 with LF line endings, no byte order mark, no trailing spaces
+// and no secrets. Every user's text enters through it. Line numbers do not change.
+func Normalize(text []byte) string {
+	src := charset.Decode(text)
 	separator := "\n"
 	if !strings.Contains(src, separator) {
 		separator = "\r"
@@ -21,5 +20,7 @@ func linesOf(src string) []string {
 	for i, text := range lines {
 		lines[i] = strings.TrimRightFunc(text, unicode.IsSpace)
 	}
-	return lines
+	return secret.Remove(strings.Join(lines, "\n"))
 }
+
+func linesOf(src string) []string { return strings.Split(Normalize([]byte(src)), "\n") }

@@ -54,8 +54,10 @@ type Lesson struct {
 	translations translations
 	limited      bool     // Limit was called
 	typed        []string // the clean lines of a file that has only commands, else nil
-	needsStop    bool     // opened with Load
-	skips        bool     // SkipImpossible was called
+	// secrets are the remarks on the lines from which a secret has been removed.
+	secrets   []*Error
+	needsStop bool // opened with Load
+	skips     bool // SkipImpossible was called
 
 	search *subjectSearch // set in a copy that is played only to look for subjects
 }

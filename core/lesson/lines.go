@@ -42,7 +42,8 @@ func ParseLines(name string, src []byte) (*Lesson, error) {
 		}
 		blocks = append(blocks, b)
 	}
-	return build(&Lesson{Name: name, Blocks: blocks, typed: typed}, &problems{file: name})
+	l := &Lesson{Name: name, Blocks: blocks, typed: typed, secrets: secretRemarks(name, typed)}
+	return build(l, &problems{file: name})
 }
 
 // isLong reports whether a history has more commands than a lesson may have. It then does without

@@ -113,6 +113,7 @@ func (r *runner) playBlocks() error {
 	if l.hasOnlyLines() && len(found.list) == 0 {
 		r.finishRemarks()
 	}
+	r.Warnings = append(r.Warnings, l.secrets...)
 	r.skip(&found)
 	if l.History != nil && len(r.player.World().Brokers()) == 0 {
 		found.add(l.Blocks[1].At, errNoCluster)

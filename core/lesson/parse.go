@@ -91,11 +91,12 @@ func Parse(name string, src []byte) (*Lesson, error) {
 		return nil, err
 	}
 	found := problems{file: name}
-	blocks, ok := split(string(src), &found)
+	lines := linesOf(string(src))
+	blocks, ok := split(lines, &found)
 	if !ok {
 		return nil, found.err()
 	}
-	return build(&Lesson{Name: name, Blocks: blocks}, &found)
+	return build(&Lesson{Name: name, Blocks: blocks, secrets: secretRemarks(name, lines)}, &found)
 }
 
 func checkFileSize(name string, src []byte) error {

@@ -4,7 +4,7 @@ package lesson
 // unchecked and without their texts. It takes a fraction of Parse's time. Do not play the result.
 func Skim(name string, src []byte) (*Lesson, error) {
 	found := problems{file: name}
-	blocks, ok := split(string(src), &found)
+	blocks, ok := split(linesOf(string(src)), &found)
 	if !ok {
 		return nil, found.err()
 	}

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/core/trace"
+	"highwater/internal/base/secret"
 	"highwater/internal/model/kafkacli"
 	"highwater/viz/draw"
 	"highwater/viz/font"
@@ -74,7 +75,7 @@ func (a *App) submitCommand() {
 
 // runCommand runs a command, shows its result and reports whether it succeeded.
 func (a *App) runCommand(command string) bool {
-	command = strings.TrimSpace(command)
+	command = strings.TrimSpace(secret.Remove(command))
 	if command == "" {
 		return true
 	}

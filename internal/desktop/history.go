@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/internal/base/link"
+	"highwater/internal/base/secret"
 	"highwater/internal/course/lessonfile"
 	"highwater/internal/ui/scroll"
 	"highwater/viz/app"
@@ -154,7 +155,7 @@ func (a *App) setLines(text string) {
 
 // keepDraft saves the lines as the latest draft.
 func (a *App) keepDraft() {
-	h, text := &a.history, a.history.lines.String()
+	h, text := &a.history, secret.Remove(a.history.lines.String())
 	drafts := slices.DeleteFunc(slices.Clone(a.settings.Drafts),
 		func(draft string) bool { return draft == h.draft || draft == text })
 	h.draft = ""

@@ -12,7 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"highwater/core/lesson"
+	"highwater/internal/base/charset"
+	"highwater/internal/base/secret"
 	"highwater/internal/course"
 	"highwater/internal/course/migrate"
 	"highwater/internal/ops/savefile"
@@ -103,7 +104,12 @@ func (f *settingsFile) read() ([]byte, error) {
 // parseSettings returns what it could read even with an error.
 func parseSettings(data []byte) (s settings, err error) {
 	if data != nil {
-		err = json.Unmarshal([]byte(lesson.Normalize(data)), &s)
+		err = json.Unmarshal([]byte(charset.Decode(data)), &s)
+	}
+	for _, texts := range [][]string{s.Drafts, s.History} {
+		for i, text := range texts {
+			texts[i] = secret.Remove(text)
+		}
 	}
 	s.Games = migrate.DesktopGames(s.Games)
 	return s, err

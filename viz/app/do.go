@@ -4,9 +4,12 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/core/amount"
 	"highwater/core/line"
+	"highwater/internal/base/secret"
 	"highwater/internal/course/migrate"
 	"highwater/internal/model/kafkacli"
+	"highwater/internal/model/proofread"
 	"highwater/viz/i18n"
 	"highwater/viz/internal/player"
 	"highwater/viz/view"
@@ -15,8 +18,8 @@ import (
 // Do performs one line and is the only entrance for everything that a learner does: the lines of
 // core/line's table, the world's verbs with or without a "do" before them. An error says what was
 // wrong in English; Status tells it in the session's language.
-func (s *Session) Do(text string) error {
-	text = strings.TrimSpace(text)
+func (s *Session) Do(typed string) error {
+	text := strings.TrimSpace(secret.Remove(typed))
 	if text == "" {
 		return nil
 	}
@@ -30,6 +33,9 @@ func (s *Session) Do(text string) error {
 		s.changed()
 	} else if !strings.HasPrefix(text, "hover") {
 		s.reader.refused = Console{}
+	}
+	if console := &s.notices.console; err == nil && strings.Contains(text, secret.Hidden) {
+		console.Output = proofread.SecretRemoved.In(amount.Lang(s.lang)) + "\n" + console.Output
 	}
 	return err
 }

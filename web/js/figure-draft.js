@@ -56,8 +56,10 @@ export function storedText() {
   }
 }
 
-/** @param {string} text */
-export function storeText(text) {
+/** Stores nothing before the simulator, which removes secrets, has arrived. @param {string} typed */
+export function storeText(typed) {
+  if (!program()) return;
+  const text = program().withoutSecrets(typed);
   try {
     sessionStorage.setItem(storageKey, text);
     localStorage.setItem(storageKey, text);

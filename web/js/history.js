@@ -56,8 +56,11 @@ function draw() {
 }
 
 /** @returns {Draft[]} those that are not in the editor, each text once */
-export const otherDrafts = () => drafts().filter((draft, i, all) =>
-  !editorHas(draft.text) && all.findIndex(({ text }) => text === draft.text) === i);
+export function otherDrafts() {
+  const own = trimmed(program()?.withoutSecrets(editor.input.value) ?? "");
+  return drafts().filter((draft, i, all) =>
+    trimmed(draft.text) !== own && all.findIndex(({ text }) => text === draft.text) === i);
+}
 
 /** @param {{text: string}} draft */
 function titleOf({ text }) {
@@ -88,7 +91,7 @@ const heldDraft = () => drafts().find(({ id }) => id === heldID(shown?.text ?? "
 export function keepEdits() {
   if (!shown) return;
   const isOwn = !editorHas("") && !shown.examples.some(({ text }) => editorHas(text));
-  saveDraft(isOwn ? editor.input.value : "", shown.text);
+  saveDraft(isOwn ? program().withoutSecrets(editor.input.value) : "", shown.text);
   setText(byID("history-result"), "");
   draw();
 }

@@ -90,3 +90,8 @@ func NeededBy(line int) Text {
 func SeeLine(line int) Text {
 	return say("Change line %d for it.", "Для этого измените строку %d.", line)
 }
+
+// SecretRemoved explains the mark that stands in the place of a password or a key.
+var SecretRemoved = Text{
+	EN: "A secret has been removed from this line, so that no link, draft or picture carries it.",
+	RU: "Из этой строки удалён секрет, чтобы он не попал в ссылку, черновик или картинку."}

@@ -1,0 +1,86 @@
+package secret
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"pgregory.net/rapid"
+)
+
+// In the scenarios, « and » mark what is removed.
+var scenarios = []string{
+	`producer shop ssl.key.password=«hunter2» acks=1`,
+	`producer shop password=«hunter2»`,
+	`producer shop ssl.key.password=«(two words)» acks=1`,
+	`producer shop ssl.key.password="«two words»" acks=1`,
+	`producer shop ssl.key.password=«"never closed acks=1»` + "\nwait 1s",
+	`producer shop ssl.key.password=«a)b,c"d» acks=1`,
+	`producer shop sasl.jaas.config=«(Plain required username="a" password="b) c";)» acks=1`,
+	`producer shop sasl.jaas.config=«Plain required username="a" password="b;c";» acks=1`,
+	`cluster listener.name.tls.plain.sasl.jaas.config=«(Plain required user_bob="b";)»`,
+	`mirrormaker mm A->B.producer.override.ssl.keystore.key=«abc» topics=(orders)`,
+	`produce shop orders records=(a=1) sasl.password=«hunter2»`,
+	`# It failed with ssl.truststore.password=«hunter2» too.`,
+	`kafka-configs.sh --add-config 'ssl.key.password=«hunter2»,retention.ms=5' --alter`,
+	`kafka-configs.sh --add-config 'retention.ms=5,ssl.key.password=«hunter2»' --alter`,
+	`kafka-configs.sh --add-config 'SCRAM-SHA-256=[password=«hunter2]»'`,
+	"ssl.key.password = «two words»\nacks=1",
+	"sasl.jaas.config=«Plain required»\n  password=\"«b»\"\n  user_bob=\"«c»\" clientSecret='«d»';",
+	"KAFKA_SSL_KEY_PASSWORD: «hunter2»\nKAFKA_NUM_PARTITIONS: 3",
+	"- name: KAFKA_SSL_KEY_PASSWORD\n  value: \"«hunter2»\"",
+	"  key-store-password: «hunter2» # of the client",
+	"data:\n  password: «aHVudGVy»\n  user.p12: «aHVudGVy»",
+	"password: |\n  «hunter2»\nacks: 1",
+	`{"basic.auth.user.info": "«bob:hun\"ter2»", "acks": "1"}`,
+	`props.put("sasl.password", "«hunter2»");`,
+	`props.put(SslConfigs.SSL_KEY_PASSWORD_CONFIG, "«hunter2»");`,
+	`producer shop schema.registry.url=https://«bob:hun@ter2»@registry:8081,https://«a:b/c»@other`,
+	`send shop orders records=(db=postgres://«bob:hunter2»@db/orders)`,
+	`# https://registry/ids?access_token=«hunter2»&subject=orders`,
+	"-----BEGIN PRIVATE KEY-----«MIIEvQ+/=»-----END PRIVATE KEY-----",
+
+	// These have no secret.
+	`produce shop users records=(password=1, token=2) value={"password":"x"}`,
+	"send shop users \\\n  records=(password=1)",
+	`expect users-0.value.password=1`,
+	`en: The password: nobody needs it. The secret, "token", "key" and so on are words.`,
+	`ssl.key.password = null`,
+	`producer shop ssl.keystore.location=/etc/client.jks ssl.key.password=`,
+	`# See https://medium.com/@bob and http://host:8080/a@b.`,
+}
+
+func TestRemoveLeavesAllButTheSecret(t *testing.T) {
+	for _, scenario := range scenarios {
+		text, want := strings.NewReplacer("«", "", "»", "").Replace(scenario), ""
+		for piece := range strings.SplitSeq(scenario, "»") {
+			kept, _, hasSecret := strings.Cut(piece, "«")
+			want += kept
+			if hasSecret {
+				want += Hidden
+			}
+		}
+		assert.Equal(t, want, Remove(text))
+		assert.Equal(t, want, Remove(want), "a second call")
+	}
+}
+
+func TestASecretOfSeveralLinesLeavesThemInPlace(t *testing.T) {
+	assert.Equal(t, "producer shop sasl.jaas.config=[hidden] \\\n acks=1\nwait 1s",
+		Remove("producer shop sasl.jaas.config=(Plain required \\\n password=\"b\";) acks=1\nwait 1s"))
+	assert.Equal(t, "-----BEGIN PRIVATE KEY-----[hidden]\n\n\n-----END PRIVATE KEY-----",
+		Remove("-----BEGIN PRIVATE KEY-----\nMIIEvQ\nAbCd==\n-----END PRIVATE KEY-----"))
+	assert.NotContains(t, Remove("producer shop ssl.keystore.key=-----BEGIN PRIVATE KEY-----\n"+
+		"MIIEvQ\nAbCd==\n-----END PRIVATE KEY-----"), "MIIEvQ")
+}
+
+func TestAnyTextKeepsItsLinesAndSettles(t *testing.T) {
+	pieces := strings.Split(`password|sasl.jaas.config|=|=|: | | |"|'|(|)|[|]|;|,|\|x|a.b=1|`+
+		"https://|@|-----BEGIN KEY-----|abcd|send |\n|\\\n|>", "|")
+	rapid.Check(t, func(t *rapid.T) {
+		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(pieces), 0, 14).Draw(t, "text"), "")
+		clean := Remove(text)
+		assert.Equal(t, strings.Count(text, "\n"), strings.Count(clean, "\n"))
+		assert.Equal(t, clean, Remove(clean))
+	})
+}

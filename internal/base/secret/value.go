@@ -1,0 +1,112 @@
+package secret
+
+import (
+	"regexp"
+	"strings"
+)
+
+var (
+	// nextSetting ends a value: the next of a command's or a tool's settings, or a comment.
+	nextSetting = regexp.MustCompile(`^(,[\w-]+\.[\w.-]+=| +[\w.>-]+=\S| +--?\w| +# )`)
+	blockScalar = regexp.MustCompile(`^[|>][+-]?[ \t]*\n([ \t]+)`)
+)
+
+// value is what the place of a secret's name says about where its value ends.
+type value struct {
+	text string
+	// isAlone is set for a name at the start of its line, whose value may have spaces.
+	isAlone bool
+	// isJAAS is set for a login module's text, which has spaces and ends with a semicolon.
+	isJAAS    bool
+	isInQuery bool
+}
+
+// at measures the value that starts at an index. Its quotes are left, so that JSON stays JSON.
+func (v value) at(start int) span {
+	rest := v.text[start:]
+	if block := blockScalar.FindStringSubmatch(rest[:min(len(rest), reach)]); block != nil {
+		return indented(v.text, start+len(block[0]), block[1])
+	}
+	if rest == "" || rest[0] != '"' && rest[0] != '\'' {
+		return span{from: start, to: start + v.bareLength(rest)}
+	}
+	end := closingQuote(rest)
+	if end == len(rest) || rest[end] != rest[0] {
+		return span{from: start, to: start + end}
+	}
+	if after := rest[end+1:]; after != "" && !strings.Contains(" \t\r\n,;)}]\\`\"'", after[:1]) {
+		return span{from: start, to: start + end + 1 + v.bareLength(after)}
+	}
+	return span{from: start + 1, to: start + end}
+}
+
+// indented is a block of YAML, whose lines have the first one's indentation.
+func indented(text string, start int, indentation string) span {
+	end := start
+	for line := range strings.Lines(text[start:]) {
+		if end > start && !strings.HasPrefix(line, indentation) {
+			break
+		}
+		end += len(line)
+	}
+	return span{from: start, to: start + len(strings.TrimRight(text[start:end], "\n"))}
+}
+
+// closingQuote is the index of the quote that closes a text's first, or else of its line's end.
+func closingQuote(text string) int {
+	for i := 1; i < len(text); i++ {
+		switch text[i] {
+		case '\\':
+			i++
+		case text[0], '\n':
+			return i
+		}
+	}
+	return len(text)
+}
+
+// bareLength measures a value without quotes around it, which may be a list in brackets.
+func (v value) bareLength(text string) int {
+	depth := 0
+	isList := strings.HasPrefix(text, "(") || strings.HasPrefix(text, "[")
+	for i := 0; i < len(text); i++ {
+		rest, hasSpaces := text[i:], depth > 0 || v.isJAAS && !isList
+		switch c := text[i]; {
+		case strings.HasPrefix(rest, "\\\n") && (hasSpaces || v.isAlone):
+			i++
+		case strings.HasPrefix(rest, pemStart):
+			i += len(pemStart) + len(pem.FindString(rest[len(pemStart):])) - 1
+		case c == '\n', c == '\r', c == '&' && v.isInQuery:
+			return lengthWithin(text[:i], isList)
+		case c == '"' && hasSpaces && i > 0 && text[i-1] == '=':
+			i += closingQuote(rest)
+			if i < len(text) && text[i] == '\n' {
+				return i
+			}
+		case isList && (c == '(' || c == '['):
+			depth++
+		case depth > 0 && (c == ')' || c == ']'):
+			depth--
+		case c == ';' && v.isJAAS && !isList:
+			return i + 1
+		case hasSpaces:
+		case c == ' ' || c == '\t' || c == ',':
+			if c != ',' && (!v.isAlone || isList) || strings.HasPrefix(rest, " \\\n") ||
+				nextSetting.MatchString(rest[:min(len(rest), reach)]) {
+				return lengthWithin(text[:i], isList)
+			}
+		}
+	}
+	return lengthWithin(text, isList)
+}
+
+// lengthWithin leaves the quote or the bracket that closes what a bare value stands in.
+func lengthWithin(value string, isList bool) int {
+	if strings.HasPrefix(value, Hidden) && strings.Trim(value[len(Hidden):], "'\"`),;") == "" {
+		return len(Hidden)
+	}
+	if isList {
+		return len(strings.TrimRight(value, "'\"`,;"))
+	}
+	return len(strings.TrimRight(value, "'\"`),;"))
+}
