@@ -70,7 +70,7 @@ func TestDropRequestLosesOneProduceRequest(t *testing.T) {
 
 func TestATimestampCanBeADuration(t *testing.T) {
 	scenario.Check(t, "cluster; topic t; producer p", tableOfC, []scenario.Row{
-		{Rule: "30 days are past retention.ms", Want: "",
+		{Rule: "1970 is past retention.ms", Want: "",
 			Commands: "produce p t records=(a=1) timestamps=(-19000d); wait 6min; consume c t"},
 		{Rule: "6 days are not", Want: "a=1;",
 			Commands: "produce p t records=(a=1) timestamps=(-6d); wait 6min; consume c t"},
