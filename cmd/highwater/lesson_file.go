@@ -40,7 +40,7 @@ func parseFile(path string, src []byte) (*lesson.Lesson, error) {
 	if !lessonfile.HasOnlyCommands(src) {
 		parse = lesson.Parse
 	}
-	l, err := parse(path, lessonfile.Compose(src))
+	l, err := lessonfile.Read(parse, path, src)
 	if err != nil {
 		return nil, err
 	}

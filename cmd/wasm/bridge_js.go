@@ -82,6 +82,7 @@ func (b *bridge) connect() {
 
 		"commands":        js.FuncOf(commands),
 		"withoutSecrets":  js.FuncOf(withoutSecrets),
+		"migrateHistory":  js.FuncOf(migrateHistory),
 		"isHistory":       js.FuncOf(isHistory),
 		"playAhead":       js.FuncOf(b.playFileAhead),
 		"stopAhead":       js.FuncOf(func(js.Value, []js.Value) any { return b.stopAhead() }),

@@ -10,6 +10,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/internal/base/secret"
 	"highwater/internal/course/lessonfile"
+	"highwater/internal/course/migrate"
 	"highwater/viz/app"
 )
 
@@ -29,6 +30,9 @@ func (b *bridge) refusal(file app.Source, err error) map[string]any {
 
 // withoutSecrets is for a text that is saved while it is being typed.
 func withoutSecrets(_ js.Value, args []js.Value) any { return secret.Remove(args[0].String()) }
+
+// migrateHistory is for the drafts that the page has kept from an earlier release.
+func migrateHistory(_ js.Value, args []js.Value) any { return migrate.History(args[0].String()) }
 
 func isHistory(_ js.Value, args []js.Value) any {
 	return lesson.IsHistory([]byte(args[0].String()))

@@ -149,7 +149,7 @@ func (r *runner) exists(w *world.World, name string) bool {
 	}
 	for i := range w.Clusters {
 		for _, topic := range w.Clusters[i].Image().Topics {
-			for part := range topic.Parts {
+			for part := range topic.Partitions() {
 				if name == topic.Name || name == fmt.Sprintf("%s-%d", topic.Name, part) {
 					return true
 				}
@@ -246,4 +246,15 @@ func keepsExpired(b *broker.Broker, now api.Time) bool {
 		deletesByAge := config.Delete && !config.Compact && ms >= 0
 		return deletesByAge && oldest.Size > 0 && now.MS()-oldest.LargestTimestamp() > ms
 	})
+}
+
+// advise adds some sentences to the first failed expectation.
+func (r *runner) advise(advice proofread.Text) {
+	for _, failure := range r.Failed {
+		if remark, isRemark := errors.AsType[*proofread.Remark](failure); isRemark && advice.EN != "" {
+			stated := proofread.Text{EN: remark.Text.EN + ".", RU: remark.Text.RU + "."}
+			remark.Text = stated.And(advice)
+			return
+		}
+	}
 }

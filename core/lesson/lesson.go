@@ -3,6 +3,7 @@ package lesson
 import (
 	"highwater/core/why"
 	"highwater/internal/base/subject"
+	"highwater/internal/model/proofread"
 	"highwater/internal/model/quantity"
 )
 
@@ -54,6 +55,8 @@ type Lesson struct {
 	translations translations
 	limited      bool     // Limit was called
 	typed        []string // the clean lines of a file that has only commands, else nil
+	// Advise may say why the expectations of a variant fail. It is nil unless its reader sets it.
+	Advise func(variant string) proofread.Text
 	// secrets are the remarks on the lines from which a secret has been removed.
 	secrets   []*Error
 	needsStop bool // opened with Load

@@ -139,6 +139,9 @@ func (l *Lesson) play(until, variant string, own []Setting, similar *trace.Timel
 	case err != nil:
 		return nil, l.blameRename(variant, own, err)
 	}
+	if len(r.Failed) > 0 && l.Advise != nil && len(own) == 0 && similar == nil {
+		r.advise(l.Advise(variant))
+	}
 	r.Timeline = r.player.Timeline()
 	for i := range r.Stops {
 		r.Stops[i].Drill = r.drill

@@ -39,7 +39,7 @@ type settings struct {
 	Games   map[string]string `json:"games,omitempty"`
 	History []string          `json:"history,omitempty"` // console commands, oldest first
 	// Drafts are the histories that the reader has written or pasted, the latest last.
-	Drafts []string `json:"drafts,omitempty"`
+	Drafts []string `json:"historyDrafts,omitempty"`
 }
 
 // place is where the user left off.
@@ -104,7 +104,9 @@ func (f *settingsFile) read() ([]byte, error) {
 // parseSettings returns what it could read even with an error.
 func parseSettings(data []byte) (s settings, err error) {
 	if data != nil {
-		err = json.Unmarshal([]byte(charset.Decode(data)), &s)
+		text := []byte(charset.Decode(data))
+		err = json.Unmarshal(text, &s)
+		s.Drafts = append(migrate.DesktopDrafts(text), s.Drafts...)
 	}
 	for _, texts := range [][]string{s.Drafts, s.History} {
 		for i, text := range texts {

@@ -3,12 +3,15 @@
 // is in its editor, which a reload and Back therefore find, and somebody's link does not. Two tabs
 // can open one draft; it then belongs to the first that changes it, and the other begins a new one.
 
+import { moveFormerDrafts } from "./migrate.js";
+import { program } from "./program.js";
+
 /**
  * @typedef {{id: string, text: string, time: number}} Draft
  * @typedef {{id: string, beside: string}} Held the draft in the editor, and the lines in the picture
  */
 
-const keyPrefix = "highwater.history-draft.";
+const keyPrefix = "highwater.draft.";
 const draftsMax = 20;
 
 /** @type {Map<string, Draft>} those that the storage has refused; they last as long as the page */
@@ -25,6 +28,7 @@ for (const type of ["storage", "pageshow"]) {
 /** @returns {Draft[]} */
 function readStorage() {
   try {
+    if (program()) moveFormerDrafts(keyPrefix, program().migrateHistory);
     return Object.keys(localStorage).filter((key) => key.startsWith(keyPrefix)).flatMap((key) => {
       const [, time, text] = localStorage[key].match(/^(\d+) (.*)$/s) ?? [];
       return text ? [{ id: key.slice(keyPrefix.length), text, time: Number(time) }] : [];

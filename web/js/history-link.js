@@ -1,8 +1,9 @@
 // Reads a history's link before the simulator has arrived, which then reads it again and has the
 // last word. internal/base/packed has the format, and core/lesson/history.go the title and the note.
+import { withTodaysMark } from "./migrate.js";
 import { t } from "./say.js";
 
-const linkVersion = "a";
+const linkVersion = "b";
 const linkLengthMax = 1 << 18; // trace.LinkBytesMax
 const textBytesMax = 1 << 18; // lesson.BytesMax
 const titleLengthMax = 160;
@@ -15,7 +16,7 @@ const pieceBytes = 1024;
  */
 export async function unpack(link) {
   if (link.length > linkLengthMax) throw new Error(t("history-link-long"));
-  if (link[0] !== linkVersion || /[^\w-]/.test(link)) throw new Error(t("history-link-damaged"));
+  if (withTodaysMark(link, linkVersion)[0] !== linkVersion || /[^\w-]/.test(link)) throw new Error(t("history-link-damaged"));
   const bytes = await inflate(link.slice(1)).catch(() => {
     throw new Error(t("history-link-damaged"));
   });

@@ -1,4 +1,5 @@
-// The door for what a reader's browser has kept from an earlier release: progress and bookmarks.
+// The door for what a reader's browser has kept from an earlier release: progress, bookmarks and
+// drafts.
 // web/embed/migrate.js is that for published figures, and internal/course/migrate for all else.
 import { currentLink, Link } from "./fragment.js";
 import { load } from "./storage.js";
@@ -37,3 +38,28 @@ export function followFormerAnchor() {
   const page = movedSections.get(link.anchor.split("-")[0]);
   if (page) location.replace(String(link.on(`${root}${lang}/${page}/`)));
 }
+
+/**
+ * Gives today's keys to the drafts that were written when some defaults were not Kafka's.
+ * @param {string} keyPrefix today's
+ * @param {(text: string) => string} migrateHistory writes those defaults into a text
+ */
+export function moveFormerDrafts(keyPrefix, migrateHistory) {
+  const formerPrefix = "highwater.history-draft.";
+  for (const key of Object.keys(localStorage).filter((key) => key.startsWith(formerPrefix))) {
+    const [, time, text] = localStorage[key].match(/^(\d+) (.*)$/s) ?? [];
+    try {
+      if (text) localStorage.setItem(keyPrefix + key.slice(formerPrefix.length), `${time} ${migrateHistory(text)}`);
+      localStorage.removeItem(key);
+    } catch {
+      // The storage is full, so the draft waits under its former key.
+    }
+  }
+}
+
+/**
+ * A history's link of an earlier release has another first letter. Its title can be read all the same.
+ * @param {string} packed
+ * @param {string} mark today's first letter
+ */
+export const withTodaysMark = (packed, mark) => packed.replace(/^a/, mark);

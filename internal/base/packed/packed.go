@@ -9,9 +9,9 @@ import (
 	"io"
 )
 
-// linkVersion is the first letter of a link: what follows is the text, deflated, then in base64url
+// Mark is the first letter of a link: what follows is the text, deflated, then in base64url
 // without padding.
-const linkVersion = 'a'
+const Mark = "b"
 
 // Pack returns a text as a link has it.
 func Pack(text string) string {
@@ -26,7 +26,7 @@ func Pack(text string) string {
 	if err != nil {
 		panic("deflate into memory: " + err.Error())
 	}
-	return string(linkVersion) + base64.RawURLEncoding.EncodeToString(packed.Bytes())
+	return Mark + base64.RawURLEncoding.EncodeToString(packed.Bytes())
 }
 
 // Unpack is the inverse of Pack. With an error it returns what could be read. It stops one byte
@@ -39,9 +39,9 @@ func Unpack(link string, linkMax int, textMax int64) ([]byte, error) {
 		return nil, fmt.Errorf("the link has %d characters; the limit is %d", len(link),
 			linkMax)
 	}
-	if link[0] != linkVersion {
+	if link[:1] != Mark {
 		return nil, fmt.Errorf("the link has version %.1q, this program reads version %q",
-			link, string(rune(linkVersion)))
+			link, Mark)
 	}
 	packed, damage := base64.RawURLEncoding.DecodeString(link[1:])
 	text, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)),

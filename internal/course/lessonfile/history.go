@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/lesson"
+	"highwater/internal/course/migrate"
 	"highwater/internal/model/proofread"
 )
 
@@ -42,9 +43,31 @@ func IsHistory(name string, src []byte) bool {
 // Load reads a user's lesson or history for display.
 func Load(name string, src []byte) (*lesson.Lesson, error) {
 	if IsHistory(name, src) {
-		return lesson.LoadHistory(name, Compose(src))
+		return Read(lesson.LoadHistory, name, src)
 	}
-	return lesson.Load(name, Compose(src))
+	return Read(lesson.Load, name, src)
+}
+
+// Read composes a user's file and parses it. If an expectation of it fails only because a default
+// has changed, its error says so.
+func Read(parse func(name string, src []byte) (*lesson.Lesson, error), name string,
+	src []byte) (*lesson.Lesson, error) {
+	src = Compose(src)
+	l, err := parse(name, src)
+	if err != nil {
+		return l, err
+	}
+	l.Advise = func(variant string) proofread.Text {
+		return migrate.Restoring(string(src), func(text string) bool {
+			other, err := parse(name, []byte(text))
+			if err != nil || other.Limit() != nil {
+				return false
+			}
+			run, err := other.Play(variant, nil)
+			return err == nil && len(run.Failed) == 0
+		})
+	}
+	return l, nil
 }
 
 // Editor is what a console shows of the history on screen. All its texts are plain.

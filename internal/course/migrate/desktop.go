@@ -1,6 +1,7 @@
 package migrate
 
 import (
+	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
@@ -32,4 +33,17 @@ func gameName(stored string) string {
 		return stored
 	}
 	return block.Without("v").On(stored[:pathEnd]).String()
+}
+
+// DesktopDrafts returns the drafts that desktop.json had under another key up to version 15. It
+// leaves the errors of the file to its reader.
+func DesktopDrafts(file []byte) (drafts []string) {
+	var former struct {
+		Drafts []string `json:"drafts"`
+	}
+	_ = json.Unmarshal(file, &former)
+	for _, text := range former.Drafts {
+		drafts = append(drafts, History(text))
+	}
+	return drafts
 }

@@ -15,6 +15,7 @@ import (
 const (
 	firstWithOffsetExpiry = 6
 	firstWithFullThrottle = 7
+	firstWithPlainJournal = 15
 	sandbox               = "sandbox"
 )
 

@@ -23,9 +23,14 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 		return l, err
 	}
 	version, err := versionOf(l)
-	if err == nil && version < Version && l.Get("j") != "" {
-		l, err = withJournal(l, version)
+	if journal, isFormer := repacked(l.Get("j")); isFormer {
+		l = l.With("j", journal)
+		if err == nil && version < firstWithPlainJournal {
+			l, err = withJournal(l, version)
+		}
+		l, err = withFormerDefaults(l, err)
 	}
+	l = withFormerHistory(l)
 	step, _ := strconv.Atoi(l.Get("at"))
 	if step > 0 && l.Get("j")+l.Get("history") == "" { // versions 1 and 2 counted from the start
 		l = l.With("at", "~"+l.Get("at"))

@@ -19,13 +19,14 @@ func noLesson(string) *lesson.Lesson { return nil }
 // migrated takes a journal's entries parted by semicolons. It returns the other keys, and the
 // entries in the same form.
 func migrated(t *testing.T, keys, journal string) (nowKeys, nowEntries string) {
-	old := link.MustParse(keys).With("j", packed.Pack(strings.ReplaceAll(journal, "; ", "\n")+"\n"))
+	old := link.MustParse(keys).With("j",
+		formerlyPacked(strings.ReplaceAll(journal, "; ", "\n")+"\n"))
 	l, err := Link(old, noLesson)
 	require.NoError(t, err)
 	j, err := trace.ParseLink(l.Get("j"))
 	require.NoError(t, err)
 	_, entries, _ := strings.Cut(strings.TrimSpace(j.String()), "\n")
-	return l.Without("j").Fragment(), strings.ReplaceAll(entries, "\n", "; ")
+	return l.Without("j").Fragment(), strings.NewReplacer("\n", "; ", formerCluster, "").Replace(entries)
 }
 
 func TestAJournalGetsWhatItsVersionAssumed(t *testing.T) {

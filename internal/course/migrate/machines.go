@@ -91,7 +91,7 @@ func isDisplayKey(key string) bool { return slices.Contains(displayKeys, key) }
 
 // playSetup plays a machine up to its stop, in the link's world and with its names.
 func playSetup(l link.Link, machine []byte) (*lesson.Run, error) {
-	m, err := lesson.Parse(l.Get("lesson"), machine)
+	m, err := lesson.Parse(l.Get("lesson"), []byte(History(string(machine))))
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,55 @@
+package migrate
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/lesson"
+	"highwater/core/trace"
+	"highwater/internal/base/link"
+	"highwater/internal/base/packed"
+)
+
+const formerCluster = " auto.create.topics.enable=false auto.leader.rebalance.enable=false"
+
+func TestAStoredHistoryGetsTheDefaultsThatItHad(t *testing.T) {
+	for old, now := range map[string]string{
+		"# Why?\ncluster brokers=3 # three\ntopic t": "# Why?\ncluster brokers=3" + formerCluster +
+			" # three\ntopic t",
+		"cluster auto.leader.rebalance.enable=true": "cluster auto.leader.rebalance.enable=true " +
+			"auto.create.topics.enable=false",
+		"cluster \\\n  brokers=3": "cluster" + formerCluster + " \\\n  brokers=3",
+		"cluster\nproducer p transactional.id=x": "cluster" + formerCluster +
+			" transaction.state.log.num.partitions=1\nproducer p transactional.id=x",
+		"cluster\nconsumer c t \\\n group=g": "cluster" + formerCluster +
+			" offsets.topic.num.partitions=1\nconsumer group.protocol=consumer c t \\\n group=g",
+		"consumer c t group=g session.timeout.ms=6000": "consumer c t group=g session.timeout.ms=6000",
+	} {
+		assert.Equal(t, now, History(old))
+		assert.Equal(t, now, History(now), "a second time")
+	}
+	_, err := lesson.ParseLines("x", []byte(History("cluster\nconsumer c t \\\n group=g")))
+	assert.NoError(t, err)
+}
+
+func TestOnlyTheFirstLetterOfALinksHistoryTellsItsDefaults(t *testing.T) {
+	for carried, want := range map[string]string{
+		formerlyPacked("cluster"): "cluster" + formerCluster,
+		packed.Pack("cluster"):    "cluster",
+	} {
+		l, err := Link(link.To(lesson.LinesID).With("history", carried), noLesson)
+		require.NoError(t, err)
+		text, err := packed.Unpack(l.Get("history"), trace.LinkBytesMax, lesson.BytesMax)
+		require.NoError(t, err)
+		assert.Equal(t, want, string(text))
+	}
+}
+
+func formerlyPacked(text string) string { return formerMark + packed.Pack(text)[len(packed.Mark):] }
+
+func TestTheDesktopsDraftsKeepTheirDefaults(t *testing.T) {
+	assert.Equal(t, []string{"cluster" + formerCluster},
+		DesktopDrafts([]byte(`{"drafts": ["cluster"], "historyDrafts": ["cluster brokers=2"]}`)))
+}
