@@ -76,9 +76,8 @@ func (b *Broker) Metadata() (topics []api.TopicMeta, leaders []api.Leader, broke
 		}
 		topics = append(topics, api.TopicMeta{Topic: int32(i),
 			Partitions: int32(len(m.Topics[i].Parts))})
-		for j := range m.Topics[i].Parts {
-			p := &m.Topics[i].Parts[j]
-			l := api.Leader{TP: api.TP{Topic: int32(i), Partition: int32(j)},
+		for j, p := range m.Topics[i].Partitions() {
+			l := api.Leader{TP: api.TP{Topic: int32(i), Partition: j},
 				Node: p.Leader.Local(), Epoch: p.LeaderEpoch}
 			if p.Leader == 0 {
 				l.Node = api.NoNode

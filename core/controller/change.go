@@ -125,7 +125,8 @@ func (b *builder) changes() bool {
 // (getTopicEffectiveMinIsr), and keeps brokers in the ELR that a reassignment removes.
 func (b *builder) eligible() {
 	n := &b.next
-	if b.c.Config.ELR == 0 || len(n.ISR) >= b.topic.Parts[0].MinISR(b.topic.Config) {
+	first := &b.topic.Parts[b.topic.FirstPartition()]
+	if b.c.Config.ELR == 0 || len(n.ISR) >= first.MinISR(b.topic.Config) {
 		n.ELR = nil
 		return
 	}

@@ -38,7 +38,7 @@ func newRig(t *testing.T, settings ...string) *rig {
 	}
 	topic, err := log.DefaultConfig().WithAll(settings...)
 	require.NoError(t, err)
-	c.CreateTopic(0, metadata.Topic{Name: "t", Config: topic.Frozen()}, 3, c.Place(1, 3))
+	c.CreateTopic(0, metadata.Topic{Name: "t", Config: topic.Frozen()}, 0, 3, c.Place(1, 3))
 	r.look()
 	return r
 }

@@ -104,7 +104,7 @@ func (c *Controller) pick(o *metadata.Outline, e *effect.Effects) {
 			A: int64(o.Partitions), B: int64(factor)}
 		e.Tell(made)
 		c.CreateTopic(o.Topic, metadata.Topic{Name: t.Name, Config: cfg.Frozen(),
-			Denied: o.Denied, Jitter: jitter(uint64(o.Topic), 0, o.Partitions, factor)},
+			Denied: o.Denied, Jitter: jitter(uint64(o.Topic), 0, o.Partitions, factor)}, 0,
 			factor, c.Place(o.Partitions, factor))
 		t = c.Image.Topics[o.Topic]
 	}

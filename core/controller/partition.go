@@ -112,9 +112,11 @@ func (c *Controller) Place(parts, factor int32) []api.NodeID {
 }
 
 // CreateTopic makes a topic, or partitions of one, with so many replicas each; the first of them
-// that is active leads, and all that are active are in sync.
-func (c *Controller) CreateTopic(index int32, t metadata.Topic, factor int32,
+// that is active leads, and all that are active are in sync. They are numbered from first on.
+func (c *Controller) CreateTopic(index int32, t metadata.Topic, first, factor int32,
 	replicas []api.NodeID) {
+	before, after := t.Parts[:first], t.Parts[min(int(first)+1, len(t.Parts)):]
+	t.Parts = slices.Clone(before)
 	for assigned := range slices.Chunk(replicas, int(factor)) {
 		q := metadata.Partition{Replicas: assigned}
 		for _, id := range assigned {
@@ -127,6 +129,7 @@ func (c *Controller) CreateTopic(index int32, t metadata.Topic, factor int32,
 		}
 		t.Parts = append(t.Parts, q)
 	}
+	t.Parts = append(t.Parts, after...)
 	c.Image = c.Image.WithTopic(index, t)
 }
 
@@ -138,12 +141,12 @@ func (c *Controller) DeleteTopic(topic int32) { c.Image = c.Image.WithoutTopic(t
 // has (ReplicationControlManager.createPartitions). Records stay where they are.
 func (c *Controller) AddPartitions(topic, more int32) {
 	t := c.Image.Topics[topic]
-	had, factor := int32(len(t.Parts)), int32(len(t.Parts[0].Replicas))
-	t.Parts = slices.Clip(t.Parts)
+	first := t.FirstPartition()
+	had, factor := int32(len(t.Parts)), int32(len(t.Parts[first].Replicas))
 	if len(t.Jitter) > 0 {
-		t.Jitter = slices.Concat(t.Jitter, jitter(t.Jitter[0][0], had, more, factor))
+		t.Jitter = slices.Concat(t.Jitter, jitter(t.Jitter[first][0], had, more, factor))
 	}
-	c.CreateTopic(topic, t, factor, c.Place(had+more, factor)[had*factor:])
+	c.CreateTopic(topic, t, had, factor, c.Place(had+more, factor)[had*factor:])
 }
 
 // jitter draws for each replica of new partitions.

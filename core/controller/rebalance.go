@@ -38,10 +38,9 @@ func (c *Controller) scheduleRebalance(now api.Time) {
 // ImbalancedPartitions lists those whose preferred replica could be the leader but is not.
 func (c *Controller) ImbalancedPartitions() (partitions []api.TP) {
 	for t := range c.Image.Topics {
-		for i := range c.Image.Topics[t].Parts {
-			p := &c.Image.Topics[t].Parts[i]
+		for i, p := range c.Image.Topics[t].Partitions() {
 			if id := p.Replicas[0]; id != p.Leader && p.InISR(id) && c.Image.Broker(id).Active() {
-				partitions = append(partitions, api.TP{Topic: int32(t), Partition: int32(i)})
+				partitions = append(partitions, api.TP{Topic: int32(t), Partition: i})
 			}
 		}
 	}

@@ -108,10 +108,11 @@ func (r *replay) perform(words []string) string {
 	case "create":
 		r.CreateTopic(int32(len(r.Image.Topics)),
 			metadata.Topic{Name: subject, Config: r.Image.ConfigOf(0, r.Config).Log.Frozen()},
-			int32(len(r.ids(args[0]))), r.ids(strings.Join(args, ",")))
+			0, int32(len(r.ids(args[0]))), r.ids(strings.Join(args, ",")))
 	case "add":
 		topic, replicas := r.tp(subject).Topic, r.ids(args[0])
-		r.CreateTopic(topic, r.Image.Topics[topic], int32(len(replicas)), replicas)
+		r.CreateTopic(topic, r.Image.Topics[topic], int32(len(r.Image.Topics[topic].Parts)),
+			int32(len(replicas)), replicas)
 	case "delete":
 		r.DeleteTopic(r.Image.TopicIndex(subject))
 		maps.DeleteFunc(r.printed, func(name, _ string) bool {

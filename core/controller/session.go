@@ -125,8 +125,8 @@ func (c *Controller) leaveISR(id api.NodeID, e *effect.Effects) {
 // eachPartition calls f for every partition, as it is then.
 func (c *Controller) eachPartition(f func(api.TP, *metadata.Partition)) {
 	for t := range c.Image.Topics {
-		for k := range c.Image.Topics[t].Parts {
-			f(api.TP{Topic: int32(t), Partition: int32(k)}, &c.Image.Topics[t].Parts[k])
+		for k := range c.Image.Topics[t].Partitions() {
+			f(api.TP{Topic: int32(t), Partition: k}, &c.Image.Topics[t].Parts[k])
 		}
 	}
 }

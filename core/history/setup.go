@@ -109,11 +109,19 @@ func (p *player) make(c world.Command) error {
 		}
 		return err
 	}
-	c.Version = cmp.Or(c.Version, p.h.Version)
+	c.Version, c.Settings = cmp.Or(c.Version, p.h.Version), slices.Concat(anyRecorder, c.Settings)
 	if len(p.world().Clusters) == 1 && p.h.hasMirrorLink() {
 		c.Settings = slices.Concat([]metadata.Setting{p.firstProducerID()}, c.Settings)
 	}
 	return p.command(c)
+}
+
+// anyRecorder are the settings that a recorded cluster has, unless its line gives other values.
+var anyRecorder = []metadata.Setting{
+	{Key: "auto.create.topics.enable", Value: "false"},
+	{Key: "auto.leader.rebalance.enable", Value: "false"},
+	{Key: "offsets.topic.num.partitions", Value: "1"},
+	{Key: "transaction.state.log.num.partitions", Value: "1"},
 }
 
 // recorder are the settings of the recorder's clusters that are not Kafka's defaults.

@@ -18,9 +18,9 @@ func partitionNamed(w *world.World, name string) (tp api.TP, ok bool) {
 		return tp, false
 	}
 	for topic, t := range w.Clusters[0].Image().Topics {
-		for part := range t.Parts {
-			if w.PartName(int32(topic), int32(part)) == name {
-				return api.TP{Topic: int32(topic), Partition: int32(part)}, true
+		for part := range t.Partitions() {
+			if w.PartName(int32(topic), part) == name {
+				return api.TP{Topic: int32(topic), Partition: part}, true
 			}
 		}
 	}

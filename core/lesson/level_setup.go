@@ -52,7 +52,6 @@ func (c *Configs) take(ln line.Line, command *world.Command) {
 		}
 	case "consumer":
 		c.set("group.id", command.Group)
-		c.set("group.protocol", "consumer") // the simulator's default, but not Kafka's
 	case "consume":
 		c.set("group.id", command.Group)
 		c.set("isolation.level", ln.Value("isolation"))

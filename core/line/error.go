@@ -239,7 +239,7 @@ const (
 	FormAction  = "action"  // a verb that acts on the world
 	FormSigns   = "signs"   // what can be printed
 	FormWithout = "without" // the line without Want
-	FormCreated = "created" // a topic that exists, since a client creates none
+	FormCreated = "created" // a topic that exists, since the client may not create one
 )
 
 // Forms returns every form that an Error can have.
@@ -304,8 +304,7 @@ func (e *Error) want() string {
 	case FormSigns:
 		return "printable characters"
 	case FormCreated:
-		return "a topic that exists: here a client creates none, " +
-			"unlike in Kafka with its default auto.create.topics.enable=true"
+		return "a topic that exists, because automatic creation is off"
 	case FormWithout:
 		return "the command without " + e.Want
 	default:

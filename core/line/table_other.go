@@ -181,13 +181,12 @@ func playbackVerbs() []Verb {
 			steps),
 		session("steps", "Shows one message or decision at a time. It can also go to a step by "+
 			"its number, try one of its faults or a branch that the lesson has written, or "+
-			"follow a record; harm follows the one with the gravest harm. In a history, default= "+
-			"writes a default of Kafka that the table names into its lines.",
+			"follow a record; harm follows the one with the gravest harm.",
 			optional(must2(choice("action", "on", "off", "next", "back", "why", "unfold", "fields",
 				"list", "faults", "fold", "records", "more", "terms", "harm"))),
 			Spec{Name: "to", Kind: IsText}, number("if", 1, 9), number("cause", 1, 2),
 			Spec{Name: "follow", Kind: IsText}, number("record", 0, 10_000_000),
-			number("default", 1, 9), Spec{Name: "whatif", Kind: IsName}),
+			Spec{Name: "whatif", Kind: IsName}),
 		session("next", "Goes to the next stop."),
 		session("prev", "Goes to the previous stop."),
 		session("begin", "Goes to the beginning."),

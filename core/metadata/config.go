@@ -57,6 +57,8 @@ type Config struct {
 	JoinFromEpochStart int64 // highwater.join.from.epoch.start
 	RemoteTaskMS       int64 // remote.log.manager.task.interval.ms
 	RemoteWaitMS       int64 // remote.fetch.max.wait.ms
+	// AutoCreateTopics is auto.create.topics.enable.
+	AutoCreateTopics bool
 	// AutoLeaderRebalance is auto.leader.rebalance.enable.
 	AutoLeaderRebalance   bool
 	ImbalanceCheckSeconds int64 // leader.imbalance.check.interval.seconds
@@ -79,9 +81,7 @@ type Config struct {
 	sum key.Sum
 }
 
-// DefaultConfig is Kafka 4.2's, but for __transaction_state and __consumer_offsets: they have one
-// partition instead of 50, since a handful of ids and groups need no more coordinators. Automatic
-// leader rebalancing is off, so that published histories keep their leaders.
+// DefaultConfig is Kafka 4.2's.
 func DefaultConfig() Config {
 	topics := log.DefaultConfig()
 	topics.TransactionVerification = true // these brokers have a coordinator to ask
@@ -89,13 +89,13 @@ func DefaultConfig() Config {
 		CleanerThreads: 1, DedupeBuffer: 128 << 20, ExpiryCheckMS: 600_000, ReplicaLagMS: 30_000,
 		FetchWaitMS: 500, FetchMaxBytes: 1 << 20, FetchBackoffMS: 1000, SocketTimeoutMS: 30_000,
 		HeartbeatMS: 2000, SessionMS: 9000, UncleanCheckMS: 300_000, ELR: 1, FirstProducerID: 1,
-		JoinFromEpochStart: 1, TransactionVersion: 2, TxnLogPartitions: 1, TxnLogFactor: 3,
+		JoinFromEpochStart: 1, TransactionVersion: 2, TxnLogPartitions: 50, TxnLogFactor: 3,
 		TxnLogMinISR:      2,
-		OffsetsPartitions: 1, OffsetsFactor: 3, OffsetsRetentionMinutes: 7 * 24 * 60,
+		OffsetsPartitions: 50, OffsetsFactor: 3, OffsetsRetentionMinutes: 7 * 24 * 60,
 		Mirror:          mirror.DefaultConfig(),
 		TxnAbortCheckMS: 10_000, TxnIDExpiryMS: 604_800_000, TxnExpiryCheckMS: 3_600_000,
 		RemoteTaskMS: 30_000, RemoteWaitMS: 500, ImbalanceCheckSeconds: 300,
-		Log: topics}
+		AutoLeaderRebalance: true, AutoCreateTopics: true, Log: topics}
 }
 
 // Old is a version of which only what others see of it is modelled: that clusters copy from it. It
@@ -239,7 +239,7 @@ func (c *Config) Set(s Setting) error {
 	case topic == "retention.ms" && cfg.RetentionMs == 0:
 		return &log.ConfigError{Key: s.Key, Value: s.Value, Text: "requirement failed: " +
 			"log.retention.ms must be unlimited (-1) or, greater than or equal to 1"}
-	case log.Beaten(s.Key, c.starts):
+	case log.Beaten(s.Key, c.IsSet):
 		return nil
 	}
 	c.Log = cfg
@@ -258,8 +258,8 @@ func (c *Config) unset(key string) bool {
 		func(f number) bool { return f.name == key && f.unset() })
 }
 
-// starts tells that server.properties has a setting.
-func (c *Config) starts(key string) bool {
+// IsSet tells that server.properties has a setting.
+func (c *Config) IsSet(key string) bool {
 	return slices.ContainsFunc(c.Settings, func(s Setting) bool { return s.Key == key })
 }
 
@@ -269,6 +269,7 @@ const (
 	keyTieredStorage = "remote.log.storage.system.enable"
 	keyCleaner       = "log.cleaner.enable"
 	keyRebalance     = "auto.leader.rebalance.enable"
+	keyAutoCreate    = "auto.create.topics.enable"
 )
 
 // switches finds a switch by its name.
@@ -278,6 +279,8 @@ func (c *Config) switches(key string) *bool {
 		return &c.Log.TieredStorage
 	case keyRebalance:
 		return &c.AutoLeaderRebalance
+	case keyAutoCreate:
+		return &c.AutoCreateTopics
 	case keyCleaner:
 		return &c.Log.CleanerEnabled
 	}
@@ -313,5 +316,6 @@ func Names() []string {
 	for _, f := range c.numbers() {
 		names = append(names, f.name)
 	}
-	return append(append(names, keyTieredStorage, keyCleaner, keyRebalance), log.BrokerKeys()...)
+	names = append(names, keyTieredStorage, keyCleaner, keyRebalance, keyAutoCreate)
+	return append(names, log.BrokerKeys()...)
 }

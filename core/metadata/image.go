@@ -96,6 +96,8 @@ type Topic struct {
 	Config   *log.Config
 	Settings []Setting
 	Parts    []Partition
+	// Plan has the assignments that the partitions take in turn, if some of them do not exist yet.
+	Plan [][]api.NodeID
 	// Denied are producers that may not write to the topic, and consumers that may not read it.
 	Denied []api.NodeID
 	// Mirror is the link over which the topic is copied from another cluster, Desired what an
@@ -183,8 +185,11 @@ const TransactionState = "__transaction_state"
 const ConsumerOffsets = "__consumer_offsets"
 
 // Internal tells a topic that brokers or MirrorMaker write to for themselves.
-func (t *Topic) Internal() bool {
-	return strings.HasPrefix(t.Name, "__") || strings.HasSuffix(t.Name, ".internal")
+func (t *Topic) Internal() bool { return IsInternal(t.Name) }
+
+// IsInternal is Topic.Internal for a name.
+func IsInternal(name string) bool {
+	return strings.HasPrefix(name, "__") || strings.HasSuffix(name, ".internal")
 }
 
 // TopicIndex finds a topic by name, -1 if there is none.
@@ -230,7 +235,8 @@ func (m *Image) WithPlaces(topics []Topic) *Image {
 // Partition finds a partition, nil if there is none.
 func (m *Image) Partition(tp api.TP) *Partition {
 	if tp.Topic < 0 || int(tp.Topic) >= len(m.Topics) || tp.Partition < 0 ||
-		int(tp.Partition) >= len(m.Topics[tp.Topic].Parts) {
+		int(tp.Partition) >= len(m.Topics[tp.Topic].Parts) ||
+		len(m.Topics[tp.Topic].Parts[tp.Partition].Replicas) == 0 {
 		return nil
 	}
 	return &m.Topics[tp.Topic].Parts[tp.Partition]

@@ -70,9 +70,12 @@ func (t *Topic) mix(k *key.Key) {
 			k.Int(int64(j))
 		}
 	}
-	k.Int(int64(len(t.Parts)))
-	for i := range t.Parts {
-		p := &t.Parts[i]
+	k.Two(int64(len(t.Parts)), int64(len(t.Plan)))
+	for _, replicas := range t.Plan {
+		mixNodes(k, replicas)
+	}
+	for number, p := range t.Partitions() {
+		k.Int(int64(number))
 		mixNodes(k, p.Replicas)
 		k.Int(int64(len(p.Stays)))
 		for _, stay := range p.Stays {
@@ -130,6 +133,7 @@ func (c *Config) content() key.Sum {
 	c.Mirror.Mix(&k)
 	k.Int(int64(c.Latency)<<1 | key.Flag(c.OldFetch))
 	k.Bool(c.AutoLeaderRebalance)
+	k.Bool(c.AutoCreateTopics)
 	c.Log.Mix(&k)
 	mixSettings(&k, c.Settings)
 	return k.Sum()

@@ -181,7 +181,7 @@ type Topic struct {
 	Loads      []Load
 	RatioPPM   int64 // CompressionRatioEstimator, in millionths
 
-	used bool // the application has sent to it, so Kafka's client would ask about it
+	usedAt api.Time // of the last send to it, or 0; Kafka's client asks only about such topics
 }
 
 // Load is the weight of a partition for the adaptive sticky partitioner.

@@ -32,6 +32,7 @@ type Config struct {
 	SetupTimeoutMS        int64        // socket.connection.setup.timeout.ms
 	SetupTimeoutMaxMS     int64        // socket.connection.setup.timeout.max.ms
 	MetadataMaxAgeMS      int64        // metadata.max.age.ms
+	MetadataMaxIdleMS     int64        // metadata.max.idle.ms
 	Compression           record.Codec // compression.type
 	AdaptivePartitioning  bool         // partitioner.adaptive.partitioning.enable
 	AvailabilityTimeoutMS int64        // partitioner.availability.timeout.ms
@@ -85,6 +86,7 @@ func DefaultConfig() Config {
 		SetupTimeoutMS:        10000,
 		SetupTimeoutMaxMS:     30000,
 		MetadataMaxAgeMS:      300000,
+		MetadataMaxIdleMS:     300000,
 		AdaptivePartitioning:  true,
 		TransactionTimeoutMS:  60000,
 		Jitter:                true,
@@ -120,6 +122,8 @@ var settings = [...]setting{
 		func(c *Config) *int32 { return &c.MaxInFlight }),
 	intSetting("max.request.size", 0, func(c *Config) *int32 { return &c.MaxRequestSize }),
 	longSetting("metadata.max.age.ms", 0, func(c *Config) *int64 { return &c.MetadataMaxAgeMS }),
+	longSetting("metadata.max.idle.ms", 5000,
+		func(c *Config) *int64 { return &c.MetadataMaxIdleMS }),
 	boolSetting("partitioner.adaptive.partitioning.enable",
 		func(c *Config) *bool { return &c.AdaptivePartitioning }),
 	longSetting("partitioner.availability.timeout.ms", 0,

@@ -173,7 +173,7 @@ func (c *Client) onMetadata(now api.Time, r api.Response, e *Effects) {
 	m.UpdatedAt, m.TriedAt, m.bootstrapping = now, now, false
 	m.Wanted = slices.ContainsFunc(r.Leaders, func(l api.Leader) bool {
 		t, known := c.Topic(l.TP.Topic)
-		return l.Node == api.NoNode && known && t.used // LEADER_NOT_AVAILABLE
+		return l.Node == api.NoNode && known && t.usedAt != 0 // LEADER_NOT_AVAILABLE
 	})
 	if changed > 0 {
 		m.Same = 0

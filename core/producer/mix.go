@@ -118,7 +118,8 @@ func (m *mixing) metadata(d *Metadata) {
 func (m *mixing) topic(t *Topic) {
 	m.Two(int64(t.Index), int64(t.Partitions))
 	m.Two(int64(t.Sticky), t.Produced)
-	m.Two(t.RatioPPM, int64(len(t.Loads))<<2|key.Flag(t.used)<<1|key.Flag(t.Known))
+	m.Two(t.RatioPPM, int64(len(t.Loads))<<1|key.Flag(t.Known))
+	m.Int(int64(t.usedAt))
 	for _, l := range t.Loads {
 		m.Two(int64(l.Partition), l.UpTo)
 	}
@@ -165,6 +166,7 @@ func (c *Config) mix(k *key.Key) {
 	k.Two(c.RetryBackoffMaxMS, c.ReconnectBackoffMS)
 	k.Two(c.ReconnectBackoffMaxMS, c.SetupTimeoutMS)
 	k.Two(c.SetupTimeoutMaxMS, c.MetadataMaxAgeMS)
+	k.Int(c.MetadataMaxIdleMS)
 	k.Two(c.AvailabilityTimeoutMS, int64(c.FirstSequence))
 	k.Text(c.TransactionalID)
 	k.Int(int64(c.TransactionTimeoutMS))

@@ -75,7 +75,7 @@ func newReplay(t *testing.T, header string) *replay {
 		&r.transactionVersion)
 	r.Client = New("p", with(t, strings.Fields(header)[4:]...), 1)
 	r.Bootstrap([]int32{1, 2, 3}[:count])
-	r.topic(0).used = true
+	r.topic(0).usedAt = api.Start
 	return r
 }
 

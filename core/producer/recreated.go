@@ -17,7 +17,8 @@ func (c *Client) Follow(deleted, topic int32) {
 	}
 	for i := range c.Batches {
 		if from := c.Batches[i].TP; from.Topic == deleted {
-			c.topic(topic).used = true
+			usedAt := c.topic(deleted).usedAt
+			c.topic(topic).usedAt = usedAt
 			c.move(from, api.TP{Topic: topic, Partition: from.Partition})
 		}
 	}

@@ -150,8 +150,8 @@ func (st *state) follows(id api.NodeID) bool {
 	}
 	topics := st.run.W.Topics()
 	for t := range topics {
-		for p := range topics[t].Parts {
-			if part := &topics[t].Parts[p]; part.Leader == id || !part.InISR(id) {
+		for _, part := range topics[t].Partitions() {
+			if part.Leader == id || !part.InISR(id) {
 				return false
 			}
 		}

@@ -97,6 +97,11 @@ func (s *step) deleteTopic(c *world.Command) error {
 		ctl.DeleteTopic(topic)
 	})
 	s.atOnce(s.at)
+	for _, p := range s.w.Producers {
+		if at, _ := s.nextIdleCreation(p.ID, s.w.Now); at != api.Never {
+			s.alarm(p.ID)
+		}
+	}
 	return nil
 }
 

@@ -8,12 +8,12 @@ func (s *randomSandbox) electAfterClearedELR() {
 	w := s.run.W
 	for cluster := range w.Clusters {
 		for index, topic := range w.Clusters[cluster].Image().Topics {
-			for n, p := range topic.Parts {
+			for n, p := range topic.Partitions() {
 				if len(p.ISR)+len(p.ELR)+len(p.LastELR) > 0 {
 					continue
 				}
 				s.must("wait 20s") // for the brokers to be unfenced
-				if w.Clusters[cluster].Partition(int32(index), int32(n)).Leader == 0 {
+				if w.Clusters[cluster].Partition(int32(index), n).Leader == 0 {
 					s.must(fmt.Sprintf("elect %s unclean partition=%d on=%d", topic.Name, n,
 						cluster+1))
 				}

@@ -22,9 +22,17 @@ import (
 // consume reads a partition to its end: from what the group has committed, or else from where
 // auto.offset.reset says, by default from its beginning.
 func (s *step) consume(c *world.Command) error {
+	if _, err := s.clientTopic(c.Topic, c.Part, true); err != nil {
+		return err
+	}
+	if known := s.w.Consumer(c.Who); known != nil {
+		s.autoCreate(known.ID, s.at, c.Topic)
+	} else if s.freeName(c.Who) == nil {
+		s.autoCreate(s.w.NextClient, s.at, c.Topic)
+	}
 	tp, err := s.tp(c.Topic, c.Part)
 	if err != nil {
-		return withoutAutoCreation(err)
+		return err
 	}
 	b, r, err := s.replica(c.Topic, c.Part)
 	isEarly := err != nil && s.hearsOfElection(tp)
@@ -165,7 +173,7 @@ func (s *step) startPosition(id api.NodeID, c *world.Command, leader api.NodeID,
 // says that the group has had one.
 func (s *step) fetchCommitted(id api.NodeID, name string,
 	r *broker.Replica) (at world.Position, removed, answered bool) {
-	s.makeInternal(metadata.ConsumerOffsets)
+	s.findCoordinator(metadata.ConsumerOffsets, name)
 	coordinator := s.groupCoordinator(name)
 	if coordinator == nil {
 		s.emit(event.Event{Kind: event.Refused, Node: id, Topic: r.Topic, Part: r.Part, From: -1,
@@ -259,7 +267,7 @@ func (s *step) resetOffsets(c *world.Command) error {
 		return err
 	}
 	s.rearm()
-	s.makeInternal(metadata.ConsumerOffsets)
+	s.useInternal(metadata.ConsumerOffsets, c.Group)
 	return s.setOffset(s.speaker(), c.Group, api.TxnOffset{TP: tp, CommittedOffset: c.Offset,
 		CommittedLeaderEpoch: -1}, why.None)
 }

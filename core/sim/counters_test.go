@@ -12,6 +12,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/group"
 	"highwater/core/metadata"
+	"highwater/core/txn"
 	"highwater/core/world"
 	"highwater/internal/testutil/fixedseed"
 	"highwater/internal/testutil/tally"
@@ -224,7 +225,8 @@ func requireGroupRow(t *rapid.T, r *recount, g *world.GroupDescription, row worl
 		return
 	}
 	topic := r.w.Clusters[g.Cluster].Image().TopicIndex(metadata.ConsumerOffsets)
-	offsets := r.w.Broker(g.Coordinator).Replica(topic, 0).Log
+	parts := int32(len(r.w.Clusters[g.Cluster].Image().Topics[topic].Parts))
+	offsets := r.w.Broker(g.Coordinator).Replica(topic, txn.PartitionFor(g.Name, parts)).Log
 	committed, _ := group.Committed(offsets, g.Name, "t", row.Partition)
 	want := row
 	want.Committed, want.End, want.Lag = committed.Offset, leader.Log.HW, 0

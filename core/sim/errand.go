@@ -465,7 +465,7 @@ func (s *step) setOffsets(who api.NodeID, g *mirrormaker.Group) {
 	if s.w.HasMembers(s.at, g.Name) || s.cannotCreate(metadata.ConsumerOffsets) {
 		return
 	}
-	s.makeInternal(metadata.ConsumerOffsets)
+	s.useInternal(metadata.ConsumerOffsets, g.Name)
 	for _, p := range g.Committed {
 		tp := api.TP{Topic: s.home().Image().TopicIndex(p.Topic), Partition: p.Number}
 		if s.home().Partition(tp.Topic, tp.Partition) == nil { // its copy has been deleted

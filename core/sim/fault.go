@@ -212,7 +212,7 @@ func (s *step) crashClient(c *world.Command) error {
 	}
 	if c.Verb == world.RestartClient {
 		if cfg.TransactionalID != "" {
-			s.makeInternal(metadata.TransactionState)
+			s.findCoordinator(metadata.TransactionState, cfg.TransactionalID)
 		}
 		s.client(id).Client = producer.New(c.Who, cfg, s.w.Rand.Next())
 		s.client(id).Cluster = s.at

@@ -35,7 +35,8 @@ func TestATopicThatIsNeededDuringAnOutageGetsItsLeaderAfterIt(t *testing.T) {
 	} {
 		w := scenario.Play(t, sim.NewRun(), outage+command+"; start 2b1; start 2b2; wait 1min")
 		c := &w.Clusters[1]
-		p := c.Partition(c.Image().TopicIndex(topic), 0)
+		index := c.Image().TopicIndex(topic)
+		p := c.Partition(index, c.Image().Topics[index].FirstPartition())
 		assert.NotZero(t, p.Leader, topic)
 		assert.ElementsMatch(t, p.Replicas, p.ISR, topic)
 	}

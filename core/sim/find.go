@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"errors"
-
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/line"
@@ -52,15 +50,6 @@ func (s *step) topic(name string) (int32, error) {
 	return -1, &line.Error{Key: line.ErrNoTopic, Got: name, Hint: line.Nearest(name, names)}
 }
 
-// withoutAutoCreation adds to the error of a missing topic that Kafka would have created it for a
-// client. It returns any other error as it is.
-func withoutAutoCreation(err error) error {
-	if e, isLine := errors.AsType[*line.Error](err); isLine && e.Key == line.ErrNoTopic {
-		e.Form = line.FormCreated
-	}
-	return err
-}
-
 func (s *step) partition(topic, part int32) error {
 	if part >= 0 && s.home().Partition(topic, part) == nil {
 		return &line.Error{Key: line.ErrNoPartition, Got: s.w.PartName(topic, part)}
@@ -68,13 +57,16 @@ func (s *step) partition(topic, part int32) error {
 	return nil
 }
 
-// tp finds a partition of a topic; -1 stands for partition 0.
+// tp finds a partition of a topic; -1 stands for its first.
 func (s *step) tp(name string, part int32) (api.TP, error) {
 	topic, err := s.topic(name)
 	if err != nil {
 		return api.TP{}, err
 	}
-	tp := api.TP{Topic: topic, Partition: max(part, 0)}
+	tp := api.TP{Topic: topic, Partition: part}
+	if part < 0 {
+		tp.Partition = s.topics()[topic].FirstPartition()
+	}
 	return tp, s.partition(topic, tp.Partition)
 }
 

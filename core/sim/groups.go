@@ -65,7 +65,7 @@ func (s *step) placeGroups(who api.NodeID, groups []mirror.GroupOffset) {
 		if r == nil || s.cannotCreate(metadata.ConsumerOffsets) {
 			continue
 		}
-		s.makeInternal(metadata.ConsumerOffsets)
+		s.useInternal(metadata.ConsumerOffsets, o.Group)
 		to := o.Within(r.Log)
 		epoch := o.Epoch
 		if to != o.Offset {

@@ -268,9 +268,9 @@ func outOfSync(p *metadata.Partition, ignored api.NodeID) api.NodeID {
 
 func findPartition(c *world.Cluster, is func(*metadata.Partition) bool) api.TP {
 	for index, topic := range c.Image().Topics {
-		for i := range topic.Parts {
-			if is(&topic.Parts[i]) {
-				return api.TP{Topic: int32(index), Partition: int32(i)}
+		for i, p := range topic.Partitions() {
+			if is(p) {
+				return api.TP{Topic: int32(index), Partition: i}
 			}
 		}
 	}

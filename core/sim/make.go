@@ -160,11 +160,8 @@ func (s *step) makeTopicAt(c *world.Command, index int32) error {
 	if cluster.Image().TopicIndex(c.Topic) >= 0 {
 		return &line.Error{Key: line.ErrExists, Got: c.Topic}
 	}
-	if other := collidingTopic(cluster.Image(), c.Topic); other != "" {
-		return &line.Error{Key: "topic-collision", Got: other}
-	}
-	if len(s.w.Topics()) >= topicsMax {
-		return &line.Error{Key: line.ErrManyTopics, Form: line.FormMost, High: topicsMax}
+	if err := s.checkNewTopic(c.Topic); err != nil {
+		return err
 	}
 	if int(c.Factor) > len(cluster.InService()) {
 		return &line.Error{Key: line.ErrManyReplicas, Got: itoa(int64(c.Factor)),
@@ -182,35 +179,62 @@ func (s *step) makeTopicAt(c *world.Command, index int32) error {
 	if err := s.requireLeaders(c, replicas); err != nil {
 		return err
 	}
-	s.createTopic(index, metadata.Topic{Name: c.Topic,
-		Config: cfg.Frozen(), Settings: c.Settings}, c.Factor, replicas)
+	s.createTopic(newTopic{index: index, factor: c.Factor, replicas: replicas,
+		topic: metadata.Topic{Name: c.Topic, Config: cfg.Frozen(), Settings: c.Settings}})
 	s.w.ShowAs(c)
 	s.warnTopic(c.Settings)
 	return nil
 }
 
-// createTopic lets the controller make a topic, and every broker hear of it at once. replicas are
-// those of one partition after the other.
-func (s *step) createTopic(index int32, t metadata.Topic, factor int32, replicas []api.NodeID) {
-	parts := int32(len(replicas)) / factor
-	for range parts {
-		var draws []uint64
-		for range factor {
-			draws = append(draws, s.w.Rand.Next())
-		}
-		t.Jitter = append(t.Jitter, draws)
+// checkNewTopic refuses a name that collides with another, and a topic too many.
+func (s *step) checkNewTopic(name string) error {
+	if other := collidingTopic(s.home().Image(), name); other != "" {
+		return &line.Error{Key: "topic-collision", Got: other}
 	}
-	s.w.EditController(s.at).CreateTopic(index, t, factor, replicas)
-	for i := range s.w.Clusters {
-		if i != s.at {
-			c := s.w.EditController(i)
-			c.Image = c.Image.WithPlaces(s.topics())
+	if len(s.w.Topics()) >= topicsMax {
+		return &line.Error{Key: line.ErrManyTopics, Form: line.FormMost, High: topicsMax}
+	}
+	return nil
+}
+
+// newTopic is a request to create a topic, whether an operator, a client or a broker has made it.
+type newTopic struct {
+	index, factor int32
+	topic         metadata.Topic
+	// replicas are those of one partition after the other, from firstPartition on.
+	replicas       []api.NodeID
+	firstPartition int32
+	// event says who has caused it, if no command has.
+	event event.Event
+}
+
+// createTopic lets the controller make a topic, and every broker hear of it at once.
+func (s *step) createTopic(made newTopic) {
+	t, end := made.topic, int(made.firstPartition)+len(made.replicas)/int(made.factor)
+	if t.Jitter == nil {
+		t.Jitter = make([][]uint64, end)
+	}
+	for part := int(made.firstPartition); part < end; part++ {
+		for range made.factor {
+			t.Jitter[part] = append(t.Jitter[part], s.w.Rand.Next())
 		}
 	}
-	e := plain(event.TopicMade, s.speaker())
-	e.Topic, e.A, e.B = index, int64(parts), int64(factor)
+	s.w.EditController(s.at).CreateTopic(made.index, t, made.firstPartition, made.factor,
+		made.replicas)
+	s.sharePlaces(s.topics())
+	e := made.event
+	e.Kind, e.Node, e.Topic = event.TopicMade, s.speaker(), made.index
+	e.A, e.B = int64(len(t.Jitter)), int64(made.factor)
 	s.emit(e)
 	s.atOnce(s.at)
+}
+
+// sharePlaces gives the topics the same numbers in all clusters.
+func (s *step) sharePlaces(topics []metadata.Topic) {
+	for i := range s.w.Clusters {
+		c := s.w.EditController(i)
+		c.Image = c.Image.WithPlaces(topics)
+	}
 }
 
 // assignment is where the replicas of a new topic are: where the command says
@@ -258,7 +282,7 @@ func (s *step) makeProducer(c *world.Command) error {
 		return &line.Error{Key: line.ErrSetting, Got: err.Error()}
 	}
 	if cfg.TransactionalID != "" {
-		s.makeInternal(metadata.TransactionState)
+		s.findCoordinator(metadata.TransactionState, cfg.TransactionalID)
 	}
 	s.w.Producers = append(s.w.Producers, &world.Producer{ID: s.w.NextClient, Cluster: s.at,
 		Client: producer.New(c.Who, cfg, s.w.Rand.Next()),

@@ -21,13 +21,11 @@ func (s *step) makeMember(c *world.Command) error {
 	}
 	m := world.Member{ID: s.w.NextClient, Name: c.Who, Group: c.Group,
 		Config: consumer.DefaultConfig(), Processing: c.Span}
-	// The Java client defaults to classic, so people's settings for it rarely name the protocol.
-	m.Config.Classic = slices.ContainsFunc(c.Settings,
-		func(x metadata.Setting) bool { return consumer.NeedsClassic(x.Key) })
 	if err := cmp.Or(checkProcessing(c.Span), s.configureMember(&m, c.Topic, c.Settings),
 		fitsGroup(&m, s.w.Members), s.checkCopyReader(c)); err != nil {
 		return err
 	}
+	s.askForTopic(m.ID, c.Topic, m.Topic)
 	setUpApplication(&m, c)
 	s.w.NextClient++
 	s.w.Members = append(s.w.Members, m)
@@ -48,17 +46,17 @@ func (s *step) configureMember(m *world.Member, topic string, list []metadata.Se
 		return &line.Error{Key: line.ErrSetting, Got: err.Error()}
 	}
 	m.Cluster = s.at
-	m.Topic, err = s.applicationTopic(topic)
+	m.Topic, err = s.applicationTopic(topic, -1, m.Config.AllowsAutoCreate)
 	return err
 }
 
-// applicationTopic finds a topic that is not internal.
-func (s *step) applicationTopic(name string) (int32, error) {
-	topic, err := s.topic(name)
-	if err == nil && s.topics()[topic].Internal() {
+// applicationTopic is clientTopic for a topic that is not internal.
+func (s *step) applicationTopic(name string, part int32, mayCreate bool) (int32, error) {
+	topic, err := s.clientTopic(name, part, mayCreate)
+	if err == nil && metadata.IsInternal(name) {
 		err = &line.Error{Key: line.ErrInternalTopic, Got: name}
 	}
-	return topic, withoutAutoCreation(err)
+	return topic, err
 }
 
 func (s *step) startMember(m *world.Member) {
@@ -73,7 +71,10 @@ func (s *step) makeGroup(m *world.Member) {
 		version := s.w.Clusters[m.Cluster].Config.Log.Rules.Version
 		s.w.Groups = append(s.w.Groups, consumer.NewGroup(m.Group, m.Cluster, version))
 	}
-	s.makeInternal(metadata.ConsumerOffsets)
+	was := s.at
+	s.at = m.Cluster
+	s.findCoordinator(metadata.ConsumerOffsets, m.Group)
+	s.at = was
 }
 
 // forMember reports whether controlMember handles a command.
@@ -135,14 +136,15 @@ func (s *step) hasLeftForNotPolling(m *world.Member) bool {
 // restartMember closes a running member and starts it again after a downtime. Configs that are not
 // given stay.
 func (s *step) restartMember(m *world.Member, down api.Span, settings []metadata.Setting) error {
-	next := *m
-	if err := cmp.Or(s.configureMember(&next, s.w.Topics()[m.Topic].Name, settings),
+	next, topic := *m, s.w.Topics()[m.Topic].Name
+	if err := cmp.Or(s.configureMember(&next, topic, settings),
 		fitsGroup(&next, s.w.Members)); err != nil {
 		return err
 	}
 	if m.Running {
 		s.closeMember(m)
 	}
+	s.reserveTopic(topic, next.Topic)
 	s.moveCopyReader(&next)
 	*m = next
 	if down == 0 {

@@ -97,6 +97,7 @@ func (s *step) restartGroup(members []*world.Member, settings []metadata.Setting
 		}
 	}
 	for i, m := range members {
+		s.reserveTopic(s.w.Topics()[m.Topic].Name, next[i].Topic)
 		*m = next[i]
 		s.startMember(m)
 	}

@@ -19,10 +19,14 @@ import (
 	"highwater/core/world"
 )
 
-// offsetsPartition returns the partition of __consumer_offsets that holds a group.
+// offsetsPartition returns the partition of __consumer_offsets that holds a group. Its Topic is -1
+// while the cluster lacks that topic.
 func (s *step) offsetsPartition(cluster int, group string) api.TP {
 	image := s.w.Clusters[cluster].Image()
 	topic := image.TopicIndex(metadata.ConsumerOffsets)
+	if topic < 0 {
+		return api.TP{Topic: -1}
+	}
 	return api.TP{Topic: topic,
 		Partition: txn.PartitionFor(group, int32(len(image.Topics[topic].Parts)))}
 }

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/internal/consumer"
+	"highwater/core/metadata"
 	"highwater/core/why"
 	"highwater/core/world"
 )
@@ -13,8 +14,13 @@ import (
 // scheduleMembers runs after every change of the world. It sets the timers of the heartbeats,
 // fetches and commits that would change something, so an idle or blocked group costs no steps.
 func (s *step) scheduleMembers() {
+	s.createForReaders()
 	for i := range s.w.Groups {
-		s.refreshGroup(&s.w.Groups[i])
+		g := &s.w.Groups[i]
+		if g.Coordinator == 0 {
+			s.retryInternal(g.Cluster, metadata.ConsumerOffsets, g.Name)
+		}
+		s.refreshGroup(g)
 	}
 	for i := range s.w.Members {
 		s.answerJoin(&s.w.Members[i])

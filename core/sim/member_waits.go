@@ -73,6 +73,9 @@ func (s *step) silentWaits(m *world.Member) (waits []event.Event) {
 func (s *step) offsetsOffline(cluster int, group string) (e event.Event, blocked bool) {
 	tp := s.offsetsPartition(cluster, group)
 	p := s.w.Clusters[cluster].Image().Partition(tp)
+	if p == nil { // findCoordinator has told why
+		return e, false
+	}
 	absent := p.Replicas[0]
 	if leader := s.w.Broker(p.Leader); leader != nil {
 		if leader.Up || !s.noQuorum(cluster) {

@@ -72,8 +72,14 @@ func (s *step) linkClusters(c *world.Command) error {
 	if err != nil {
 		return err
 	}
+	const factorKey = "mirror.state.topic.replication.factor"
+	k, brokers := s.home().Config, int64(len(s.home().InService()))
+	if k.IsSet(factorKey) && k.Mirror.Factor > brokers {
+		return &line.Error{Key: line.ErrManyReplicas, Got: factorKey + "=" + itoa(k.Mirror.Factor),
+			Form: line.FormMost, High: brokers}
+	}
 	s.rearm()
-	s.makeInternal(mirror.Topic)
+	s.useInternal(mirror.Topic, c.Who)
 	s.link(m, from)
 	return nil
 }
@@ -263,8 +269,9 @@ func (s *step) copyTopic(topic int32, source int) {
 	t := s.w.Clusters[source].Image().Topics[topic]
 	parts, factor := int32(len(t.Parts)), int32(len(t.Parts[0].Replicas))
 	factor = min(s.topicDefault(defaultFactor, factor), int32(len(s.home().InService())))
-	s.createTopic(topic, metadata.Topic{Name: t.Name, Config: s.home().ConfigOf(0).Log.Frozen()},
-		factor, s.home().Controller.Place(parts, factor))
+	s.createTopic(newTopic{index: topic, factor: factor,
+		replicas: s.home().Controller.Place(parts, factor),
+		topic:    metadata.Topic{Name: t.Name, Config: s.home().ConfigOf(0).Log.Frozen()}})
 }
 
 // recoverMirror tells the leaders of failed copies to try again.

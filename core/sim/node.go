@@ -145,7 +145,9 @@ func (s *step) wake(id api.NodeID) (api.Time, event.TimerKind) {
 	case id.IsClient() && s.w.MemberByID(id) != nil:
 		return s.nextMemberTimer(s.w.MemberByID(id)), event.TimerConsumer
 	case produces(id):
-		return min(s.clientWakesInJump(id), s.nextTraffic(id), s.nextResend(id)), event.TimerClient
+		creation, _ := s.nextIdleCreation(id, s.w.Now)
+		return min(s.clientWakesInJump(id), s.nextTraffic(id), s.nextResend(id), creation),
+			event.TimerClient
 	case id.IsController():
 		c := &s.w.Clusters[id.Cluster()]
 		if t := c.Maintenance; t.Phase != maintenance.Idle && t.CheckAt < c.Controller.Wake() {
@@ -174,6 +176,7 @@ func (s *step) ring(a world.Alarm) event.Cause {
 	case a.Kind == event.TimerConsumer:
 		s.fireMemberTimers(s.w.MemberByID(a.Node))
 	case produces(a.Node):
+		s.createForIdle(a.Node)
 		s.sendOutbox(a.Node)
 		s.sendTraffic(a.Node)
 		s.clientActs(a.Node)
@@ -245,6 +248,13 @@ func (s *step) handle(m network.Message) {
 			b.StirFetch(s.w.Now, in.From)
 		}
 	})
+	if m.Request.Kind == api.FetchMetadata && produces(m.From) {
+		s.createForSends(m.From, m.To.Cluster())
+	}
+	if q, isFind := m.Request.Body.(*api.FindCoordinatorRequest); isFind &&
+		q.KeyType != api.GroupCoordinator {
+		s.retryInternal(m.To.Cluster(), metadata.TransactionState, q.Key)
+	}
 }
 
 // reply writes the answer to a request and lets the server go on with the connection.

@@ -47,6 +47,7 @@ func (s *step) produce(c *world.Command) error {
 	if err := s.room(weight(c, n)); err != nil {
 		return err
 	}
+	s.askForTopic(p.ID, c.Topic, topic)
 	s.warm(p.ID, topic)
 	s.quiet = c.Verb == world.Produce
 	id := p.ID
@@ -96,11 +97,8 @@ func (s *step) target(c *world.Command) (*world.Producer, int32, error) {
 	if p == nil || p.Client.Closed {
 		return nil, 0, s.noClient(c.Who)
 	}
-	topic, err := s.topic(c.Topic)
-	if err != nil {
-		return nil, 0, withoutAutoCreation(err)
-	}
-	return p, topic, s.partition(topic, c.Part)
+	topic, err := s.clientTopic(c.Topic, c.Part, true)
+	return p, topic, err
 }
 
 // call sends a new record.

@@ -61,7 +61,8 @@ func (s *step) requireQuorum(c world.Command) error {
 		return err
 	}
 	for i := range s.w.Clusters {
-		if s.noQuorum(i) && trial.w.Clusters[i].Image().Offset != s.w.Clusters[i].Image().Offset {
+		written := trial.w.Clusters[i].Image().Offset - s.w.Clusters[i].Image().Offset
+		if s.noQuorum(i) && written > trial.firstUses {
 			return &line.Error{Key: line.ErrNoQuorum}
 		}
 	}

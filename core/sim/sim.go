@@ -30,6 +30,8 @@ type step struct {
 	fell int
 	// sent is what records may still take of a history.
 	sent *int64
+	// firstUses counts the planned partitions that have come into use. Kafka writes no record then.
+	firstUses int64
 	// armed says that what goes to and fro without saying anything new is played again.
 	armed bool
 	// draining is the producer whose application waits for its results.

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"highwater/core/line"
@@ -26,7 +27,7 @@ func (s *step) addMirror(byMaker bool) error {
 	}
 	commands := []string{
 		fmt.Sprintf("cluster brokers=%d latency=%s mirror.version=1", len(s.home().InService()),
-			s.w.Net.Latency),
+			s.w.Net.Latency) + s.sharedSettings(),
 		"mirror a-to-b create from=1 on=2 groups=(.*)",
 		"mirror a-to-b start topics=(" + strings.Join(topics, ", ") + ")",
 	}
@@ -60,4 +61,17 @@ func (s *step) commands(texts []string) error {
 		}
 	}
 	return nil
+}
+
+// sharedSettings are those that a standby takes from the first cluster, so that clients are treated
+// alike after a failover.
+func (s *step) sharedSettings() (arguments string) {
+	shared := []string{"auto.create.topics.enable", "auto.leader.rebalance.enable",
+		"offsets.topic.num.partitions", "transaction.state.log.num.partitions"}
+	for _, x := range s.home().Config.Settings {
+		if slices.Contains(shared, x.Key) {
+			arguments += " " + x.Key + "=" + x.Value
+		}
+	}
+	return arguments
 }

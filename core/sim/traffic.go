@@ -37,10 +37,7 @@ func (s *step) setTraffic(c *world.Command) error {
 		s.alarm(p.ID)
 		return nil
 	}
-	topic, err := s.applicationTopic(c.Topic)
-	if err == nil {
-		err = s.partition(topic, c.Part)
-	}
+	topic, err := s.applicationTopic(c.Topic, c.Part, c.How != "stop")
 	switch {
 	case err != nil:
 		return err
@@ -63,6 +60,7 @@ func (s *step) setTraffic(c *world.Command) error {
 		at = len(s.w.Traffic)
 		s.w.Traffic = append(s.w.Traffic, world.Traffic{Producer: p.ID, NextAt: s.w.Now})
 	}
+	s.askForTopic(p.ID, c.Topic, topic)
 	t := &s.w.Traffic[at]
 	t.Topic, t.Partition, t.Every, t.Keys = topic, c.Part, c.Span, c.Count
 	t.HotPercent, t.Steady = c.HotPercent, c.How == "steady"

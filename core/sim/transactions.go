@@ -7,49 +7,9 @@ import (
 	"highwater/core/line"
 	"highwater/core/log"
 	"highwater/core/metadata"
-	"highwater/core/mirror"
 	"highwater/core/producer"
 	"highwater/core/world"
 )
-
-// makeInternal makes the log of the coordinators of transactions or of groups, as the first client
-// does that asks for its coordinator (AutoTopicCreationManager). Who coordinates transactions has a
-// block of producer ids then, as in a cluster that has been at work.
-func (s *step) makeInternal(name string) {
-	if s.home().Image().TopicIndex(name) >= 0 {
-		return
-	}
-	k := s.home().Config
-	parts, factor, least := k.TxnLogPartitions, k.TxnLogFactor, k.TxnLogMinISR
-	switch name {
-	case metadata.ConsumerOffsets:
-		parts, factor = k.OffsetsPartitions, k.OffsetsFactor
-	case mirror.Topic:
-		parts, factor, least = k.Mirror.Partitions, k.Mirror.Factor, 1
-	}
-	factor = min(factor, int64(len(s.home().InService())))
-	settings := []metadata.Setting{{Key: "cleanup.policy", Value: "compact"}}
-	if name != metadata.ConsumerOffsets { // which inherits the brokers' min.insync.replicas
-		settings = append(settings,
-			metadata.Setting{Key: "min.insync.replicas", Value: itoa(min(least, factor))})
-	}
-	settings = append(settings, metadata.Setting{Key: "segment.bytes", Value: "104857600"})
-	cfg, _, err := metadata.Give(s.home().ConfigOf(0).Log, settings)
-	if err != nil {
-		panic(err) // the settings above are legal
-	}
-	s.createTopic(s.home().Image().Place(name), metadata.Topic{Name: name, Config: cfg.Frozen(),
-		Settings: settings}, int32(factor), s.home().Controller.Place(int32(parts), int32(factor)))
-	for _, b := range s.home().Brokers {
-		if b.Txn == nil || b.Txn.HasPIDs() {
-			continue
-		}
-		ids := s.w.EditController(s.at).AllocateProducerIDs()
-		s.broker(b.ID, func(b *broker.Broker, e *effect.Effects) {
-			b.GiveProducerIDs(s.w.Now, ids.First, ids.Count, e)
-		})
-	}
-}
 
 // txnCall is a method of a transactional producer.
 type txnCall func(*producer.Client, api.Time) (producer.TxnCallID, producer.Effects)

@@ -26,6 +26,8 @@ var warningTexts = map[why.Why]string{
 	why.ConfigNeedsAlias: "MirrorMaker 2 ignores it here: it needs a prefix with a cluster's " +
 		"alias, such as B. or A.consumer.",
 	why.ConfigNoGroup: "MirrorMaker 2 keeps its own position, in no consumer group.",
+	why.ConfigNeedsBrokers: "The cluster has fewer brokers, so Kafka cannot create that internal " +
+		"topic, and the client finds no coordinator.",
 }
 
 var (

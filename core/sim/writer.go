@@ -51,7 +51,7 @@ func (s *step) write(m *world.MirrorMaker, e *world.Errand) {
 		if old := s.errandOf(e.Client, isEarlier); old != nil {
 			s.answer(m, old)
 		}
-		s.makeInternal(metadata.TransactionState)
+		s.findCoordinator(metadata.TransactionState, b.TransactionalID)
 		id := s.makersProducer(m, copies, metadata.Setting{Key: "transactional.id",
 			Value: b.TransactionalID})
 		s.warm(id, s.home().Image().TopicIndex(metadata.TransactionState))

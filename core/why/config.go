@@ -20,6 +20,10 @@ const (
 	ConfigNeedsAlias
 	// ConfigNoGroup is a group.id for MirrorMaker 2, which keeps its position in no consumer group.
 	ConfigNoGroup
+	// ConfigNeedsBrokers is a replication factor of an internal topic above the number of brokers.
+	ConfigNeedsBrokers
+	// TopicAutoCreated is auto.create.topics.enable: a client has asked for a missing topic.
+	TopicAutoCreated
 )
 
 var configKeys = [...]string{
@@ -32,4 +36,6 @@ var configKeys = [...]string{
 	"config-librdkafka",
 	"config-needs-alias",
 	"config-no-group",
+	"config-needs-brokers",
+	"auto-created",
 }

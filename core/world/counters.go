@@ -146,8 +146,7 @@ func (w *World) metrics(cluster int, onlyInternal bool) Metrics {
 		if onlyInternal && !topic.Internal() {
 			continue
 		}
-		for i := range topic.Parts {
-			p := &topic.Parts[i]
+		for i, p := range topic.Partitions() {
 			if p.Leader == 0 {
 				m.OfflinePartitionsCount++
 				continue

@@ -21,7 +21,7 @@ func (s *snapshot) opensOnTable() bool {
 // line was one.
 func (s *Session) useTable(l line.Line, firstRow int) (isDone bool, err error) {
 	shows := l.Value("action") == string(stepview.Records)
-	if !shows && l.Value("record")+l.Value("default") == "" {
+	if !shows && l.Value("record") == "" {
 		return false, nil
 	}
 	if shows && s.opensOnTable() && !s.steps.IsTable() {
@@ -33,8 +33,6 @@ func (s *Session) useTable(l line.Line, firstRow int) (isDone bool, err error) {
 	case err != nil:
 	case l.Value("record") != "":
 		err = s.followRow(int(l.Number("record", 0)))
-	case l.Value("default") != "":
-		err = s.useDefault(int(l.Number("default", 1)))
 	case l.Value("to") != "" || s.steps.IsTable():
 		s.steps.ShowRows(firstRow)
 	default:
@@ -58,15 +56,6 @@ func (s *Session) followRow(n int) error {
 	}
 	s.steps.FromTable = isFromTable
 	return nil
-}
-
-// useDefault writes a default of Kafka into the history, and plays that.
-func (s *Session) useDefault(n int) error {
-	text := s.steps.Root().Fates().WithDefault(n)
-	if text == "" {
-		return s.refuse("fate.no-default")
-	}
-	return s.OpenLesson(Source{Name: s.run().Lesson.Name, Text: text})
 }
 
 // FateNotes words what stands above a whole run's table of fates: its harms and errors, and where

@@ -7,7 +7,7 @@ import { pieces, plain } from "./markup.js";
  * @typedef {{text: string, note: string, tone: string}} Cell
  * @typedef {{head: Cell[], rows: {cells: Cell[], line: string}[]}} Section
  * @typedef {{title: string, moment: string, hint: string, earlier: Link, later: Link,
- *   notes: {text: string, detail: string, tone: string, link: Link}[], sections: Section[]}} Fates
+ *   notes: {text: string, detail: string, tone: string}[], sections: Section[]}} Fates
  */
 
 /** @param {string} word a partition's number at its end stays on the line of its topic */
@@ -79,8 +79,8 @@ export function showFates(fates, links) {
   const isNew = part(box, [fates, fates && links], () => !fates ? [] : [
     el("h2", { id: "fates-title" }, fates.title),
     el("p", { class: "moment" }, `${fates.moment} ${fates.hint} `, links.flatMap(buttonOf)),
-    ...fates.notes.map(({ text, detail, tone, link }) => el("p", { class: `finding ${tone}` },
-      el("strong", {}, marked(text)), " ", marked(detail), " ", buttonOf(link))),
+    ...fates.notes.map(({ text, detail, tone }) => el("p", { class: `finding ${tone}` },
+      el("strong", {}, marked(text)), " ", marked(detail))),
     ...buttonOf(fates.earlier), ...fates.sections.map(tableOf), ...buttonOf(fates.later)]);
   if (isNew) box.scrollTo(0, 0);
   if (!fates) {

@@ -40,14 +40,15 @@ const CommitSyncKey = "highwater.commit.sync"
 
 // Config holds the consumer configs that are modelled.
 type Config struct {
-	Reset           string   // auto.offset.reset
-	AutoCommit      bool     // enable.auto.commit
-	ReadCommitted   bool     // isolation.level
-	CommitInterval  api.Span // auto.commit.interval.ms
-	MaxPollInterval api.Span // max.poll.interval.ms
+	Reset            string   // auto.offset.reset
+	AutoCommit       bool     // enable.auto.commit
+	ReadCommitted    bool     // isolation.level
+	CommitInterval   api.Span // auto.commit.interval.ms
+	MaxPollInterval  api.Span // max.poll.interval.ms
+	Classic          bool     // group.protocol=classic
+	AllowsAutoCreate bool     // allow.auto.create.topics
 
 	// The other fields are zero by default, and the methods below give the values in effect.
-	Classic        bool     // group.protocol=classic
 	Strategy       Strategy // partition.assignment.strategy
 	Session        api.Span // session.timeout.ms
 	Heartbeat      api.Span // heartbeat.interval.ms
@@ -97,7 +98,7 @@ func (c *Config) Check() error {
 // DefaultConfig returns the defaults of Kafka 4.2.
 func DefaultConfig() Config {
 	return Config{Reset: Latest, AutoCommit: true, CommitInterval: 5 * api.Second,
-		MaxPollInterval: 5 * api.Minute}
+		MaxPollInterval: 5 * api.Minute, Classic: true, AllowsAutoCreate: true}
 }
 
 func (c *Config) setInstanceID(id string) (valid bool) {
@@ -140,6 +141,9 @@ func (c *Config) Set(name, value string) (err error) {
 		return oneOf(value, Earliest, Latest, NoReset)
 	case "enable.auto.commit":
 		c.AutoCommit = lower == "true"
+		return oneOf(lower, "true", "false")
+	case "allow.auto.create.topics":
+		c.AllowsAutoCreate = lower == "true"
 		return oneOf(lower, "true", "false")
 	case CommitSyncKey:
 		c.CommitSync = lower == "true"

@@ -63,7 +63,7 @@ func mixTimes(k *key.Key, times ...api.Time) {
 func (c *Config) mixOptions(k *key.Key) {
 	mixIfSet(k, key.Flag(c.Classic), int64(c.Strategy), int64(c.Session), int64(c.Heartbeat),
 		int64(c.MetadataAge), c.MaxPollRecords)
-	mixIfSet(k, key.Flag(c.CommitSync))
+	mixIfSet(k, key.Flag(c.CommitSync), key.Flag(!c.AllowsAutoCreate))
 	if c.InstanceID != "" {
 		k.Text(c.InstanceID)
 	}

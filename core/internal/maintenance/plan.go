@@ -26,9 +26,12 @@ func newPlan(image *metadata.Image, internal bool) *plan {
 	p := &plan{image: image}
 	for t := range image.Topics {
 		topic := &image.Topics[t]
-		for n := 0; n < len(topic.Parts) && topic.Internal() == internal; n++ {
-			tp := api.TP{Topic: int32(t), Partition: int32(n)}
-			p.partitions = append(p.partitions, Move{tp, target(&topic.Parts[n])})
+		if topic.Internal() != internal {
+			continue
+		}
+		for n, partition := range topic.Partitions() {
+			tp := api.TP{Topic: int32(t), Partition: n}
+			p.partitions = append(p.partitions, Move{tp, target(partition)})
 		}
 	}
 	return p

@@ -132,6 +132,8 @@ func (l *Ledger) noteEvent(w *world.World, step int, e *event.Event) {
 		delete(l.oustings, e.Node)
 	case e.Kind == event.ConfigWarning && !slices.Contains(l.table.Warnings, *e):
 		l.table.Warnings = append(l.table.Warnings, *e)
+	case e.Kind == event.TopicMade && e.Why == why.TopicAutoCreated:
+		l.table.AutoCreated = append(l.table.AutoCreated, *e)
 	case e.Kind == event.ConfigSet, e.Kind == event.ConfigDeleted:
 		l.noteConfigChange(w, e)
 	case e.Kind == event.MirrorState:

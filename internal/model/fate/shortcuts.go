@@ -6,11 +6,8 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
-	"highwater/core/metadata"
-	"highwater/core/mirrormaker"
 	"highwater/core/why"
 	"highwater/core/world"
-	"highwater/internal/eventview"
 )
 
 // Shortcut is a simplification that docs/reference/differences.md lists, and that a history has run
@@ -27,13 +24,11 @@ const (
 	UnawaitedCommit Shortcut = "unawaited-commit"
 	LateAutoCommit  Shortcut = "late-auto-commit"
 	RecreatedInTxn  Shortcut = "recreated-in-transaction"
-	OneCoordinator  Shortcut = "one-coordinator"
 	WholeInterval   Shortcut = "whole-interval"
 	Rebootstrap     Shortcut = "rebootstrap"
 	MirrorPrototype Shortcut = "mirror-prototype"
 	Coordinated     Shortcut = "coordinated"
 	patientPoll     Shortcut = "patient-poll"
-	noAutoCreation  Shortcut = "no-auto-creation"
 )
 
 // realJoin is how much later than a simulated consumer a real one was measured to get its
@@ -97,9 +92,6 @@ func (t *Table) closeShortcuts(end *world.World) {
 	if t.spansRecreatedTopic(end) {
 		t.take(RecreatedInTxn)
 	}
-	if t.usesMissingTopic(end) {
-		t.take(noAutoCreation)
-	}
 	const brokersOfSlowRebootstrap = 3
 	for _, wait := range end.Waits() {
 		c := &end.Clusters[clusterOfClient(end, wait)]
@@ -108,46 +100,12 @@ func (t *Table) closeShortcuts(end *world.World) {
 			t.take(WholeInterval)
 		case reason == "unstable-offset" && api.Span(wait.To-wait.From) >= apiTimeout:
 			t.take(patientPoll)
-		case reason == "no-coordinator" && hasOneCoordinator(c):
-			t.take(OneCoordinator)
 		case reason == "no-broker" && !wait.Reads && len(c.Brokers) >= brokersOfSlowRebootstrap:
 			if t.wasDark && end.Now > wait.To.Add(api.Second) {
 				t.take(Rebootstrap)
 			}
 		}
 	}
-}
-
-// usesMissingTopic reports whether a running client has used a topic that is not there, and that
-// Kafka's default would let it create. A history that sets the config gets a warning instead.
-func (t *Table) usesMissingTopic(end *world.World) bool {
-	isGone := func(cluster int, topic int32) bool {
-		image := end.Clusters[cluster].Image()
-		return topic >= 0 && image.TopicIndex(image.Topics[topic].Name) < 0
-	}
-	isSet := slices.ContainsFunc(t.Warnings, func(e event.Event) bool {
-		return eventview.ConfigWarning(&e).Setting == "auto.create.topics.enable"
-	})
-	isRead := slices.ContainsFunc(end.Members,
-		func(m world.Member) bool { return m.Running && isGone(m.Cluster, m.Topic) })
-	isWritten := slices.ContainsFunc(t.Rows, func(row *Row) bool {
-		p := end.Producer(end.Name(row.ID.Producer))
-		runs := p != nil && !p.Client.Closed && p.Cluster == row.Cluster
-		return runs && isGone(row.Cluster, row.Partition.Topic)
-	})
-	awaitsCopy := func(m *world.MirrorMaker) bool { return awaitsMissingTopic(end, m) }
-	return !isSet && (isRead || isWritten || slices.ContainsFunc(end.Makers, awaitsCopy))
-}
-
-// awaitsMissingTopic reports whether a write of a MirrorMaker blocks for lack of its topic.
-func awaitsMissingTopic(end *world.World, m *world.MirrorMaker) bool {
-	return slices.ContainsFunc(m.Errands, func(e world.Errand) bool {
-		isMissing := func(r mirrormaker.Record) bool {
-			return end.Clusters[m.Ends[e.Side]].Image().TopicIndex(r.Topic) < 0
-		}
-		write, isWrite := e.Body.(*mirrormaker.Produce)
-		return isWrite && e.IsWaiting() && slices.ContainsFunc(write.Records, isMissing)
-	})
 }
 
 // spansRecreatedTopic reports whether one transaction has written to a topic, and then to a new one
@@ -185,10 +143,4 @@ func clusterOfClient(w *world.World, wait world.Wait) int {
 		}
 	}
 	return 0
-}
-
-// hasOneCoordinator reports whether one of several brokers coordinates all groups.
-func hasOneCoordinator(c *world.Cluster) bool {
-	i := c.Image().TopicIndex(metadata.ConsumerOffsets)
-	return len(c.Brokers) > 1 && i >= 0 && len(c.Image().Topics[i].Parts) == 1
 }

@@ -28,8 +28,8 @@ func (r *request) electionPartitions() (list []api.TP, err error) {
 		return r.partitions(r.value("--topic"), []string{r.value("--partition")})
 	}
 	err = r.forTopics(func(index int32, t *metadata.Topic) error {
-		for i := range t.Parts {
-			list = append(list, api.TP{Topic: index, Partition: int32(i)})
+		for i := range t.Partitions() {
+			list = append(list, api.TP{Topic: index, Partition: i})
 		}
 		return nil
 	})
@@ -43,8 +43,10 @@ func (r *request) partitions(topic string, numbers []string) (list []api.TP, err
 		return nil, err
 	}
 	count := len(r.image().Topics[index].Parts)
-	for i := 0; i < count && len(numbers) == 0; i++ {
-		list = append(list, api.TP{Topic: index, Partition: int32(i)})
+	for i := range r.image().Topics[index].Partitions() {
+		if len(numbers) == 0 {
+			list = append(list, api.TP{Topic: index, Partition: i})
+		}
 	}
 	for _, text := range numbers {
 		n, err := number(text, 0, int64(count-1))

@@ -101,13 +101,14 @@ func describeTopics(r *request) error {
 			return err
 		}
 		if configs := r.nonDefaultConfigs(t); !filtered && (!overrides || configs != "") {
+			first := &t.Parts[t.FirstPartition()]
 			r.printf("Topic: %s\tTopicId: %s\tPartitionCount: %d\tReplicationFactor: %d\t"+
 				"Configs: %s", t.Name, r.topicID(index, t), len(t.Parts),
-				len(t.Parts[0].Replicas)-len(t.Parts[0].Adding), configs)
+				len(first.Replicas)-len(first.Adding), configs)
 		}
-		for i := range t.Parts {
-			if p := &t.Parts[i]; !overrides && (!filtered || r.passesFilter(t, p)) {
-				r.printPartition(t.Name, i, p)
+		for i, p := range t.Partitions() {
+			if !overrides && (!filtered || r.passesFilter(t, p)) {
+				r.printPartition(t.Name, int(i), p)
 			}
 		}
 		return nil

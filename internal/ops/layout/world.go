@@ -53,7 +53,7 @@ func fromWorld(w *world.World) (*Layout, error) {
 			configs[setting.Key] = setting.Value
 		}
 		t.setConfigs(configs)
-		for n, p := range topic.Parts {
+		for n, p := range topic.Partitions() {
 			if len(p.Replicas) > replicasMax {
 				return nil, refuse("layout.limit-replicas", "most", replicasMax)
 			}

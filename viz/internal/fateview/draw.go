@@ -141,8 +141,7 @@ func (s sheet) card(k *ui.Kit, at draw.Pt, p piece) float32 {
 func (s sheet) drawPiece(k *ui.Kit, at draw.Pt, index int, isOnTop bool) (height float32) {
 	p := s.pieces[index]
 	if n := p.note; n != nil {
-		height = s.cells(k, at, []Cell{{Text: n.Sentences(), Tone: n.Tone}}, []float32{s.width}, 0)
-		return height + s.link(k, draw.B(at.X, at.Y+height, s.width, linkHeight), n.Link)
+		return s.cells(k, at, []Cell{{Text: n.Sentences(), Tone: n.Tone}}, []float32{s.width}, 0)
 	}
 	widths, row := s.columns[p.section], draw.B(at.X, at.Y, s.width, 0)
 	if widths != nil && (isOnTop || s.pieces[index-1].section != p.section) {

@@ -27,7 +27,6 @@ type Note struct {
 	Text   string `json:"text"`
 	Detail string `json:"detail"`
 	Tone   Tone   `json:"tone"`
-	Link   Link   `json:"link"`
 }
 
 // Tone colours a note or a cell. Its words say the same.

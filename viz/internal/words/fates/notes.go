@@ -8,7 +8,6 @@ import (
 	"highwater/core/event"
 	"highwater/core/mirrormaker"
 	"highwater/core/world"
-	"highwater/internal/eventview"
 	"highwater/internal/model/fate"
 	"highwater/viz/cluster"
 	"highwater/viz/i18n"
@@ -33,7 +32,8 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 		}
 		notes = append(notes, fateview.Note{Text: summary, Detail: cause, Tone: fateview.Bad})
 	}
-	notes = slices.Concat(notes, w.unheard(), w.gaps(), w.resends(), w.staleValues())
+	notes = slices.Concat(notes, w.uncreated(), w.autoCreated(), w.unheard(), w.gaps(), w.resends(),
+		w.staleValues())
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
 			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,
@@ -360,20 +360,6 @@ func (w Words) why(e event.Event) string {
 	}
 	text, _ := story.Sourced(w.say(key, story.LocalArgs(w.Texts, w.Lang, w.World, e)...))
 	return text
-}
-
-// Differences says where this history would go otherwise in Kafka. The defaults come first.
-func (w Words) Differences(deciding []fate.Default) (notes []fateview.Note) {
-	for _, d := range deciding {
-		notes = append(notes, fateview.Note{Tone: fateview.Warn,
-			Text: w.say("fate.default", "name", d.Name, "kafka", d.Kafka, "ours", d.Ours),
-			Link: fateview.Link{Label: w.say("fate.use-default")}})
-	}
-	for _, e := range w.Warnings {
-		notes = append(notes, fateview.Note{Tone: fateview.Warn,
-			Text: code(eventview.ConfigWarning(&e).Setting) + ": " + w.why(e)})
-	}
-	return notes
 }
 
 // ShortcutNotes name the simplifications that the history has run into.

@@ -21,8 +21,6 @@ type Fates struct {
 	*fate.Table
 	// Sections have only a scene's own records, if the range is a scene's.
 	Sections []fate.Section
-	// Defaults are those of Kafka that would change a history's table.
-	Defaults []fate.Default
 
 	run   *player.Run
 	texts *i18n.Texts
@@ -59,22 +57,12 @@ func (p *passes) goOn(percent int) bool {
 
 // ReadFates plays a run again up to the end of a range. goOn is as in Tell.
 func ReadFates(texts *i18n.Texts, r *player.Run, steps Range, goOn func(percent int) bool) *Fates {
-	progress := passes{count: 1, report: goOn}
-	triesDefaults := isHistory(r) && steps.Last == r.Timeline.Len()
-	if triesDefaults {
-		progress.count += fate.DefaultPasses(r.Timeline)
-	}
-	reached := percentOf(api.Start, r.TimeAfter(steps.Last), progress.goOn)
+	reached := percentOf(api.Start, r.TimeAfter(steps.Last), goOn)
 	f := &Fates{Table: fate.Read(r.Timeline, 1, steps.Last, reached), run: r,
 		texts: r.Reworded(texts), views: map[i18n.Lang]*fateview.Table{}}
 	switch {
 	case f.Table == nil:
 		return nil
-	case triesDefaults:
-		f.Defaults = f.DecidingDefaults(r.Timeline, reached)
-		if progress.isStopped {
-			return nil
-		}
 	case !isHistory(r) && !r.Live() && !r.Forked && !steps.IsWhole:
 		f.isOwn = f.ownRecords(steps)
 	}
@@ -104,14 +92,8 @@ func (f *Fates) Notes(lang i18n.Lang) (findings, differences []fateview.Note) {
 		return nil, nil
 	}
 	w := f.words(lang)
-	differences = w.Differences(f.Defaults)
-	for i := range f.Defaults {
-		if f.WithDefault(i+1) != "" {
-			differences[i].Link.Line = fmt.Sprint("steps default=", i+1)
-		}
-	}
 	return w.Findings(damage.Groups(f.World.Damage()), f.Sections),
-		append(differences, w.ShortcutNotes()...)
+		append(w.Differences(), w.ShortcutNotes()...)
 }
 
 // View is the table in words. It must not be changed.
@@ -132,25 +114,6 @@ func (f *Fates) View(lang i18n.Lang) *fateview.Table {
 		f.views[lang].Notes = notes
 	}
 	return f.views[lang]
-}
-
-// WithDefault is the history's text with one of the Defaults, counted from 1, in the lines that
-// take it. It is empty if there is no such default or line, or if that text would be refused.
-func (f *Fates) WithDefault(n int) string {
-	l := f.run.Lesson
-	if l.History == nil || n < 1 || n > len(f.Defaults) || f.Defaults[n-1].IsRefused {
-		return ""
-	}
-	lines := strings.Split(l.History.Text, "\n")
-	for _, b := range l.Blocks {
-		if i := l.History.Line(b.At) - 1; 0 <= i && i < len(lines) {
-			lines[i] = strings.Replace(lines[i], b.Text, f.Defaults[n-1].In(b.Text), 1)
-		}
-	}
-	if text := strings.Join(lines, "\n"); text != l.History.Text {
-		return text
-	}
-	return ""
 }
 
 // NameOfRow names the first record of a row of the View, counted from 1, or is empty.

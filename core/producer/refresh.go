@@ -1,0 +1,33 @@
+package producer
+
+import (
+	"slices"
+
+	"highwater/core/api"
+)
+
+// UnfinishedTopics are those of the blocked calls and of the batches. A Metadata request names them.
+func (c *Client) UnfinishedTopics() (topics []int32) {
+	for i := range c.Calls {
+		topics = append(topics, c.Calls[i].TP.Topic)
+	}
+	for i := range c.Batches {
+		topics = append(topics, c.Batches[i].TP.Topic)
+	}
+	slices.Sort(topics)
+	return slices.Compact(topics)
+}
+
+// NextRefreshOf is the first periodic refresh after a time, if that still names a topic. A refresh
+// drops a topic that has had no send for metadata.max.idle.ms (ProducerMetadata.retainTopic).
+func (c *Client) NextRefreshOf(t *Topic, after api.Time) api.Time {
+	age := api.Time(c.Config.MetadataMaxAgeMS) * millisecond
+	if t.usedAt == 0 || age == 0 || c.Meta.UpdatedAt == 0 {
+		return api.Never
+	}
+	last := c.Meta.UpdatedAt + max(after-c.Meta.UpdatedAt, 0)/age*age
+	if last >= t.usedAt+api.Time(c.Config.MetadataMaxIdleMS)*millisecond {
+		return api.Never
+	}
+	return last + age
+}
