@@ -122,7 +122,7 @@ outcome lost`, 1))
 		"topic orders []",
 		"producer shop [{max.in.flight.requests.per.connection 2}]",
 		"topic bills [{retention.ms 7000}]",
-		"consumer billing [{group.id bills} {group.protocol consumer} {enable.auto.commit false}]",
+		"consumer billing [{group.id bills} {enable.auto.commit false}]",
 		"consumer audit [{isolation.level read_committed}]",
 	}, got)
 }

@@ -80,7 +80,7 @@ var errorPosition = regexp.MustCompile(`(?m)^x:\d+`)
 func TestAllErrorsAreReportedTogether(t *testing.T) {
 	for want, edits := range map[string][]string{
 		"x:6 x:8 x:14": {"topic", "topik", "count=2", "count=two", "* ru", "- ru"},
-		"x:8 x:10":     {"shop orders", "shop odrers", "b1.leo", "b7.leo"}, // found while playing
+		"x:8 x:10":     {"shop orders", "shpo orders", "b1.leo", "b7.leo"}, // found while playing
 	} {
 		_, err := loadAndPlay(strings.NewReplacer(edits...).Replace(draft))
 		require.IsType(t, &Error{}, err)

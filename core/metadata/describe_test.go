@@ -63,6 +63,7 @@ func comparable(lines []string) string {
 			!strings.Contains(line, "local.retention.") &&
 			!strings.Contains(line, "offsets.retention.") &&
 			!strings.Contains(line, "replica.fetch.max.bytes") &&
+			!strings.Contains(line, "auto.create.topics.enable") &&
 			!strings.Contains(line, "log.cleaner.enable") {
 			out = append(out, line)
 		}

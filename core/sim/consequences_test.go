@@ -94,7 +94,7 @@ func TestTrafficReturnsToItsRateAfterAPeak(t *testing.T) {
 
 func TestACommandWithoutAnEffectOnAnApplicationIsRefused(t *testing.T) {
 	start := sim.NewRun()
-	scenario.Play(t, start, scenario.ByMaker+"consumer c orders group=g copies on=2; wait 4s")
+	scenario.Play(t, start, scenario.ByMaker+"consumer c orders group=g copies on=2; wait 8s")
 	for _, c := range []struct {
 		rule, before, command string
 		taken                 bool
@@ -106,10 +106,9 @@ func TestACommandWithoutAnEffectOnAnApplicationIsRefused(t *testing.T) {
 		{"and without", "cut c 2b1; restart c", "poll c skip", false},
 		{"the same processing time", "processing-time c 1s", "processing-time c 1s", false},
 		{"a group without members", "", "processing-time h 1s whole-group on=2", false},
-		{"a group's second protocol", "", "consumer d orders group=g on=2 group.protocol=classic",
-			false},
-		{"another group's", "", "consumer d orders group=h on=2 group.protocol=classic", true},
-		{"a whole group's", "", "restart-group g on=2 group.protocol=classic", true},
+		{"a group's second protocol", "", "consumer d orders group=g on=2" + kip848, false},
+		{"another group's", "", "consumer d orders group=h on=2" + kip848, true},
+		{"a whole group's", "", "restart-group g on=2" + kip848, true},
 	} {
 		s := sites{Run: start.Clone(), t: t}
 		scenario.Play(t, s.Run, c.before)

@@ -75,7 +75,7 @@ func TestDamageDoesNotDependOnHowTimeIsDivided(t *testing.T) {
 func TestDamageIsBoundedAndClonesKeepTheirs(t *testing.T) {
 	run := sim.NewRun()
 	mustRun(t, run, "cluster brokers=1", "topic t", "producer p", "produce p t count=20",
-		"consumer c t group=g auto.offset.reset=earliest", "wait 1s", "poll c rewind", "wait 1s")
+		"consumer c t group=g auto.offset.reset=earliest", "wait 4s", "poll c rewind", "wait 1s")
 	early := run.W.Clone()
 	want := fmt.Sprint(early.Damage())
 	for range audit.MaxDamage + 5 {

@@ -45,7 +45,9 @@ func TestDeadlinesComeTrue(t *testing.T) {
 			hasReason(why.RegistrationTimedOut), 5 * api.Second},
 		{world.PreferredElection, "cluster brokers=2 auto.leader.rebalance.enable=true;" +
 			"topic u replicas=2 on=2;elect u next on=2", hasReason(why.ElectedPreferred), 0},
-		{world.SessionTimeout, "crash c", hasReason(why.MemberTimedOut), 0},
+		{world.SessionTimeout, "crash c", hasReason(why.ClassicTimedOut), 0},
+		{world.SessionTimeout, "restart c" + kip848 + ";wait 6s;crash c",
+			hasReason(why.MemberTimedOut), 0},
 		{world.PollTimeout, "poll c hang", hasReason(why.PollIntervalExceeded), 0},
 		{world.MetadataRefresh, "restart c group.protocol=classic;wait 5s;alter t partitions=2",
 			hasReason(why.MetadataChanged), 0},

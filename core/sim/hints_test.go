@@ -128,11 +128,11 @@ func TestACommandSaysThatItIsNotForMirrorMaker(t *testing.T) {
 	}
 }
 
-func TestAClientsMissingTopicNamesAutoCreation(t *testing.T) {
-	r := runOf(t, everyKindOfName+"; delete-topic t")
+func TestAClientsMissingTopicSaysThatAutoCreationIsOff(t *testing.T) {
+	r := runOf(t, "cluster auto.create.topics.enable=false; producer p")
 	for _, command := range []string{"send p t", "produce p t", "traffic p t", "consume k t",
 		"consumer d t group=h"} {
-		require.ErrorContains(t, refusalOf(r, command), "auto.create.topics.enable", command)
+		require.ErrorContains(t, refusalOf(r, command), "automatic creation is off", command)
 	}
 	require.EqualError(t, refusalOf(r, "delete-topic refunds"), `there is no topic "refunds"`)
 }

@@ -53,6 +53,9 @@ func TestFailuresMatchRealMirrorMaker(t *testing.T) {
 			run := sim.NewRun()
 			var got []string
 			for _, command := range drillLines(t, file) {
+				if strings.HasPrefix(command, "cluster ") {
+					command += noAutoCreation // as in the recorder
+				}
 				w := scenario.Play(t, run, command)
 				if strings.HasPrefix(command, "consume ") {
 					got = append(got, copyAndTask(w))
@@ -66,10 +69,11 @@ func TestFailuresMatchRealMirrorMaker(t *testing.T) {
 const (
 	twoTopics = "cluster brokers=1; cluster brokers=1; topic orders max.message.bytes=5000000; " +
 		"topic refunds; producer shop max.request.size=5000000; produce shop orders records=(a=1); "
-	maker       = "mirrormaker mm from=1 on=2 "
-	runs        = maker + "; wait 5s; "
-	exactlyOnce = maker + "B.exactly.once.source.support=enabled; wait 5s; "
-	tooLarge    = "produce shop orders key=big size=1048576 count=1; wait 5s; "
+	noAutoCreation = " auto.create.topics.enable=false"
+	maker          = "mirrormaker mm from=1 on=2 "
+	runs           = maker + "; wait 5s; "
+	exactlyOnce    = maker + "B.exactly.once.source.support=enabled; wait 5s; "
+	tooLarge       = "produce shop orders key=big size=1048576 count=1; wait 5s; "
 )
 
 // These rules are read from Kafka's source, and are in no recording.
@@ -128,10 +132,14 @@ func TestHowMirrorMakerFailsAndRecovers(t *testing.T) {
 	})
 }
 
+func withoutAutoCreation(commands string) string {
+	return strings.ReplaceAll(commands, "cluster", "cluster"+noAutoCreation)
+}
+
 func TestMirrorMakerAfterADeletionOrATruncation(t *testing.T) {
 	const deleted = runs + "delete-topic A.orders on=2; produce shop orders records=(b=2); " +
 		"wait 1s; produce shop refunds records=(r=1); wait 1min; "
-	scenario.Check(t, twoTopics, copyAndTask, []scenario.Row{
+	scenario.Check(t, withoutAutoCreation(twoTopics), copyAndTask, []scenario.Row{
 		{"a send to a deleted copy blocks the other topics", deleted, "; RUNNING"},
 		{"until the next refresh", deleted + "wait 10min", "b@0 r@0; RUNNING"},
 		{"or until somebody else creates the copy", deleted + "topic A.orders on=2; wait 5s",
@@ -198,7 +206,8 @@ func TestARefusedCheckpointEndsOnlyItsOwnTask(t *testing.T) {
 
 func TestAMissingCopyNamesTheRefreshOnlyIfOneWillCreateIt(t *testing.T) {
 	run := sim.NewRun()
-	scenario.Play(t, run, twoTopics+maker+"topics=(orders, more); wait 5s; topic more")
+	scenario.Play(t, run,
+		withoutAutoCreation(twoTopics)+maker+"topics=(orders, more); wait 5s; topic more")
 	refusal := func(topic string) string {
 		_, err := begin(run, "consume audit "+topic+" on=2")
 		require.Error(t, err)
@@ -227,8 +236,12 @@ func TestAWaitingSendFollowsItsTopic(t *testing.T) {
 		{"so does one whose request is out", "cluster; topic orders; producer p linger.ms=0; " +
 			"send p orders records=(b=2); " + again + "produce p orders records=(c=3)",
 			"[b@0 c@1] failed=0 lost=0"},
-		{"it waits for a topic that comes late", "cluster; topic orders; producer p; " +
-			"send p orders records=(b=2); delete-topic orders; wait 1min; topic orders; wait 5s",
+		{"it waits for a topic that comes late", "cluster" + noAutoCreation + "; topic orders; " +
+			"producer p; send p orders records=(b=2); delete-topic orders; wait 1min; " +
+			"topic orders; wait 5s",
+			"[b@0] failed=0 lost=0"},
+		{"or creates it", "cluster; topic orders; producer p; " +
+			"send p orders records=(b=2); delete-topic orders; wait 5s",
 			"[b@0] failed=0 lost=0"},
 		{"but not for a partition that the new topic lacks",
 			"cluster; topic orders partitions=2; producer p; " +

@@ -21,11 +21,12 @@ import (
 // TestGroupsMatchKafka replays the recordings described in testdata/kafka-groups/README.md.
 func TestGroupsMatchKafka(t *testing.T) {
 	t.Run("4.2", func(t *testing.T) {
-		replayObserved(t, "testdata/kafka-groups/*.rec", observeGroup, "cluster brokers=2")
+		replayObserved(t, "testdata/kafka-groups/*.rec", observeGroup,
+			asRecorded("cluster brokers=2"))
 	})
 	t.Run("4.4", func(t *testing.T) {
 		replayObserved(t, "testdata/kafka-groups/4.4/*.rec", observeGroup,
-			"cluster brokers=2 version=4.4")
+			asRecorded("cluster brokers=2 version=4.4"))
 	})
 }
 
@@ -63,7 +64,7 @@ func replayObserved(t *testing.T, pattern string, observe func(*world.World, []e
 				case strings.HasPrefix(l, "observe"):
 					require.Equal(t, l, fieldsOf(l, observe(r.W, events)), "line %d", i+1)
 				default:
-					events = append(events, mustRun(t, r, l)...)
+					events = append(events, mustRun(t, r, asRecorded(l))...)
 				}
 			}
 		})
@@ -138,4 +139,15 @@ func fieldsOf(recorded, observed string) string {
 		}
 	}
 	return strings.Join(kept, " ")
+}
+
+// asRecorded adds to a command what the recorders set where it says nothing.
+func asRecorded(command string) string {
+	switch {
+	case strings.HasPrefix(command, "cluster "):
+		return command + " offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1"
+	case strings.HasPrefix(command, "consumer ") && !strings.Contains(command, "group.protocol"):
+		return command + kip848
+	}
+	return command
 }

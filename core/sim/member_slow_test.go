@@ -16,6 +16,7 @@ import (
 
 const (
 	classic     = " group.protocol=classic"
+	kip848      = " group.protocol=consumer"
 	cooperative = classic + " partition.assignment.strategy=CooperativeStickyAssignor"
 	expiring    = " offsets.retention.minutes=1 offsets.retention.check.interval.ms=5000"
 )
@@ -44,8 +45,9 @@ func TestGroupEventsSayWhy(t *testing.T) {
 		{why.ClassicTimedOut, classic, "crash a"},
 		{why.MetadataChanged, classic + " metadata.max.age.ms=30000", "alter t partitions=4"},
 		{why.RebalanceTimedOut, classic + " max.poll.interval.ms=10000", "crash a;close b"},
-		{why.StaticReturned, "", "restart a group.instance.id=a;wait 15s;restart a"},
-		{why.InstanceUnreleased, "", "restart a group.instance.id=a;wait 15s;crash a;restart a"},
+		{why.StaticReturned, kip848, "restart a group.instance.id=a;wait 15s;restart a"},
+		{why.InstanceUnreleased, kip848,
+			"restart a group.instance.id=a;wait 15s;crash a;restart a"},
 		{why.BatchTooSlow, " max.poll.interval.ms=10000", flood + "wait 1s"},
 		{why.SlowOnOnePartition, "", flood + "wait 1s"},
 		{why.SlowProcessing, "", "close b;close c;wait 10s;" + flood + "wait 1s"},
@@ -61,7 +63,7 @@ func TestGroupEventsSayWhy(t *testing.T) {
 }
 
 func TestOnlyAnEagerRestartStopsOtherPartitions(t *testing.T) {
-	for member, stopped := range map[string]int{classic: 3, cooperative: 1, "": 1} {
+	for member, stopped := range map[string]int{"": 3, cooperative: 1, kip848: 1} {
 		r := groupOfThree(t, " latency=300ms", member)
 		endure(t, r, "restart b after=10s", "wait 30s")
 		read := func(p world.GroupPartition) bool { return p.Unread == 0 }
@@ -141,7 +143,7 @@ func TestRecordsWithoutACommittedOffsetAreCounted(t *testing.T) {
 func TestInvalidGroupCommandsChangeNothing(t *testing.T) {
 	r := groupOfThree(t, "", cooperative)
 	for command, want := range map[string]string{
-		"consumer d t group=g": "another group.protocol",
+		"consumer d t group=g" + kip848:                             "another group.protocol",
 		"restart b partition.assignment.strategy=StickyAssignor":    "not modelled",
 		"restart b group.instance.id=a/b":                           "ASCII letters",
 		"restart b session.timeout.ms=5999":                         "expected 6000 to 1800000",

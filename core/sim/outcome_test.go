@@ -55,7 +55,7 @@ func TestStallsNameWhatDecidedThem(t *testing.T) {
 		{"outage begin; wait 40s", "open: no-broker", "open: no-broker"},
 		{"reassign t replicas=(b1); wait 20s; kill b1; wait 40s",
 			"open: no-replica replication.factor", "open: no-replica replication.factor"},
-		{"crash a; wait 70s", "", "session group.consumer.session.timeout.ms"},
+		{"crash a; wait 70s", "", "session session.timeout.ms"},
 		{"poll a hang; wait 30s", "", "open: hung max.poll.interval.ms"},
 		{"restart-group g max.poll.interval.ms=10000; processing-time g 5s whole-group; " +
 			"traffic p t every=250ms; wait 1m", "followers-late", // the requests queue up

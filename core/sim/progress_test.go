@@ -13,6 +13,7 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/mirror"
 	"highwater/core/record"
+	"highwater/core/txn"
 	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/testutil/fixedseed"
@@ -77,8 +78,8 @@ func (s *randomSandbox) requireProgress(moves []string) (mirrored, waiting []boo
 	for i := range w.Clusters {
 		require.Zero(s, w.Clusters[i].Maintenance, "a restart or a removal hangs")
 		for index, topic := range w.Clusters[i].Image().Topics {
-			for n := range topic.Parts {
-				tp := api.TP{Topic: int32(index), Partition: int32(n)}
+			for n := range topic.Partitions() {
+				tp := api.TP{Topic: int32(index), Partition: n}
 				requireWholeISR(s, w, &w.Clusters[i], tp)
 				mirrored = append(mirrored, requireMirrorCaughtUp(s, w, &w.Clusters[i], tp))
 			}
@@ -159,7 +160,9 @@ func requireInGroup(t rapid.TB, w *world.World, m *world.Member) {
 func requireCaughtUpOrWaiting(t rapid.TB, w *world.World, m *world.Member, p world.Position) bool {
 	c := &w.Clusters[m.Cluster]
 	leader := c.LeaderReplica(m.Topic, p.Partition)
-	offsets := c.LeaderReplica(c.Image().TopicIndex(metadata.ConsumerOffsets), 0).Log
+	topic := c.Image().TopicIndex(metadata.ConsumerOffsets)
+	parts := int32(len(c.Image().Topics[topic].Parts))
+	offsets := c.LeaderReplica(topic, txn.PartitionFor(m.Group, parts)).Log
 	committed, stable := group.Committed(offsets, m.Group, "t", p.Partition)
 	wait := w.PositionWait(m, p)
 	if m.Throws() {

@@ -64,7 +64,7 @@ func TestDefaultsFollowTheVersion(t *testing.T) {
 
 func TestLeadershipReturnsAtTheNextImbalanceCheck(t *testing.T) {
 	for setting, leader := range map[string]api.NodeID{
-		"": 2, " auto.leader.rebalance.enable=true": 1,
+		"": 1, " auto.leader.rebalance.enable=false": 2,
 	} {
 		r := sim.NewRun()
 		mustRun(t, r, "cluster brokers=3"+setting, "topic t replicas=3", "stop b1", "wait 62m",

@@ -183,8 +183,8 @@ func TestTheArticleAndThePrototypeBumpDifferently(t *testing.T) {
 
 func TestACommandIsRefusedOnlyIfItAppliesToNeitherTopic(t *testing.T) {
 	s := shopWith(t, "mirrormaker")
-	s.do("consumer first orders group=billing on=2", "wait 10s",
-		"consumer billing orders group=billing copies on=2", "wait 10s",
+	s.do("consumer first orders group=billing on=2"+kip848, "wait 10s",
+		"consumer billing orders group=billing copies on=2"+kip848, "wait 10s",
 		"produce shop orders count=3", "wait 5s")
 	require.Empty(t, s.W.Member("billing").Owned)
 	s.do("poll billing rewind", "wait 5s")

@@ -15,7 +15,7 @@ func TestWhatCountsAsSkipped(t *testing.T) {
 		// slow has processed offsets 0 to 3, and is at work on 4 and 5.
 		slow = " processing=10s max.poll.records=3;wait 5s;produce p t count=6;wait 45s;"
 		// idle has a position at offset 0, and no committed offset.
-		idle = "consumer a t group=g enable.auto.commit=false;wait 5s;close a;"
+		idle = "consumer a t group=g enable.auto.commit=false" + kip848 + ";wait 5s;close a;"
 		txn  = "producer x transactional.id=x;txn x init;txn x begin;produce x t count=2;"
 	)
 	for _, c := range []struct {
@@ -24,11 +24,13 @@ func TestWhatCountsAsSkipped(t *testing.T) {
 	}{
 		{"a new group", "produce p t count=3;consumer a t group=g", 0, 0},
 		{"a group that has only had a position", idle + "produce p t count=3;restart a", 3, 0},
-		{"a committed batch in progress", "consumer a t group=g" + slow + "wait 1ms", 0, 2},
+		{"a committed batch in progress",
+			"consumer a t group=g" + kip848 + slow + "wait 1ms", 0, 2},
 		{"a batch that the lag includes",
 			"consumer a t group=g" + classic + slow + "wait 1ms", 0, 0},
-		{"a crash in a committed batch", "consumer a t group=g" + slow + "crash a", 2, 0},
-		{"a crash after it", "consumer a t group=g" + slow + "wait 20s;crash a", 0, 0},
+		{"a crash in a committed batch",
+			"consumer a t group=g" + kip848 + slow + "crash a", 2, 0},
+		{"a crash after it", "consumer a t group=g" + kip848 + slow + "wait 20s;crash a", 0, 0},
 		{"a crash in an uncommitted batch",
 			"consumer a t group=g" + classic + slow + "crash a;consumer b t group=g" + classic +
 				";wait 60s", 0, 0},

@@ -158,7 +158,8 @@ func TestActingInTheMiddleOfAWait(t *testing.T) {
 
 func TestALineThatCannotBeDoneChangesNothing(t *testing.T) {
 	tl := played(t, story...)
-	for _, l := range []string{"", "fly", "produce nobody events", "produce app nothing", "stop b7",
+	for _, l := range []string{"", "fly", "produce nobody events", "stop b7",
+		"produce app nothing partition=1", "consumer b2 nothing group=g", "consume b2 nothing",
 		"start b1", "drop m999", "cut app nobody", "heal app b1", "topic events",
 		"offsets events partition=9", "clean b1 nothing", "wait 0s", "disconnect reader b1",
 		"producer b2", "alter events", "topic more replicas=2", "delay m1 by=1s"} {

@@ -102,7 +102,7 @@ func TestTheAccountOfMirrorMaker(t *testing.T) {
 		{"unless another MirrorMaker copies it",
 			writeInB + "restart shop on=1; mirrormaker ba from=2 on=1 topics=(orders); wait 3s",
 			"ab; ba"},
-		{"a deleted topic has no account", "delete-topic orders", ""},
+		{"a deleted source comes back empty", "delete-topic orders", "ab OnlyInTarget:3"},
 		{"it does not notice that its target has lost a copy",
 			"produce shop orders; wait 1s; kill 2b1 losing=1; start 2b1; wait 20s",
 			"ab maker-copy-lost OnlyInSource:1 Lag:1"},

@@ -47,8 +47,8 @@ func TestWhatAMoveToMirrorMakersCopyCostsAGroup(t *testing.T) {
 func TestAGroupThatHasMovedIsNewToNoTopic(t *testing.T) {
 	const written = "producer other on=2; produce other orders count=2; "
 	scenario.Check(t, scenario.ByMaker+written, damage, []scenario.Row{
-		{"it starts in B", "consumer c orders group=g copies on=2; wait 4s", ""},
-		{"it moves there", "consumer c orders group=g copies; wait 4s; restart c on=2; wait 4s",
+		{"it starts in B", "consumer c orders group=g copies on=2; wait 8s", ""},
+		{"it moves there", "consumer c orders group=g copies; wait 8s; restart c on=2; wait 8s",
 			"2 skipped: other-cluster"},
 	})
 }
@@ -57,15 +57,15 @@ func TestAPartitionThatIsReadInTheOtherSiteHasAnOwner(t *testing.T) {
 	unassigned := func(w *world.World) string {
 		return fmt.Sprint(w.Outcome().Unassigned.MS()/10_000*10, "s")
 	}
-	const closed = "consumer c orders group=g auto.offset.reset=earliest; wait 4s; close c; "
+	const closed = "consumer c orders group=g auto.offset.reset=earliest; wait 8s; close c; "
 	scenario.Check(t, scenario.ByMaker+closed, unassigned, []scenario.Row{
-		{"nobody reads", "wait 20s; restart c; wait 4s", "20s"},
+		{"nobody reads", "wait 20s; restart c; wait 8s", "20s"},
 		{"the group reads the copy",
-			"consumer d A.orders group=g on=2; wait 20s; restart c; wait 4s",
+			"consumer d A.orders group=g on=2; wait 20s; restart c; wait 8s",
 			"0s"},
 		{"or another topic",
-			"topic t on=2; consumer d t group=g on=2; wait 20s; restart c; wait 4s", "20s"},
-		{"another group does", "consumer d A.orders group=h on=2; wait 20s; restart c; wait 4s",
+			"topic t on=2; consumer d t group=g on=2; wait 20s; restart c; wait 8s", "20s"},
+		{"another group does", "consumer d A.orders group=h on=2; wait 20s; restart c; wait 8s",
 			"20s"},
 	})
 }
@@ -73,26 +73,26 @@ func TestAPartitionThatIsReadInTheOtherSiteHasAnOwner(t *testing.T) {
 func TestAnAbortedCopyStandsForNoRecord(t *testing.T) {
 	const exactlyOnce = scenario.TwoSites +
 		"consumer c orders group=g auto.offset.reset=earliest; " +
-		"wait 4s; close c; mirrormaker ab from=1 on=2 B.exactly.once.source.support=enabled; " +
+		"wait 8s; close c; mirrormaker ab from=1 on=2 B.exactly.once.source.support=enabled; " +
 		"wait 3s; "
 	const reader = "consumer d A.orders group=g on=2 isolation.level=read_committed"
 	scenario.Check(t, exactlyOnce, damage, []scenario.Row{
 		{"a group that passes it, and then the next copy, has skipped",
 			"produce shop orders; wait 1s; crash ab; restart ab; jump 70s; wait 2s; " + reader +
-				"; wait 4s",
+				"; wait 8s",
 			"1 skipped: not-synced"},
 		{"a deleted marker is no skipped record",
 			"jump 70s; wait 2s; delete-records A.orders before=4 on=2;  " +
-				reader + " auto.offset.reset=earliest; wait 4s", ""},
+				reader + " auto.offset.reset=earliest; wait 8s", ""},
 	})
 }
 
 func TestUnderAMirrorAGroupHasOneProgress(t *testing.T) {
-	const read = "consumer c orders group=g auto.offset.reset=earliest; wait 4s; close c; " +
+	const read = "consumer c orders group=g auto.offset.reset=earliest; wait 8s; close c; " +
 		"produce shop orders count=2; wait 1s; "
 	scenario.Check(t, scenario.Mirrored+read, damage, []scenario.Row{
-		{"it rereads", "restart c on=2; wait 4s", "3 reread: other-cluster"},
-		{"or skips", "restart c on=2 auto.offset.reset=latest; wait 4s",
+		{"it rereads", "restart c on=2; wait 8s", "3 reread: other-cluster"},
+		{"or skips", "restart c on=2 auto.offset.reset=latest; wait 8s",
 			"2 skipped: other-cluster"},
 		{"a marker takes the place of an uncopied record",
 			"network cut 1 2; produce shop orders; outage begin; mirror ab stop; wait 3s",

@@ -25,7 +25,7 @@ var formerDefaults = []formerDefault{
 	{verb: "cluster", setting: "auto.create.topics.enable=false"},
 	{verb: "cluster", setting: "auto.leader.rebalance.enable=false"},
 	{verb: "cluster", setting: "offsets.topic.num.partitions=1",
-		neededBy: regexp.MustCompile(`group|consumer|offsets|mirror`)},
+		neededBy: regexp.MustCompile(`group|consumer|reset-offsets|mirror`)},
 	{verb: "cluster", setting: "transaction.state.log.num.partitions=1",
 		neededBy: regexp.MustCompile(`transaction|exactly\.once`)},
 	{verb: "consumer", setting: "group.protocol=consumer", ruledOutBy: regexp.MustCompile(

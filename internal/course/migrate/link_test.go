@@ -84,7 +84,7 @@ func TestAGameOfAFormerMachineBecomesAHistory(t *testing.T) {
 }
 
 func TestABadValueIsNamed(t *testing.T) {
-	journal := "&j=" + packed.Pack("highwater 2\n0 cluster\n")
+	journal := "&j=" + formerlyPacked("highwater 2\n0 cluster\n")
 	for keys, cause := range map[string]string{
 		"lesson=x&v=new":                             "v=new",
 		"lesson=x&j=a$":                              "damaged at character 2",
