@@ -68,3 +68,16 @@ func TestMirrorMakerCreatesADeletedCopyWithItsNextRecord(t *testing.T) {
 		scenario.ByMaker+"delete-topic A.orders on=2; produce shop orders; wait 10s")
 	assert.Equal(t, "orders 1x1:0, A.orders 1x1:1", listedTopics(w))
 }
+
+// The consumer creates the copy with one partition, so the task's first send to the other blocks.
+func TestMirrorMakerCommitsOnlyAfterABlockedSend(t *testing.T) {
+	w := scenario.Play(t, sim.NewRun(), "cluster latency=100ms; topic t partitions=2; producer p; "+
+		"produce p t partition=0; produce p t partition=1; cluster latency=100ms; "+
+		"mirrormaker mm from=1 on=2 topics=(t) B.exactly.once.source.support=enabled; "+
+		"wait 700ms; consumer d A.t on=2 group=g; wait 10s")
+	copies := &w.Clusters[1]
+	for part := range int32(2) {
+		log := copies.LeaderReplica(copies.Image().TopicIndex("A.t"), part).Log
+		assert.EqualValues(t, 2, log.LastStableOffset(), "a record and its marker")
+	}
+}

@@ -41,6 +41,7 @@ func (s *step) clientActs(id api.NodeID) {
 		}
 		s.apply(id, e)
 	}
+	s.commitForMaker(id)
 	s.alarm(id)
 }
 

@@ -81,10 +81,25 @@ func (s *step) write(m *world.MirrorMaker, e *world.Errand) {
 		s.warm(id, tp.Topic)
 		s.call(id, tp, record.Record{Timestamp: r.Timestamp, Key: r.Key, Value: r.Value})
 	}
-	if b.TransactionalID != "" && !m.Worker.Abandons(e.ID) {
+	e.OwesCommit = b.TransactionalID != ""
+	s.commitForMaker(id)
+	s.answerIfSettled(m, e)
+}
+
+// commitForMaker commits a task's transaction once its sends have returned. A task is one thread,
+// and a send blocks, for example, until its producer has heard of a new partition.
+func (s *step) commitForMaker(id api.NodeID) {
+	if !id.IsMaker() || len(s.client(id).Client.Calls) > 0 {
+		return
+	}
+	e := s.errandOf(id, func(e *world.Errand) bool { return e.OwesCommit })
+	if e == nil {
+		return
+	}
+	e.OwesCommit = false
+	if !s.w.MakerOf(id).Worker.Abandons(e.ID) {
 		s.makerCalls(id, "commit")
 	}
-	s.answerIfSettled(m, e)
 }
 
 // makersProducer makes a producer as Connect does: patient, in order, and idempotent only if it is

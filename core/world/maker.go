@@ -45,6 +45,8 @@ type Errand struct {
 	Client  api.NodeID
 	First   int64
 	Offsets []int64
+	// OwesCommit is set while a send blocks, and so keeps the task from committing its transaction.
+	OwesCommit bool
 }
 
 // IsWaiting reports whether the errand waits for a change in its cluster, and has not reached a
@@ -160,7 +162,7 @@ func (m *MirrorMaker) Mix(k *key.Key) {
 func (e *Errand) mix(k *key.Key, owner int) {
 	e.Request.Mix(k, owner)
 	k.Time(int64(e.At))
-	k.Int(key.Flag(e.Back) | key.Flag(e.Answer != nil)<<1)
+	k.Int(key.Flag(e.Back) | key.Flag(e.Answer != nil)<<1 | key.Flag(e.OwesCommit)<<2)
 	if e.Answer != nil {
 		e.Answer.Mix(k)
 	}
