@@ -25,8 +25,14 @@ type review struct {
 // shows all mistakes. Where that would take too long, the remaining errors get no offer, and in a
 // long history none does.
 func (l *Lesson) withOffers(found *problems) error {
+	return cmp.Or(l.offersFor(found).err(), found.err())
+}
+
+// offersFor has the remarks of withOffers, and is empty where that leaves the errors as they are.
+func (l *Lesson) offersFor(found *problems) *problems {
+	offered := &problems{file: l.Name}
 	if len(found.list) == 0 || l.isLong() || slices.ContainsFunc(found.list, isPastLimit) {
-		return found.err()
+		return offered
 	}
 	v := review{rehearsal: newRehearsal(l), causes: map[int]error{},
 		texts: map[int]proofread.Text{}}
@@ -47,13 +53,12 @@ func (l *Lesson) withOffers(found *problems) error {
 			v.causes[e.Line] = cmp.Or(v.causes[e.Line], e.Err)
 		}
 	}
-	offered := problems{file: l.Name}
 	for _, command := range v.typed {
 		if remark := v.remarkOn(command); remark.Error() != "" {
 			offered.add(command.line, l.fitted(remark, command.line))
 		}
 	}
-	return cmp.Or(offered.err(), found.err())
+	return offered
 }
 
 // check mends the next line, or leaves out what cannot be mended. It is false once the rehearsal is

@@ -66,7 +66,8 @@ func (r *runner) readPlayed(b *Block, ln line.Line, steps []event.Step) {
 // still plays with it, both alone and after the offers above it.
 func (r *runner) finishRemarks() {
 	r.readLastCommand()
-	slices.SortStableFunc(r.Warnings, func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) })
+	byLine := func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) }
+	slices.SortStableFunc(r.Warnings, byLine)
 	p, typed := newRehearsal(r.Lesson), r.Lesson.script()
 	taken := typed
 	for _, e := range r.Warnings {
@@ -87,6 +88,26 @@ func (r *runner) finishRemarks() {
 		}
 		e.Err = r.Lesson.fitted(*remark, e.Line)
 	}
+	for _, offered := range r.Lesson.offersFor(r.replacedTopics()).list {
+		r.Warnings = append(slices.DeleteFunc(r.Warnings,
+			func(e *Error) bool { return e.Line == offered.Line }), offered)
+	}
+	slices.SortStableFunc(r.Warnings, byLine)
+}
+
+// replacedTopics has the rejections of the topics that a client has then created with the broker's
+// defaults. The history plays, but hardly as its author meant.
+func (r *runner) replacedTopics() *problems {
+	found := &problems{file: r.Lesson.Name}
+	if len(r.refusedTopics) == 0 { // there may be no cluster either
+		return found
+	}
+	for _, topic := range r.player.World().Topics() {
+		if refusal := r.refusedTopics[topic.Name]; refusal != nil {
+			found.add(refusal.Line, refusal.Err)
+		}
+	}
+	return found
 }
 
 // readLastCommand tells a history's author that its last command has had no time to act. Of two

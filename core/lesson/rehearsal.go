@@ -6,7 +6,10 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/core/line"
 	"highwater/core/trace"
+	"highwater/core/why"
 	"highwater/internal/model/proofread"
 )
 
@@ -125,7 +128,11 @@ func (p *rehearsal) firstMistake(s script, lastLine int) *proofread.Mistake {
 	r.player = trace.NewPlayer(from.timeline, from.timeline.Len())
 	for i := shared; i < len(s) && s[i].line <= lastLine && !p.isSpent(); i++ {
 		r.refusedTopics = maps.Clone(r.refusedTopics)
+		before := r.player.Len()
 		at, err := p.play(&r, &Block{At: i, Text: s[i].text})
+		if err == nil && s[i].isProposed {
+			err = r.guessedTopic(r.player.Last(before), s[i].line)
+		}
 		isRefused := err == nil && r.refusal != nil && r.refusal.Line == i
 		if isRefused && (s[i].isProposed || s.needsTopicOf(i)) {
 			err = r.refusal.Err
@@ -136,6 +143,25 @@ func (p *rehearsal) firstMistake(s script, lastLine int) *proofread.Mistake {
 		}
 		p.played = append(p.played,
 			checkpoint{command: s[i].text, runner: r, timeline: r.player.Timeline()})
+	}
+	return nil
+}
+
+// guessedTopic is an error if a proposal's client has created a topic that the typed line does not
+// name. A guess must not rest on that, or any name would do.
+func (r *runner) guessedTopic(steps []event.Step, at int) error {
+	if len(steps) == 0 {
+		return nil
+	}
+	for _, e := range steps[0].Events {
+		if e.Why != why.TopicAutoCreated {
+			continue
+		}
+		name := r.player.World().Topics()[e.Topic].Name
+		if !slices.Contains(strings.Fields(r.Lesson.typed[at-1]), name) {
+			return &line.Error{Key: line.ErrNoTopic, Got: name,
+				Hint: proofread.SimilarTopic(r.player.World().Of(e.Node), name)}
+		}
 	}
 	return nil
 }

@@ -55,6 +55,7 @@ func (r *Reader) ReadPlayed(p Played) []LineRemark {
 			r.newcomers = append(r.newcomers, newcomer{name: name, at: p.At, command: p.Command})
 		}
 	}
+	g.readCreation(p.Steps)
 	remarks := r.readStarts(p)
 	if remark := g.remark(p.Command); remark != nil {
 		remarks = append(remarks, LineRemark{At: p.At, Remark: remark})
@@ -127,6 +128,39 @@ func (g *reading) readReplicas(steps []event.Step) {
 		"of the %d brokers.", "Как и в Kafka, по умолчанию реплика одна, поэтому каждая запись "+
 		"%s хранится только на одном брокере из %d.", quoted(name), brokers)
 	g.offer = g.offer.set("replication.factor", strconv.Itoa(min(brokers, usualReplicas)))
+}
+
+// readCreation remarks on a topic that a client has created, if it may have meant another one.
+func (g *reading) readCreation(steps []event.Step) {
+	made := eventsIn(steps, func(e *event.Event) bool { return e.Why == why.TopicAutoCreated })
+	name := g.line.Value("topic")
+	if made == nil || g.offer.at(2) != name {
+		return
+	}
+	const second = 1
+	isInSecond := len(g.world.Clusters) > second && made[0].Node.Cluster() != second &&
+		g.world.Clusters[second].Image().TopicIndex(name) >= 0
+	switch similar := SimilarTopic(g.world.Of(made[0].Node), name); {
+	case isInSecond && !sends(g.line.Verb) && !has(g.line, "on"):
+		g.offer = g.offer.set("on", "2")
+	case similar != "":
+		g.offer = g.offer.replace(2, similar)
+	default:
+		return
+	}
+	g.note("The cluster had no topic %s, so a broker has created it, as in Kafka.",
+		"В кластере не было топика %s, и брокер создал его, как и в Kafka.", quoted(name))
+}
+
+// SimilarTopic is another of the users' topics, for which a name may be a typo. It may be empty.
+func SimilarTopic(c *world.Cluster, name string) string {
+	var others []string
+	for _, t := range c.Image().Topics {
+		if t.Exists() && !t.Internal() && t.Name != name {
+			others = append(others, t.Name)
+		}
+	}
+	return line.Nearest(name, others)
 }
 
 func (g *reading) readConsume(steps []event.Step) {
