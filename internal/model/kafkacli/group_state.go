@@ -36,7 +36,10 @@ func (r *request) groups() (list []consumerGroup) {
 		}
 	}
 	offsets := r.image().TopicIndex(metadata.ConsumerOffsets)
-	for part := int32(0); r.cluster().Partition(offsets, part) != nil; part++ {
+	if offsets < 0 { // no group has a coordinator
+		return nil
+	}
+	for part := range r.image().Topics[offsets].Partitions() {
 		leader := r.cluster().LeaderReplica(offsets, part)
 		if leader == nil {
 			continue

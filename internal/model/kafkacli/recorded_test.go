@@ -81,6 +81,9 @@ func TestOutputIsThatOfKafkasTools(t *testing.T) {
 	s, compared := simulate(t), 0
 	for _, block := range strings.Split("\n"+string(src), "\n$ ")[1:] {
 		command, want, _ := strings.Cut(block, "\n")
+		if strings.HasPrefix(command, "consumer ") && !strings.Contains(command, "group.protocol") {
+			command += " group.protocol=consumer" // as in the recorder
+		}
 		// The recorder has no shell.
 		plan, rejected, err := s.run(strings.ReplaceAll(command, "|", `\|`))
 		if strings.Contains(want, "exit status 1") || strings.Contains(want, "Error: ") {

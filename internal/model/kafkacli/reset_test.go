@@ -17,6 +17,11 @@ func TestAResetGoesOnPastAnActiveGroup(t *testing.T) {
 		"the group 'active' is inactive, but the current state is Stable.")
 }
 
+func TestGroupsAreListedFromEveryPartitionOfTheOffsetsTopic(t *testing.T) {
+	s := simulate(t, "cluster", "topic t", "reset-offsets billing t to=0", "reset-offsets mail t to=0")
+	assert.Equal(t, []string{"billing", "mail"}, s.must("kafka-consumer-groups --list").Output)
+}
+
 // The leader has five records, of which the first two are replicated.
 func TestAResetStopsAtTheHighWatermark(t *testing.T) {
 	s := simulate(t, "cluster brokers=2", "topic t replicas=2", "producer app acks=1",
