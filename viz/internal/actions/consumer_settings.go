@@ -118,7 +118,7 @@ func likeMembers(members []*world.Member, name string) (args string) {
 	add(c.Processing > 0, "max.poll.interval.ms", c.Config.MaxPollInterval.MS())
 	add(c.Processing > 0, "auto.commit.interval.ms", c.Config.CommitInterval.MS())
 	add(c.Config.MaxPollRecords > 0, "max.poll.records", c.Config.MaxPollRecords)
-	add(c.Config.Classic, "group.protocol", "classic")
+	add(!c.Config.Classic, "group.protocol", "consumer")
 	add(c.Config.Strategy != 0, "partition.assignment.strategy", c.Config.Strategy)
 	add(c.Config.Session > 0, "session.timeout.ms", c.Config.Session.MS())
 	add(c.Config.Heartbeat > 0, "heartbeat.interval.ms", c.Config.Heartbeat.MS())
