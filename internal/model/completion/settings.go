@@ -16,7 +16,7 @@ import (
 var consumerSettings = []string{"auto.offset.reset", "isolation.level", "enable.auto.commit",
 	"auto.commit.interval.ms", "max.poll.interval.ms", "max.poll.records", "group.protocol",
 	"group.instance.id", "session.timeout.ms", "heartbeat.interval.ms",
-	"partition.assignment.strategy", "metadata.max.age.ms"}
+	"partition.assignment.strategy", "metadata.max.age.ms", "allow.auto.create.topics"}
 
 // settings returns the names of Kafka's settings that the simulator reads in a command.
 func settings(command []string, names Names) []string {

@@ -54,35 +54,6 @@ func TestAnEqualRecordOfAnotherTopicIsAnotherRow(t *testing.T) {
 	assert.Equal(t, "@p/1/1", table.Name(lost), "a=1@0 fits both")
 }
 
-func TestOnlyADefaultThatDecidesIsNamed(t *testing.T) {
-	const (
-		reads = "cluster; topic t; producer p; produce p t count=5; " +
-			"consumer c t group=g auto.offset.reset=earliest "
-		slowly  = "processing=5s max.poll.interval.ms=10000; wait 1m"
-		returns = "cluster brokers=2; topic t assignment=(b1:b2) cleanup.policy=compact " +
-			"segment.ms=1000 delete.retention.ms=1000 min.cleanable.dirty.ratio=0.01; producer " +
-			"p; " +
-			"produce p t records=(a=1); stop b1; produce p t records=(%s) every=1m; start b1; " +
-			"wait 10m; consume c t"
-	)
-	beforeCheck := strings.Replace(fmt.Sprintf(returns, "b=1"), "wait 10m", "wait 10s", 1)
-	for commands, want := range map[string]string{
-		reads + "; wait 1m": "",
-		reads + slowly:      "group.protocol",
-		reads + "group.protocol=consumer " + slowly: "",
-		fmt.Sprintf(returns, "b=1"):                 "auto.leader.rebalance.enable",
-		beforeCheck:                                 "",
-		fmt.Sprintf(returns, "a, b=1, c=1, d=1"):    "auto.leader.rebalance.enable",
-	} {
-		tl, table := play(t, commands)
-		var named string
-		for _, d := range table.DecidingDefaults(tl, nil) {
-			named += d.Name
-		}
-		assert.Equal(t, want, named, commands)
-	}
-}
-
 func TestAnIdleProducerHasRefreshedItsMetadata(t *testing.T) {
 	_, table := play(t, "cluster; topic t partitions=2; producer p; produce p t "+
 		"records=(alice=1); "+

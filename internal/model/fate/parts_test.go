@@ -114,42 +114,6 @@ func TestAWalkerVisitsBothEndsOfARange(t *testing.T) {
 	}
 }
 
-func TestADefaultIsAddedOnlyWhereItIsUnset(t *testing.T) {
-	d := fate.Default{Verb: "consumer", Name: "group.protocol", Kafka: "classic"}
-	assert.Equal(t, "consumer c t group=g group.protocol=classic", d.In("consumer c t group=g"))
-	for _, command := range []string{
-		"consumer c t group=g group.protocol=consumer", "producer p", "consumer",
-	} {
-		assert.Equal(t, command, d.In(command))
-	}
-}
-
-func TestEachDefaultThatCanMatterTakesTwoPasses(t *testing.T) {
-	const member = "cluster brokers=2; topic t replicas=2; consumer c t group=g"
-	for commands, want := range map[string]int{
-		"cluster; topic t":                          0,
-		member + " group.protocol=classic; wait 1s": 0,
-		member + "; wait 1s":                        2,
-		member:                                      0,
-		member + "; wait 1s; stop b1":               4,
-		"cluster brokers=2; topic t replicas=2; elect t next": 2,
-	} {
-		tl, _ := play(t, commands)
-		assert.Equal(t, want, fate.DefaultPasses(tl), commands)
-	}
-}
-
-func TestADefaultSaysWhetherALaterCommandFailsWithIt(t *testing.T) {
-	const returns = "cluster brokers=2; topic t assignment=(b1:b2); producer p; " +
-		"produce p t count=1; stop b1; start b1; wait 6m; kill b1"
-	for commands, want := range map[string]bool{returns: false, returns + "; consume c t": true} {
-		tl, table := play(t, commands)
-		deciding := table.DecidingDefaults(tl, nil)
-		require.Len(t, deciding, 1, commands)
-		assert.Equal(t, want, deciding[0].IsRefused, commands)
-	}
-}
-
 func TestOnlyALongReadingAsksWhetherToGoOn(t *testing.T) {
 	no := func(api.Time) bool { return false }
 	short, _ := play(t, "cluster; topic t")

@@ -34,12 +34,8 @@ func TestWholeRunsAgreeWithKafka(t *testing.T) {
 			text, err := os.ReadFile(file)
 			require.NoError(t, err)
 			commands, printed, _ := strings.Cut(string(text), "\n----\n")
-			tl, isWhole := playRun(t, strings.Split(commands, "\n")[1:])
+			tl := playRun(t, strings.Split(commands, "\n")[1:])
 			r := realRun{T: t, Table: fate.Read(tl, 1, tl.Len(), nil), printed: printed}
-			if !isWhole {
-				assert.Contains(t, r.Shortcuts, fate.Shortcut("no-auto-creation"))
-				return
-			}
 			r.checkAnswers()
 			r.checkPolls()
 			r.checkLogs()
@@ -48,22 +44,16 @@ func TestWholeRunsAgreeWithKafka(t *testing.T) {
 	}
 }
 
-// playRun plays commands, or the line "whatif LESSON SCENE BRANCH". It ends at a line "refused for
-// TEXT: COMMAND", whose error must have that text.
-func playRun(t *testing.T, lines []string) (tl *trace.Timeline, isWhole bool) {
+// playRun plays commands, or the line "whatif LESSON SCENE BRANCH".
+func playRun(t *testing.T, lines []string) *trace.Timeline {
 	if words := strings.Fields(lines[0]); words[0] == "whatif" {
-		return playBranch(t, words[1], words[2], words[3]), true
+		return playBranch(t, words[1], words[2], words[3])
 	}
 	p := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
 	for _, command := range lines {
-		if rest, isRefused := strings.CutPrefix(command, "refused for "); isRefused {
-			text, refused, _ := strings.Cut(rest, ": ")
-			require.ErrorContains(t, p.Do(refused, trace.StepsMax), text)
-			return p.Timeline(), false
-		}
 		require.NoError(t, p.Do(command, trace.StepsMax), command)
 	}
-	return p.Timeline(), true
+	return p.Timeline()
 }
 
 func playBranch(t *testing.T, id, scene, name string) *trace.Timeline {

@@ -94,14 +94,14 @@ func (t *Table) closeShortcuts(end *world.World) {
 	}
 	const brokersOfSlowRebootstrap = 3
 	for _, wait := range end.Waits() {
-		c := &end.Clusters[clusterOfClient(end, wait)]
 		switch reason := wait.Obstacle.Reason; {
 		case reason == "unclean-due":
 			t.take(WholeInterval)
 		case reason == "unstable-offset" && api.Span(wait.To-wait.From) >= apiTimeout:
 			t.take(patientPoll)
-		case reason == "no-broker" && !wait.Reads && len(c.Brokers) >= brokersOfSlowRebootstrap:
-			if t.wasDark && end.Now > wait.To.Add(api.Second) {
+		case reason == "no-broker" && !wait.Reads:
+			brokers := len(end.Clusters[clusterOfProducer(end, wait.Client)].Brokers)
+			if t.wasDark && brokers >= brokersOfSlowRebootstrap && end.Now > wait.To.Add(api.Second) {
 				t.take(Rebootstrap)
 			}
 		}
@@ -133,14 +133,9 @@ func (t *Table) spansRecreatedTopic(end *world.World) bool {
 	return false
 }
 
-func clusterOfClient(w *world.World, wait world.Wait) int {
-	if p := w.Producer(wait.Client); p != nil && !wait.Reads {
+func clusterOfProducer(w *world.World, name string) int {
+	if p := w.Producer(name); p != nil {
 		return p.Cluster
-	}
-	for _, m := range w.Members {
-		if m.Name == wait.Obstacle.Client {
-			return m.Cluster
-		}
 	}
 	return 0
 }

@@ -26,6 +26,7 @@ var phrases = strings.NewReplacer(
 	"TIERED", "cluster remote.log.storage.system.enable=true; topic t remote.storage.enable=true "+
 		"local.retention.ms=1000 segment.ms=1000",
 	"EARLIEST", "auto.offset.reset=earliest",
+	"KIP_848", "group.protocol=consumer",
 	"NOT_IDEMPOTENT", "enable.idempotence=false request.timeout.ms=2000",
 )
 

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/internal/base/link"
+	"highwater/internal/base/packed"
 	"highwater/viz/app"
 	"highwater/viz/i18n"
 )
@@ -132,6 +133,7 @@ func TestOlderLinksHaveTheirBrokersBesideTheJournal(t *testing.T) {
 	require.NoError(t, err)
 	todays := check(t, l, "all").Table(speaker(t, i18n.EN), "sandbox").Link
 	older, s := link.MustParse(todays).Without("v"), newSandbox(t)
+	older = older.With("j", "a"+strings.TrimPrefix(older.Get("j"), packed.Mark))
 	openInSandbox(t, s, older.With("brokers", "11,12,13").String())
 	openInSandbox(t, s, s.Link())
 	assert.Contains(t, onScreen(s), "Broker 13")

@@ -136,7 +136,8 @@ var incidents = []struct {
 		"delete-records orders before=2; restart c1 auto.offset.reset=latest; wait 9s",
 		[]string{"offset 1 (`bob=v2`). The operator deleted",
 			"offset 2 (`carol=v3`). The group's position", "`auto.offset.reset=latest`"}},
-	{"crash after an early commit", orders + reading + slow + "crash c1",
+	{"crash after an early commit", orders + reading + " group.protocol=consumer" + slow +
+		"crash c1",
 		[]string{"skipped 3 records of orders-0: offsets 3–5", "c1 crashed before it had processed",
 			"`group.protocol=consumer`"}},
 	{"crash after a commit", orders + reading + " group.protocol=classic" + slow +

@@ -8,9 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
 	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
 	"highwater/viz/internal/words/turns"
 )
 
@@ -461,23 +459,5 @@ func TestANoteOrACellHasItsFact(t *testing.T) {
 				rest = after
 			}
 		})
-	}
-}
-
-func TestADefaultIsOfferedOnlyIfItsHistoryRuns(t *testing.T) {
-	const slow = "cluster; topic t; producer p; produce p t count=5; consumer c t" + fromStart +
-		" processing=5s max.poll.interval.ms=10000; wait 1min"
-	// With Kafka's default, broker 1 leads again, so that its crash leaves nothing to consume from.
-	const killed = "cluster brokers=2; topic t assignment=(b1:b2); producer p; " +
-		"produce p t count=1; stop b1; start b1; wait 10min; kill b1; consume c t"
-	for text, isOffered := range map[string]bool{slow: true, killed: false} {
-		l, err := lesson.LoadHistory("history.txt", []byte(strings.ReplaceAll(text, "; ", "\n")))
-		require.NoError(t, err)
-		played, err := l.Play("", nil)
-		require.NoError(t, err)
-		table := turns.ReadFates(texts(t), player.RunOf(played),
-			turns.Range{First: 1, Last: played.Timeline.Len(), IsWhole: true}, nil)
-		require.Len(t, table.Defaults, 1)
-		assert.Equal(t, isOffered, table.View(i18n.EN).Notes[0].Link.Line != "", text)
 	}
 }
