@@ -16,7 +16,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/trace"
 	"highwater/internal/base/link"
-	"highwater/internal/base/packed"
+	packing "highwater/internal/base/packed"
 	"highwater/viz/app"
 )
 
@@ -45,7 +45,7 @@ var packedText = regexp.MustCompile(`(?:history|j)=([\w-]+)`)
 // assertNoSecret also looks into the links that an output has.
 func assertNoSecret(t assert.TestingT, what, output string) {
 	for _, found := range packedText.FindAllStringSubmatch(output, -1) {
-		text, err := packed.Unpack(found[1], trace.LinkBytesMax, lesson.BytesMax)
+		text, err := packing.Unpack(found[1], trace.LinkBytesMax, lesson.BytesMax)
 		assert.NoError(t, err, what)
 		output += string(text)
 	}
@@ -99,10 +99,10 @@ func TestASessionKeepsNoSecretOfACommandOrALink(t *testing.T) {
 	}
 	rapid.Check(t, func(t *rapid.T) {
 		line, lines := lineWithSecret(t), link.To(lesson.LinesID)
-		require.NoError(t, s.OpenLink(lines.With("history", packed.Pack(beforeSecret)).String()))
+		require.NoError(t, s.OpenLink(lines.With("history", packing.Pack(beforeSecret)).String()))
 		assertNoSecret(t, "the error", fmt.Sprint(s.Do(line)))
 		check(t, "a command")
-		failure := s.OpenLink(lines.With("history", packed.Pack(beforeSecret+line)).String())
+		failure := s.OpenLink(lines.With("history", packing.Pack(beforeSecret+line)).String())
 		assertNoSecret(t, "the error", fmt.Sprint(failure))
 		check(t, "a history's link")
 	})
