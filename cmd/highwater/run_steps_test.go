@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"path/filepath"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,8 +36,11 @@ func TestRunGivesTheFatesAsData(t *testing.T) {
 		"produce p t records=(k)\nconsume c t\ndelete-records t before=1\n"), 0o644))
 	status, out, errs := runWith("run", file, "-json")
 	require.Zero(t, status, errs)
+	const tombstone = "`k` has no `=`, so it is a key with a null value: a tombstone. " +
+		"Try `produce p t records=(=k)`"
 	const place = `"cluster": 1, "topic": "t", "partition": 0`
-	assert.JSONEq(t, `{"schema": 1, "timeMs": 6, "findings": [], "differences": [], "records": [{
+	assert.JSONEq(t, `{"schema": 1, "timeMs": 6, "findings": [], "differences": [],
+		"warnings": [{"line": 4, "text": `+strconv.Quote(tombstone)+`}], "records": [{
 		"id": "@p/1/1", "key": "k", "value": null, `+place+`, "told": "ok", "harms": [],
 		"logs": [{`+place+`, "brokers": [1], "state": "removed", "offset": 0,
 			"reason": "delete-records", "remote": false, "removedMs": 6, "untilMs": -1}],

@@ -144,7 +144,7 @@ func TestRecordsAsJSON(t *testing.T) {
 	status, text := highwater("export", "stuck-lso", "-o", logs, "-now", "1700000000000")
 	require.Equal(t, exitOK, status, text)
 	status, text = highwater("inspect", "-json", "-offset", "1",
-		filepath.Join(logs, "__transaction_state-0"))
+		filepath.Join(logs, "__transaction_state-12")) // where the id shop hashes to
 	require.Equal(t, exitOK, status, text)
 	require.Contains(t, text, `"keyFields":{"record":"TransactionLog","transactionalId":"shop"}`)
 	require.Contains(t, text, `"transactionStatus":"ONGOING","transactionPartitions":[{"topic":`+
