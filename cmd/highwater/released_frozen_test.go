@@ -15,6 +15,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/world"
 	"highwater/internal/base/link"
+	"highwater/internal/course/migrate"
 	"highwater/internal/testutil/released"
 	"highwater/viz/app"
 	"highwater/viz/cluster"
@@ -77,7 +78,8 @@ func storedValues(t *testing.T, s *app.Session, stored released.Stored) string {
 	}
 	l := link.MustParse(stored.Link).Without("steps", "follow", "whatif")
 	if stored.Draft != "" {
-		require.NoError(t, s.OpenLesson(app.Source{Name: "draft", Text: stored.Draft}))
+		require.NoError(t, s.OpenLesson(
+			app.Source{Name: "draft", Text: migrate.History(stored.Draft)}))
 	} else {
 		open(l)
 	}

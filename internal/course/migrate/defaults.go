@@ -10,6 +10,7 @@ import (
 	"highwater/core/trace"
 	"highwater/internal/base/link"
 	"highwater/internal/base/packed"
+	"highwater/internal/gameplay"
 )
 
 // formerDefault is a value that the simulator took up to version 15, where Kafka takes another.
@@ -115,4 +116,19 @@ func withFormerDefaults(l link.Link, earlier error) (link.Link, error) {
 		return l.Without("j"), cmp.Or(earlier, damage)
 	}
 	return l.With("j", j.Link()), cmp.Or(earlier, damage)
+}
+
+// withFormerMoves is History for the commands that a player has typed into a game. The book's
+// machines state their own settings.
+func withFormerMoves(l link.Link) link.Link {
+	items := gameplay.UnpackItems(l.Get("moves"))
+	for i, item := range items {
+		if command, isTyped := strings.CutPrefix(item, gameplay.Typed+" "); isTyped {
+			items[i] += missingIn(command, command, formerDefaults)
+		}
+	}
+	if slices.Equal(items, gameplay.UnpackItems(l.Get("moves"))) {
+		return l
+	}
+	return l.With("moves", gameplay.PackItems(items))
 }

@@ -53,3 +53,14 @@ func TestTheDesktopsDraftsKeepTheirDefaults(t *testing.T) {
 	assert.Equal(t, []string{"cluster" + formerCluster},
 		DesktopDrafts([]byte(`{"drafts": ["cluster"], "historyDrafts": ["cluster brokers=2"]}`)))
 }
+
+func TestACommandTypedIntoAnOldGameKeepsItsProtocol(t *testing.T) {
+	const moves = "1s_!~consumer~c~t~group=g"
+	for version, want := range map[string]string{
+		"15": moves + "~group.protocol=consumer", "16": moves,
+	} {
+		l, err := Link(link.To("own").With("v", version).With("moves", moves), noLesson)
+		require.NoError(t, err)
+		assert.Equal(t, want, l.Get("moves"))
+	}
+}

@@ -13,10 +13,11 @@ import (
 )
 
 const (
-	firstWithOffsetExpiry = 6
-	firstWithFullThrottle = 7
-	firstWithPlainJournal = 15
-	sandbox               = "sandbox"
+	firstWithOffsetExpiry   = 6
+	firstWithFullThrottle   = 7
+	firstWithPlainJournal   = 15
+	firstWithKafkasDefaults = 16
+	sandbox                 = "sandbox"
 )
 
 // withJournal rewrites the commands in j, so that they give the result that they gave.

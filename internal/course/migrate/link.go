@@ -30,6 +30,9 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 		}
 		l, err = withFormerDefaults(l, err)
 	}
+	if version < firstWithKafkasDefaults {
+		l = withFormerMoves(l)
+	}
 	l = withFormerHistory(l)
 	step, _ := strconv.Atoi(l.Get("at"))
 	if step > 0 && l.Get("j")+l.Get("history") == "" { // versions 1 and 2 counted from the start
