@@ -27,7 +27,7 @@ const (
 func drilled(t *testing.T, text, steps string) (Workload, *world.World) {
 	w, run := workload(t, text), sim.NewRun()
 	consumer := w.Setup()[len(w.sites(1))]
-	scenario.Play(t, run, strings.Join(append(w.sites(1), consumer, "wait 4s",
+	scenario.Play(t, run, strings.Join(append(w.sites(1), consumer, "wait 1s",
 		"produce shop orders",
 		w.startCopying(standardCast, siteA), "bandwidth 0 scale=10", "wait 2s"), ";"))
 	for _, step := range strings.Fields(steps) {
@@ -63,8 +63,8 @@ func TestTheNextStepOfADrill(t *testing.T) {
 		{"then B is copied back", "", moved, "b-to-a", "copy-back"},
 		{"the consumer leads the way home", "", moved + "6s b-to-a 2s", "consumer",
 			"consumer-first"},
-		{"but waits for a synced offset", synced, moved + "9s b-to-a 2s", "wait", "wait-back"},
-		{"until it is there", synced, moved + "9s b-to-a 130s", "consumer", "consumer-first"},
+		{"but waits for a synced offset", synced, moved + "6s b-to-a 2s", "wait", "wait-back"},
+		{"until it is there", synced, moved + "6s b-to-a 130s", "consumer", "consumer-first"},
 		{"if it has one", synced, "consumer producer b-to-a", "consumer", "consumer-first"},
 		{"the producer follows", "", moved + "b-to-a consumer", "producer", "producer"},
 		{"or else the consumer", "", moved + "producer", "consumer", "consumer-late"},
@@ -186,13 +186,13 @@ func TestWhatADrillHasCost(t *testing.T) {
 		{"", "site site 15s write", say("drill.waited", "from", "A", "missing", none, "downtime",
 			wholeSeconds(17*api.Second)), nil},
 		{byMirror, "link write a-to-b producer write", "", nil},
-		{fromStart, "consumer 6s", "", []string{say("drill.retained-reread")}},
-		{fromStart + "/" + synced, "consumer 6s", "", []string{say("drill.retained-reread")}},
-		{byMirror, "65s write 1s consumer 6s", "",
+		{fromStart, "consumer 3s", "", []string{say("drill.retained-reread")}},
+		{fromStart + "/" + synced, "consumer 3s", "", []string{say("drill.retained-reread")}},
+		{byMirror, "65s write 1s consumer 3s", "",
 			[]string{workload(t, byMirror).rereadRange().EN}},
-		{byMirror + "/" + fromStart, "65s write 1s consumer 6s", "",
+		{byMirror + "/" + fromStart, "65s write 1s consumer 3s", "",
 			[]string{workload(t, byMirror).rereadRange().EN}},
-		{"", "write consumer 6s", "", nil},
+		{"", "write consumer 3s", "", nil},
 		{byIdentity, "b-to-a write 1s", "", []string{say("drill.retained-copy")}},
 	} {
 		w, now := drilled(t, c.workload, c.steps)

@@ -87,14 +87,23 @@ func (r *request) groupWithMembers(index int) consumerGroup {
 	return out
 }
 
+// offsetsOf returns the partition that a group hashes to, unless no group has used that yet.
+func (r *request) offsetsOf(name string) (tp api.TP, exists bool) {
+	tp.Topic = r.image().TopicIndex(metadata.ConsumerOffsets)
+	if tp.Topic < 0 {
+		return tp, false
+	}
+	tp.Partition = txn.PartitionFor(name, int32(len(r.image().Topics[tp.Topic].Parts)))
+	return tp, r.image().Partition(tp) != nil
+}
+
 // coordinator returns the broker that serves a group, or 0.
 func (r *request) coordinator(name string) api.NodeID {
-	offsets := r.image().TopicIndex(metadata.ConsumerOffsets)
-	if offsets < 0 {
+	tp, exists := r.offsetsOf(name)
+	if !exists {
 		return 0
 	}
-	part := txn.PartitionFor(name, int32(len(r.image().Topics[offsets].Parts)))
-	id, _ := r.w.ActiveLeader(r.at, api.TP{Topic: offsets, Partition: part})
+	id, _ := r.w.ActiveLeader(r.at, tp)
 	return id
 }
 
@@ -110,10 +119,11 @@ func (r *request) selectedGroups(mayBeNew bool) (list []consumerGroup, err error
 		names = append(names, g.name)
 	}
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(r.values["--group"]))) {
+		_, hasPartition := r.offsetsOf(name)
 		switch i := slices.Index(names, name); {
 		case i >= 0:
 			list = append(list, all[i])
-		case r.image().TopicIndex(metadata.ConsumerOffsets) >= 0 && r.coordinator(name) == 0:
+		case hasPartition && r.coordinator(name) == 0:
 			return nil, &line.Error{Key: line.ErrLeaderless, Got: metadata.ConsumerOffsets}
 		case mayBeNew:
 			list = append(list, consumerGroup{name: name, state: "Empty"})

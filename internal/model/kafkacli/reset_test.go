@@ -18,7 +18,8 @@ func TestAResetGoesOnPastAnActiveGroup(t *testing.T) {
 }
 
 func TestGroupsAreListedFromEveryPartitionOfTheOffsetsTopic(t *testing.T) {
-	s := simulate(t, "cluster", "topic t", "reset-offsets billing t to=0", "reset-offsets mail t to=0")
+	s := simulate(t, "cluster", "topic t", "reset-offsets billing t to=0",
+		"reset-offsets mail t to=0")
 	assert.Equal(t, []string{"billing", "mail"}, s.must("kafka-consumer-groups --list").Output)
 }
 
