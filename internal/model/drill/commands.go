@@ -120,7 +120,9 @@ func SetupWithCustomers(w Workload) []string {
 
 func (w Workload) setup(c cast) []string {
 	const brokers = 3
-	consumer := "consumer billing orders group=billing " + OffsetReset + "=" + w.Text(OffsetReset)
+	// A classic group would join its new site 3 s late, and miss what the next step sends there.
+	consumer := "consumer billing orders group=billing group.protocol=consumer " +
+		OffsetReset + "=" + w.Text(OffsetReset)
 	if !w.keepsNames() {
 		consumer += " copies"
 	}
