@@ -228,9 +228,9 @@ func TestDamagedLinksSayWhat(t *testing.T) {
 	good := s.Status().Link
 	for _, link := range []string{"#lesson=nosuch", "#lesson=segments&at=nowhere",
 		"#lesson=segments&variant=zzz", "#lesson=segments&j=!!!", "#lesson=segments&lang=xx",
-		"#lesson=segments&at=%zz", strings.Replace(good, "j=a", "j=aA", 1), good[:len(good)-30]} {
+		"#lesson=segments&at=%zz", strings.Replace(good, "j=b", "j=bA", 1), good[:len(good)-30]} {
 		err := s.OpenLink(link)
-		if err == nil && strings.Contains(link, "j=a") && !strings.Contains(link, "j=aA") {
+		if err == nil && strings.Contains(link, "j=b") && !strings.Contains(link, "j=bA") {
 			continue // cut behind the journal: nothing is lost
 		}
 		assert.Error(t, err, link)

@@ -34,17 +34,6 @@ func TestAHistoryOpensOnItsTableWhoseRowsAreFollowed(t *testing.T) {
 	assert.NotNil(t, s.Status().Turn.Fates)
 }
 
-func TestOnePressWritesKafkasDefaultIntoItsLine(t *testing.T) {
-	s := withHistory(t, slowConsumer)
-	assert.Regexp(t, "(?s)> With Kafka.*`group.protocol`.*> `compression.gzip.level`",
-		s.HistoryMarkdown(""))
-	do(t, s, "steps default=1")
-	assert.Contains(t, s.Status().History.Text, "=earliest group.protocol=classic\n")
-	assert.NotContains(t, s.HistoryMarkdown(""), "With Kafka")
-	assert.Contains(t, s.HistoryMarkdown(""), "read 3 times")
-	assert.Error(t, s.Do("steps default=1"))
-}
-
 func TestAFiguresTableHasOnlyItsOwnRecords(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
 	require.NoError(t, s.OpenLink("#lesson=high-watermark&scene=slow-follower&ui=bare"))
@@ -93,6 +82,5 @@ func TestIgnoredSettingsAreNamedAboveTheTableAndTheImage(t *testing.T) {
 	assert.Equal(t, []string{"log.preallocate", "flush.ms", "preallocate", "client.id",
 		"compression.lz4.level", "fetch.min.bytes"}, named)
 	do(t, s, "steps on")
-	assert.Len(t, s.steps.Exchange(s.turnInput(describedSize)).Caveats, len(named)+2,
-		"with group.protocol, and the shortcut of a join in milliseconds")
+	assert.Len(t, s.steps.Exchange(s.turnInput(describedSize)).Caveats, len(named))
 }

@@ -87,7 +87,7 @@ clock 12s
 		lines: `cluster brokers=3 log.retention.check.interval.ms=1000
 topic orders replicas=3 retention.ms=10000 segment.ms=4000
 producer shop
-consumer billing-1 orders group=billing auto.offset.reset=earliest
+consumer billing-1 orders group=billing group.protocol=consumer auto.offset.reset=earliest
 traffic shop orders every=1s keys=3 customers
 clock 8s
 close billing-1

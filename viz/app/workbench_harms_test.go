@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"highwater/internal/course/migrate"
 )
 
 const missedTombstone = `cluster brokers=1
@@ -92,7 +94,7 @@ produce shop pay records=(alice=10)
 
 func TestAnOpenTransactionsVerdictNamesItsProducerAndItsStepsTheConsumer(t *testing.T) {
 	s := atWorkbench(t)
-	edit(t, s, `cluster brokers=3 latency=300ms
+	edit(t, s, migrate.History(`cluster brokers=3 latency=300ms
 topic orders replicas=3
 producer shop
 traffic shop orders every=2s
@@ -102,7 +104,7 @@ producer bank transactional.id=bank
 txn bank init
 txn bank begin
 send bank orders records=(a=1)
-clock 20s`)
+clock 20s`))
 	assert.Contains(t, s.Status().Workbench.Text, "producer `bank`")
 	do(t, s, s.Status().Workbench.Offers[0].Line)
 	steps := spaced(s.HistoryMarkdown(""))

@@ -314,7 +314,7 @@ func heldBy(s *Session, consumer string) (texts []string) {
 
 func TestAConsumerKeepsWhatItHasReadWhateverBecomesOfTheLog(t *testing.T) {
 	const read = "cluster brokers=1\ntopic orders" + reads +
-		"\nproducer shop\nproduce shop orders records=(alice=paid, bob=sent)\nwait 1s\n"
+		"\nproducer shop\nproduce shop orders records=(alice=paid, bob=sent)\nwait 4s\n"
 	for _, later := range []string{"wait 8d", "delete-records orders before=2",
 		"stop b1\nwipe b1 orders", "close billing\ntraffic shop orders every=100ms\nclock 1m"} {
 		s := atWorkbench(t)

@@ -263,7 +263,8 @@ func TestSeededPressesOnTheWorkbenchAreTheirLines(t *testing.T) {
 
 func TestExactlyTheLinesThatHaveNotRunAreMarked(t *testing.T) {
 	s := atWorkbench(t)
-	edit(t, s, "# T\ncluster brokers=2\ntopic t replicas=5\nproducer p\nproduce p t key=a")
+	edit(t, s, "# T\ncluster brokers=2 auto.create.topics.enable=false\ntopic t replicas=5\n"+
+		"producer p\nproduce p t key=a")
 	var marked []int
 	for _, note := range s.Status().History.Notes {
 		if note.IsSkipped {

@@ -101,7 +101,8 @@ func (t *Table) closeShortcuts(end *world.World) {
 			t.take(patientPoll)
 		case reason == "no-broker" && !wait.Reads:
 			brokers := len(end.Clusters[clusterOfProducer(end, wait.Client)].Brokers)
-			if t.wasDark && brokers >= brokersOfSlowRebootstrap && end.Now > wait.To.Add(api.Second) {
+			if t.wasDark && brokers >= brokersOfSlowRebootstrap &&
+				end.Now > wait.To.Add(api.Second) {
 				t.take(Rebootstrap)
 			}
 		}

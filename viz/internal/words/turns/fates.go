@@ -44,15 +44,14 @@ func percentOf(from, to api.Time, goOn func(percent int) bool) func(api.Time) bo
 type passes struct {
 	count, done, percent int
 	report               func(percent int) bool // may be nil
-	isStopped            bool
 }
 
 func (p *passes) goOn(percent int) bool {
 	if percent < p.percent {
 		p.done = min(p.done+1, p.count-1)
 	}
-	p.percent, p.isStopped = percent, p.report != nil && !p.report((100*p.done+percent)/p.count)
-	return !p.isStopped
+	p.percent = percent
+	return p.report == nil || p.report((100*p.done+percent)/p.count)
 }
 
 // ReadFates plays a run again up to the end of a range. goOn is as in Tell.

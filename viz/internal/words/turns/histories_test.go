@@ -71,7 +71,7 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 	{rule: "a busy member does not wait for a heartbeat",
 		commands: oneBroker + "produce p t count=6; consumer c t group=g processing=4s " +
 			"auto.offset.reset=earliest max.poll.interval.ms=10000 max.poll.records=3 " +
-			"commit=after; wait 90s",
+			"commit=after group.protocol=consumer; wait 90s",
 		says: "still busy with an earlier batch", never: "at its next heartbeat"},
 	{rule: "a timeout names the error of its attempts",
 		commands: threeBrokers + "min.insync.replicas=3; stop b3; " +
@@ -114,7 +114,7 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 		says: "CommitFailedException"},
 	{rule: "under KIP-848, that commit throws nothing",
 		commands: oneBroker + "produce p t count=1; consumer c t group=g processing=6m " +
-			"auto.offset.reset=earliest; wait 330s; commit c",
+			"auto.offset.reset=earliest group.protocol=consumer; wait 330s; commit c",
 		says: "no offset was stored", never: "CommitFailedException"},
 	{rule: "a marker is no gap",
 		commands: inTransaction + "txn p commit; consume c t group=g; commit c; txn p begin; " +

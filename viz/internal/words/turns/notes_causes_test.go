@@ -29,6 +29,7 @@ var causes = []struct {
 	words string
 	holds func(*evidence) bool
 }{
+	{`auto.create.topics.enable=true`, happened(event.TopicMade, why.TopicAutoCreated)},
 	{`became the leader|had taken over|unclean election|a change of leader|the new leader`,
 		happened(event.LeaderChanged)},
 	{`the failover to cluster|the mirror is stopped`, commanded("mirror m stop")},

@@ -243,6 +243,12 @@ var claims = map[string]func(v *evidence, text string, m []string){
 			return f.Answer.Told == fate.OK && (f.is(fate.Removed) || f.is(fate.Never))
 		})
 	},
+	`^The topic (\S+) did not .* when (\w+) asked`: func(v *evidence, text string, m []string) {
+		assert.Positive(v, v.count(func(e timedEvent) bool {
+			return e.Why == why.TopicAutoCreated && v.world.Topics()[e.Topic].Name == m[1] &&
+				v.world.Name(e.Peer) == m[2]
+		}), text)
+	},
 	`has (\d+) duplicates?:`: func(v *evidence, text string, m []string) {
 		v.each(text, m[1], func(f fateOf) bool { return f.mostWrites > 1 })
 	},

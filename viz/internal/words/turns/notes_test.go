@@ -73,7 +73,8 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "so does a deleted copy", commands: copied + "delete-topic A.t on=2; wait 1min",
 		says: "B lacks 1 record|copy was deleted|refresh.topics.interval.seconds=600"},
 	{rule: "and another topic behind it",
-		commands: "cluster; cluster; topic t; topic u; producer p; mirrormaker m from=1 on=2; " +
+		commands: "cluster; cluster auto.create.topics.enable=false; topic t; topic u; " +
+			"producer p; mirrormaker m from=1 on=2; " +
 			"wait 5s; delete-topic A.t on=2; produce p t; wait 1s; produce p u; wait 1min",
 		says: "waits for the deleted copy of another topic|refresh.topics.interval.seconds=600"},
 	{rule: "the new copy lacks what the old one had",
@@ -105,7 +106,7 @@ var tables = []struct{ rule, commands, says, never string }{
 		says: "a transaction was open", never: "hides an aborted"},
 	{rule: "an aborted transaction has not committed its group's offset",
 		commands: oneBroker + "produce p t records=(a=1); consumer c t" + fromStart +
-			" enable.auto.commit=false; wait 2s; producer x transactional.id=x; txn x init; " +
+			" enable.auto.commit=false; wait 5s; producer x transactional.id=x; txn x init; " +
 			"txn x begin; txn x offsets of=c; txn x abort; restart c; wait 1min",
 		says: "A transaction was to commit its offset, but was aborted"},
 	{rule: "a failed upload is told",
@@ -113,7 +114,8 @@ var tables = []struct{ rule, commands, says, never string }{
 		says:     "segment of t-0 at offset 1 was to be uploaded"},
 	{rule: "a late commit of KIP-848 throws nothing",
 		commands: oneBroker + "produce p t records=(a=1, b=2, c=3); consumer c t" + fromStart +
-			" processing=5s max.poll.interval.ms=10000 commit=after; wait 1min",
+			" processing=5s max.poll.interval.ms=10000 commit=after group.protocol=consumer; " +
+			"wait 1min",
 		says: "made 9 repeated reads|no offset was stored", never: "CommitFailedException"},
 	{rule: "a late classic commit throws",
 		commands: oneBroker + "produce p t records=(a=1, b=2, c=3); consumer c t" + fromStart +
@@ -227,7 +229,7 @@ var tables = []struct{ rule, commands, says, never string }{
 			"consumer d t group.id=h; wait 10s",
 		says: "c started at offset 0|started after it: auto.offset.reset=latest"},
 	{rule: "a join in milliseconds is a shortcut",
-		commands: oneBroker + "consumer c t group.id=g; wait 1s; " +
+		commands: oneBroker + "consumer c t group.id=g group.protocol=consumer; wait 1s; " +
 			"produce p t records=(a=1); wait 5s",
 		says: "can take seconds to join"},
 	{rule: "a later record does not rest on it",
@@ -247,7 +249,7 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "a group that has skipped a deleted record is told once",
 		commands: oneBroker + "consumer c t group.id=g; consumer d t group.id=h; wait 6s; " +
 			"close c; close d; produce p t records=(a=1, b=2); delete-records t before=1; " +
-			"restart c; restart d auto.offset.reset=none; wait 2s",
+			"restart c; restart d auto.offset.reset=none; wait 5s",
 		says: "Group g skipped|a=1 was deleted from t-0 before group h|by delete-records|" +
 			"its poll has failed", never: "before group g"},
 	{rule: "the value that a duplicate displaces can be another producer's",
@@ -288,7 +290,8 @@ var tables = []struct{ rule, commands, says, never string }{
 			"; wait 6s; crash c; produce p t records=(a=1); wait 1min",
 		says: "c went silent", never: "static"},
 	{rule: "a rejected instance waits for no session",
-		commands: oneBroker + "consumer c t" + static + "; wait 6s; consumer d t" + static +
+		commands: oneBroker + "consumer c t" + static + " group.protocol=consumer; wait 6s; " +
+			"consumer d t" + static + " group.protocol=consumer" +
 			"; wait 6s; close c; produce p t records=(a=1); wait 1min",
 		says:  "d got UNRELEASED_INSTANCE_ID from poll|was in the group then|1 min|a fatal error",
 		never: "session"},
@@ -356,11 +359,11 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: inTransaction + "consumer c t isolation.level=read_committed" + fromStart +
 			"; wait 20s",
 		says: "aborts it after transaction.timeout.ms=60000"},
-	{rule: "Kafka would create a deleted topic that is still in use",
-		commands: oneBroker + "produce p t records=(a=1); delete-topic t; wait 5s",
-		says:     "auto.create.topics.enable=true"},
+	{rule: "a deleted topic that is still in use comes back",
+		commands: oneBroker + "produce p t records=(a=1); delete-topic t; wait 6min",
+		says:     "came back, empty, because p asked|auto.create.topics.enable=true"},
 	{rule: "but not one that its producer has left",
-		commands: oneBroker + "produce p t records=(a=1); crash p; delete-topic t; wait 5s",
+		commands: oneBroker + "produce p t records=(a=1); crash p; delete-topic t; wait 6min",
 		says:     "deleted with the topic", never: "auto.create"},
 	{rule: "acks=0 hides a rejection",
 		commands: "cluster; topic t max.message.bytes=500; producer p acks=0; " +
