@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"highwater/core/record"
+	"highwater/internal/base/configvalue"
 )
 
 // ConfigError is a refused configuration. On the wire it is INVALID_CONFIG.
@@ -210,7 +211,7 @@ func parseNumber(key, value, kind string, lo, hi int64) (int64, error) {
 	if kind == "INT" {
 		bits = 32
 	}
-	n, err := strconv.ParseInt(strings.TrimSpace(value), 10, bits)
+	n, err := configvalue.Number(value, bits)
 	switch {
 	case err != nil:
 		return 0, invalid(key, value, "Not a number of type "+kind)
@@ -240,14 +241,11 @@ func boolean(key string, field func(*Config) *bool) setting {
 	return setting{
 		key: key,
 		set: func(c *Config, value string) error {
-			switch strings.ToLower(strings.TrimSpace(value)) {
-			case "true":
-				*field(c) = true
-			case "false":
-				*field(c) = false
-			default:
+			isOn, isValid := configvalue.Bool(value)
+			if !isValid {
 				return invalid(key, value, "Expected value to be either true or false")
 			}
+			*field(c) = isOn
 			return nil
 		},
 		get: func(c *Config) string { return strconv.FormatBool(*field(c)) },

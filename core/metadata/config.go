@@ -13,6 +13,7 @@ import (
 	"highwater/core/key"
 	"highwater/core/log"
 	"highwater/core/mirror"
+	"highwater/internal/base/configvalue"
 )
 
 // Config is what a node works with; Kafka's names and defaults. It never changes: all nodes of a
@@ -212,7 +213,7 @@ func (c *Config) Set(s Setting) error {
 		if f.name != s.Key {
 			continue
 		}
-		n, err := strconv.ParseInt(s.Value, 10, 64)
+		n, err := configvalue.Number(s.Value, 64)
 		if err != nil || n < f.least || n > f.most {
 			return &RangeError{Key: s.Key, Value: s.Value, Least: f.least, Most: f.most}
 		}
@@ -288,11 +289,12 @@ func (c *Config) switches(key string) *bool {
 }
 
 func turn(to *bool, s Setting) error {
-	if s.Value != "true" && s.Value != "false" {
+	isOn, isValid := configvalue.Bool(s.Value)
+	if !isValid {
 		return &log.ConfigError{Key: s.Key, Value: s.Value, Text: "Invalid value " + s.Value +
 			" for configuration " + s.Key + ": Expected value to be either true or false"}
 	}
-	*to = s.Value == "true"
+	*to = isOn
 	return nil
 }
 

@@ -5,10 +5,12 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/filter"
 	"highwater/core/record"
+	"highwater/internal/base/configvalue"
 )
 
 // Property is a line of mm2.properties.
@@ -78,6 +80,9 @@ func (p *properties) config(source, target string) Config {
 	seconds := func(key string, otherwise int64) api.Span {
 		return p.span(key, connector(key, itoa(otherwise)), api.Second)
 	}
+	enabled := func(key, otherwise string) bool { return p.boolean(key, connector(key, otherwise)) }
+	isolation := source + ".consumer.isolation.level"
+	exactlyOnce := target + ".exactly.once.source.support"
 	// A negative interval turns the round off (Scheduler.scheduleRepeating).
 	const syncInterval = "sync.topic.configs.interval.seconds"
 	var syncConfigsEvery api.Span
@@ -89,9 +94,11 @@ func (p *properties) config(source, target string) Config {
 			connector("topics.exclude", `mm2.*\.internal, .*\.replica, __.*`)),
 		Groups: p.filter(connector("groups", ".*"),
 			connector("groups.exclude", "console-consumer-.*, connect-.*, __.*")),
-		ReadCommitted: p.get(source+".consumer.isolation.level", "") == "read_committed",
-		ExactlyOnce:   p.get(target+".exactly.once.source.support", "") == "enabled",
-		OffsetLagMax:  p.number("offset.lag.max", connector("offset.lag.max", "100")),
+		ReadCommitted: p.isChosen(isolation, p.get(isolation, "read_uncommitted"),
+			"read_committed", "read_uncommitted"),
+		ExactlyOnce: p.isChosen(exactlyOnce, strings.ToLower(p.get(exactlyOnce, "disabled")),
+			"enabled", "preparing", "disabled"),
+		OffsetLagMax: p.number("offset.lag.max", connector("offset.lag.max", "100")),
 		FlushEvery: p.span("offset.flush.interval.ms",
 			p.get(target+".offset.flush.interval.ms", "60000"), api.Millisecond),
 		CheckpointEvery:    seconds("emit.checkpoints.interval.seconds", 60),
@@ -100,11 +107,10 @@ func (p *properties) config(source, target string) Config {
 		Compression:        p.codec(target + ".producer.compression.type"),
 		MaxRequestSize: p.size("max.request.size", p.get(flow+"producer.override.max.request.size",
 			p.get(target+".producer.max.request.size", "1048576"))),
-		syncsConfigs: connector("sync.topic.configs.enabled", "true") == "true" &&
-			syncConfigsEvery > 0,
+		syncsConfigs:     enabled("sync.topic.configs.enabled", "true") && syncConfigsEvery > 0,
 		syncConfigsEvery: syncConfigsEvery,
 		identity:         p.isIdentity(connector(keyPolicy, defaultPolicy)),
-		SyncGroups:       connector("sync.group.offsets.enabled", "false") == "true",
+		SyncGroups:       enabled("sync.group.offsets.enabled", "false"),
 		SyncGroupsEvery:  seconds("sync.group.offsets.interval.seconds", 60)}
 }
 
@@ -142,11 +148,27 @@ func (p *properties) get(key, otherwise string) string {
 }
 
 func (p *properties) number(key, value string) int64 {
-	n, err := strconv.ParseInt(value, 10, 64)
+	n, err := configvalue.Number(value, 64)
 	if err != nil && p.wrong == nil {
 		p.wrong = &ConfigError{Key: key, Value: value}
 	}
 	return n
+}
+
+func (p *properties) boolean(key, value string) bool {
+	isOn, isValid := configvalue.Bool(value)
+	if !isValid && p.wrong == nil {
+		p.wrong = &ConfigError{Key: key, Value: value}
+	}
+	return isOn
+}
+
+// isChosen reports whether a value is the first of those that its setting can have.
+func (p *properties) isChosen(key, value string, choices ...string) bool {
+	if !slices.Contains(choices, value) && p.wrong == nil {
+		p.wrong = &ConfigError{Key: key, Value: value}
+	}
+	return value == choices[0]
 }
 
 // size reads a number of bytes that fits Java's int.

@@ -3,9 +3,9 @@ package producer
 import (
 	"math"
 	"strconv"
-	"strings"
 
 	"highwater/core/record"
+	"highwater/internal/base/configvalue"
 )
 
 // The complaints of Kafka's ConfigDef.
@@ -26,7 +26,7 @@ func (s setting) marked(m asked) setting {
 
 func intSetting(name string, least int32, field func(*Config) *int32) setting {
 	set := func(c *Config, value string) string {
-		n, err := strconv.ParseInt(value, 10, 32)
+		n, err := configvalue.Number(value, 32)
 		if err != nil {
 			return notInt
 		}
@@ -57,7 +57,7 @@ func timeSetting(name string, field func(*Config) *int64) setting {
 func wideSetting(name, notNumber string, bits int, least int64,
 	field func(*Config) *int64) setting {
 	set := func(c *Config, value string) string {
-		n, err := strconv.ParseInt(value, 10, bits)
+		n, err := configvalue.Number(value, bits)
 		if err != nil {
 			return notNumber
 		}
@@ -73,14 +73,11 @@ func wideSetting(name, notNumber string, bits int, least int64,
 
 func boolSetting(name string, field func(*Config) *bool) setting {
 	set := func(c *Config, value string) string {
-		switch strings.ToLower(value) {
-		case "true":
-			*field(c) = true
-		case "false":
-			*field(c) = false
-		default:
+		isOn, isValid := configvalue.Bool(value)
+		if !isValid {
 			return notBool
 		}
+		*field(c) = isOn
 		return ""
 	}
 	get := func(c *Config) string { return strconv.FormatBool(*field(c)) }

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strconv"
 	"strings"
 
 	"highwater/core/api"
+	"highwater/internal/base/configvalue"
 )
 
 // Broker defaults of Kafka 4.2.
@@ -120,7 +120,7 @@ func (c *Config) Set(name, value string) (err error) {
 		return nil
 	}
 	number := func(least, most int64) (int64, error) {
-		n, err := strconv.ParseInt(value, 10, 32)
+		n, err := configvalue.Number(value, 32)
 		if err != nil || n < least || n > most {
 			return 0, invalid(fmt.Sprintf("%d to %d", least, most))
 		}
@@ -131,23 +131,27 @@ func (c *Config) Set(name, value string) (err error) {
 		*to = api.Span(n) * api.Millisecond
 		return err
 	}
+	boolean := func(to *bool) error {
+		isOn, isValid := configvalue.Bool(value)
+		*to = isOn
+		if !isValid {
+			return invalid("true or false")
+		}
+		return nil
+	}
 	if !c.Classic && NeedsClassic(name) {
 		return fmt.Errorf("%s cannot be set when group.protocol=CONSUMER", name)
 	}
-	lower := strings.ToLower(value)
 	switch name {
 	case "auto.offset.reset":
 		c.Reset = value
 		return oneOf(value, Earliest, Latest, NoReset)
 	case "enable.auto.commit":
-		c.AutoCommit = lower == "true"
-		return oneOf(lower, "true", "false")
+		return boolean(&c.AutoCommit)
 	case "allow.auto.create.topics":
-		c.AllowsAutoCreate = lower == "true"
-		return oneOf(lower, "true", "false")
+		return boolean(&c.AllowsAutoCreate)
 	case CommitSyncKey:
-		c.CommitSync = lower == "true"
-		return oneOf(lower, "true", "false")
+		return boolean(&c.CommitSync)
 	case "isolation.level":
 		c.ReadCommitted = value == "read_committed"
 		return oneOf(value, "read_uncommitted", "read_committed")
@@ -156,6 +160,7 @@ func (c *Config) Set(name, value string) (err error) {
 	case "max.poll.interval.ms":
 		return millis(&c.MaxPollInterval, 1, math.MaxInt32)
 	case "group.protocol":
+		lower := strings.ToLower(value)
 		c.Classic = lower == "classic"
 		if !c.Classic {
 			c.Strategy, c.Session, c.Heartbeat = 0, 0, 0

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"highwater/internal/base/configvalue"
 )
 
 // settingNames are the settings that the audit reads and saves. Those of segments and indexes are
@@ -68,7 +70,7 @@ func parseConfig(resource kmsg.DescribeConfigsResponseResource) topicConfig {
 	policy, known := values["cleanup.policy"]
 	c := topicConfig{compact: strings.Contains(policy, "compact"),
 		delete:            strings.Contains(policy, "delete"),
-		tiered:            values["remote.storage.enable"] == "true",
+		tiered:            configvalue.IsTrue(values["remote.storage.enable"]),
 		deleteRetentionMs: number("delete.retention.ms"), minInSync: number("min.insync.replicas"),
 		err: responseError(noBroker, resource.ErrorCode, "DescribeConfigs on the topic")}
 	if !known && c.err == nil {

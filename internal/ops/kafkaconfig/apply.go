@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"highwater/core/log"
+	"highwater/internal/base/configvalue"
 )
 
 func (e *entry) assumed() bool { return e.line == 0 && e.file == SourceInternal }
@@ -87,7 +88,7 @@ func validateBrokerValue(key, value string) error {
 	n, err := strconv.ParseInt(value, 10, 64)
 	switch {
 	case strings.HasSuffix(key, ".enable"):
-		if value != "true" && value != "false" {
+		if _, isValid := configvalue.Bool(value); !isValid {
 			return errors.New("expected true or false")
 		}
 	case err != nil:
@@ -109,12 +110,12 @@ func (r *Result) derive(guessCompact bool) {
 		return n
 	}
 	c := &r.Config
-	c.CleanerEnabled = r.Get(keyCleaner).Value == "true" && number(keyThreads) > 0
+	c.CleanerEnabled = configvalue.IsTrue(r.Get(keyCleaner).Value) && number(keyThreads) > 0
 	r.MapBytes = min(number(keyBuffer)/max(number(keyThreads), 1), math.MaxInt32)
 	if c.RemoteStorage && r.Get(keyRemoteSystem).Assumed {
 		r.assume(keyRemoteSystem, "true", SourceGuess) // or the broker would reject the topic
 	}
-	c.TieredStorage = r.Get(keyRemoteSystem).Value == "true"
+	c.TieredStorage = configvalue.IsTrue(r.Get(keyRemoteSystem).Value)
 	switch _, given := r.settings[keyPolicy]; {
 	case r.topic == MetadataTopic:
 		c.Compact, c.Delete, c.RemoteStorage = false, false, false

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v3"
+
+	"highwater/internal/base/configvalue"
 )
 
 // Flow is what a config of MirrorMaker 2 says of its first flow from one cluster to another.
@@ -125,7 +127,7 @@ func (f *Flow) readProperties(mentions []mention) {
 		}
 		r := route{topics: own("topics"), keepsNames: isIdentity(own(keyMirrorPolicy)),
 			exclude:  cmp.Or(own("topics.exclude"), own("topics.blacklist")),
-			isUnsure: !strings.EqualFold(values[flow+".enabled"].value, "true")}
+			isUnsure: !configvalue.IsTrue(values[flow+".enabled"].value)}
 		r.source, r.target, _ = strings.Cut(flow, "->")
 		f.routes = append(f.routes, r)
 		if values[flow+".enabled"].form != formNamed {
@@ -186,7 +188,7 @@ func (f *Flow) properties(mentions []mention) (values map[string]mention, flows 
 		}
 	}
 	return values, slices.DeleteFunc(flows, func(flow string) bool {
-		isOff := strings.EqualFold(values[flow+".enabled"].value, "false")
+		isOff := configvalue.IsFalse(values[flow+".enabled"].value)
 		if isOff {
 			delete(values, flow+".enabled")
 		}

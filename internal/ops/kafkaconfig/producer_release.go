@@ -2,8 +2,8 @@ package kafkaconfig
 
 import (
 	"regexp"
-	"strings"
 
+	"highwater/internal/base/configvalue"
 	"highwater/internal/model/delivery"
 )
 
@@ -56,7 +56,7 @@ func dropOverriddenDefaults(found candidates, client string) {
 		return
 	}
 	id := found[keyTransactionalID].value
-	if strings.EqualFold(found[delivery.Idempotence].value, "true") || id != "" && id != "null" {
+	if configvalue.IsTrue(found[delivery.Idempotence].value) || id != "" && id != "null" {
 		drop(delivery.Idempotence, "false")
 		drop(delivery.Acks, "1")
 		drop(delivery.Retries, "0")

@@ -8,6 +8,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/sim"
+	"highwater/internal/base/configvalue"
 )
 
 const (
@@ -87,7 +88,9 @@ func (t *Topic) configArguments() string {
 // usesTieredStorage reports whether the brokers need remote.log.storage.system.enable.
 func (l *Layout) usesTieredStorage() bool {
 	return slices.ContainsFunc(l.Topics, func(t Topic) bool {
-		return slices.Contains(t.Configs, metadata.Setting{Key: remoteStorage, Value: "true"})
+		return slices.ContainsFunc(t.Configs, func(s metadata.Setting) bool {
+			return s.Key == remoteStorage && configvalue.IsTrue(s.Value)
+		})
 	})
 }
 

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"highwater/internal/base/configvalue"
 )
 
 // listedTopic is a topic while its lines are being read.
@@ -129,8 +131,7 @@ func (r *reader) heading(t *listedTopic, f fields) *Error {
 			t.MinISR, ok = number(value)
 			ok = ok && t.MinISR > 0 && t.MinISR <= brokersMax
 		case "unclean.leader.election.enable":
-			t.Unclean = strings.EqualFold(value, "true")
-			ok = t.Unclean || strings.EqualFold(value, "false")
+			t.Unclean, ok = configvalue.Bool(value)
 		}
 		if !ok {
 			return fields{name: value}.invalid(name)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/configvalue"
 	"highwater/internal/model/drill"
 	"highwater/internal/model/forecast"
 	"highwater/internal/ops/kafkaconfig"
@@ -64,8 +65,8 @@ func withoutCheckpointSwitch(entries []forecast.Entry, n notebook) []forecast.En
 	isKnown := !isOff
 	entries = slices.DeleteFunc(entries, func(e forecast.Entry) bool {
 		if e.Name == emitCheckpoints {
-			isOff = !strings.EqualFold(e.Text, "true")
-			isKnown = !isOff || strings.EqualFold(e.Text, "false")
+			isOn, isValid := configvalue.Bool(e.Text)
+			isOff, isKnown = !isOn, isValid
 		}
 		return e.Name == emitCheckpoints
 	})
