@@ -182,6 +182,7 @@ type Topic struct {
 	RatioPPM   int64 // CompressionRatioEstimator, in millionths
 
 	usedAt api.Time // of the last send to it, or 0; Kafka's client asks only about such topics
+	turn   int64    // counts the choices of the round-robin partitioner
 }
 
 // Load is the weight of a partition for the adaptive sticky partitioner.

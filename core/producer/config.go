@@ -37,6 +37,7 @@ type Config struct {
 	AdaptivePartitioning  bool         // partitioner.adaptive.partitioning.enable
 	AvailabilityTimeoutMS int64        // partitioner.availability.timeout.ms
 	IgnoreKeys            bool         // partitioner.ignore.keys
+	Partitioner           string       // partitioner.class
 	TransactionalID       string       // transactional.id; empty when there is none
 	TransactionTimeoutMS  int32        // transaction.timeout.ms
 
@@ -128,6 +129,11 @@ var settings = [...]setting{
 		func(c *Config) *bool { return &c.AdaptivePartitioning }),
 	longSetting("partitioner.availability.timeout.ms", 0,
 		func(c *Config) *int64 { return &c.AvailabilityTimeoutMS }),
+	{name: "partitioner.class", get: func(c *Config) string { return c.Partitioner },
+		set: func(c *Config, value string) string {
+			c.Partitioner = value
+			return ""
+		}},
 	boolSetting("partitioner.ignore.keys", func(c *Config) *bool { return &c.IgnoreKeys }),
 	longSetting("reconnect.backoff.max.ms", 0,
 		func(c *Config) *int64 { return &c.ReconnectBackoffMaxMS }),

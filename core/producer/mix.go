@@ -119,7 +119,7 @@ func (m *mixing) topic(t *Topic) {
 	m.Two(int64(t.Index), int64(t.Partitions))
 	m.Two(int64(t.Sticky), t.Produced)
 	m.Two(t.RatioPPM, int64(len(t.Loads))<<1|key.Flag(t.Known))
-	m.Int(int64(t.usedAt))
+	m.Two(int64(t.usedAt), t.turn)
 	for _, l := range t.Loads {
 		m.Two(int64(l.Partition), l.UpTo)
 	}
@@ -169,6 +169,7 @@ func (c *Config) mix(k *key.Key) {
 	k.Int(c.MetadataMaxIdleMS)
 	k.Two(c.AvailabilityTimeoutMS, int64(c.FirstSequence))
 	k.Text(c.TransactionalID)
+	k.Text(c.Partitioner)
 	k.Int(int64(c.TransactionTimeoutMS))
 }
 

@@ -1,9 +1,21 @@
 package producer
 
 import (
+	"slices"
+
 	"highwater/core/api"
 	"highwater/core/why"
 )
+
+// RoundRobin is the one partitioner.class that Kafka has besides its default.
+const RoundRobin = "org.apache.kafka.clients.producer.RoundRobinPartitioner"
+
+// HasOwnPartitioner reports whether partitioner.class names the application's code. The default
+// partitioner of Kafka 3 does what the built-in one does.
+func (c *Config) HasOwnPartitioner() bool {
+	return !slices.Contains([]string{"", "null", RoundRobin,
+		"org.apache.kafka.clients.producer.internals.DefaultPartitioner"}, c.Partitioner)
+}
 
 // choosePartition is KafkaProducer.partition followed by the sticky choice: a named partition, else
 // the hash of the key, else BuiltInPartitioner.
@@ -13,6 +25,11 @@ func (c *Client) choosePartition(call *Call, e *Effects) (api.TP, why.Why) {
 		return tp, why.PartitionGiven
 	}
 	t := c.topic(tp.Topic)
+	if c.Config.Partitioner == RoundRobin {
+		call.TP.Partition = c.evenly(t, t.turn) // once, even if the call then waits for memory
+		t.turn++
+		return call.TP, why.PartitionGiven
+	}
 	if call.Record.Key != nil && !c.Config.IgnoreKeys {
 		tp.Partition = PartitionForKey(call.Record.Key, t.Partitions)
 		return tp, why.PartitionByKey

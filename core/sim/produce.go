@@ -1,11 +1,11 @@
 package sim
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
 	"highwater/core/api"
-
 	"highwater/core/line"
 	"highwater/core/record"
 	"highwater/core/world"
@@ -98,7 +98,17 @@ func (s *step) target(c *world.Command) (*world.Producer, int32, error) {
 		return nil, 0, s.noClient(c.Who)
 	}
 	topic, err := s.clientTopic(c.Topic, c.Part, true)
-	return p, topic, err
+	return p, topic, cmp.Or(err, s.checkPartitioner(p, c))
+}
+
+// checkPartitioner refuses records whose partition the application's own code would choose.
+func (s *step) checkPartitioner(p *world.Producer, c *world.Command) error {
+	topic, config := s.home().Image().TopicIndex(c.Topic), &p.Client.Config
+	if !config.HasOwnPartitioner() || c.Part >= 0 || s.home().Partition(topic, 1) == nil {
+		return nil
+	}
+	return &line.Error{Key: line.ErrSetting, Got: "partitioner.class=" + config.Partitioner +
+		" is not modelled: give the partition= that it would choose"}
 }
 
 // call sends a new record.

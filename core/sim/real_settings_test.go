@@ -63,7 +63,7 @@ func TestUnmodelledSettingsAreNamedInAWarning(t *testing.T) {
 		"cluster listener.name.internal.ssl.protocol=TLS":          "internal.ssl.protocol. Kafka",
 		"cluster; configure b1 num.io.threads=9":                   "num.io.threads. Kafka",
 		"cluster version=3.9; topic t message.format.version=3.0":  "format.version. Kafka",
-		"cluster; producer p; restart p partitioner.class=a.B":     "partitioner.class. Kafka",
+		"cluster; producer p; restart p interceptor.classes=a.B":   "interceptor.classes. Kafka",
 		"cluster; producer p batch.num.messages=5":                 "messages. Only librdkafka",
 		"cluster; topic t; consumer c t group=g fetch.min.bytes=5": "fetch.min.bytes. Kafka",
 		twoClusters + "A->B.enabled=true B.producer.linger.ms=5":   "linger.ms. Kafka accepts",

@@ -43,6 +43,8 @@ func (s *step) setTraffic(c *world.Command) error {
 		return err
 	case c.How == "stop":
 		return &line.Error{Key: line.ErrAlready}
+	case s.checkPartitioner(p, c) != nil:
+		return s.checkPartitioner(p, c)
 	case c.Span < trafficIntervalMin:
 		return &line.Error{Key: line.ErrRange, Got: c.Span.String(),
 			Want: "every >= " + trafficIntervalMin.String()}
