@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"highwater/core/event"
+	"highwater/core/internal/settings"
 	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/why"
@@ -137,4 +138,9 @@ func (s *step) warnBroker(c *metadata.Config, settings []metadata.Setting) {
 	if given("log.cleaner.") && c.DedupeBuffer/c.CleanerThreads < 1<<20 {
 		s.warn("log.cleaner.dedupe.buffer.size", why.ConfigSmallBuffer)
 	}
+}
+
+// IsHarmless reports whether a warning is of a setting that is ignored, and cannot change a result.
+func IsHarmless(e *event.Event) bool {
+	return e.Why == why.ConfigIgnored && settings.IsHarmless(eventview.ConfigWarning(e).Setting)
 }

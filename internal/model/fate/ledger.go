@@ -8,6 +8,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/sim"
 	"highwater/core/trace"
 	"highwater/core/why"
 	"highwater/core/world"
@@ -130,10 +131,13 @@ func (l *Ledger) noteEvent(w *world.World, step int, e *event.Event) {
 		maps.DeleteFunc(l.retried,
 			func(b sentBatch, _ errcode.Code) bool { return b.client == e.Node })
 		delete(l.oustings, e.Node)
-	case e.Kind == event.ConfigWarning && !slices.Contains(l.table.Warnings, *e):
+	case e.Kind == event.ConfigWarning && !sim.IsHarmless(e) &&
+		!slices.Contains(l.table.Warnings, *e):
 		l.table.Warnings = append(l.table.Warnings, *e)
 	case e.Kind == event.TopicMade && e.Why == why.TopicAutoCreated:
 		l.table.AutoCreated = append(l.table.AutoCreated, *e)
+	case e.Kind == event.Waited && e.Why == why.TrafficSuspended:
+		l.table.HasSuspendedTraffic = true
 	case e.Kind == event.ConfigSet, e.Kind == event.ConfigDeleted:
 		l.noteConfigChange(w, e)
 	case e.Kind == event.MirrorState:

@@ -25,6 +25,8 @@ type Table struct {
 	TimedOut int
 	// Warnings are about the settings that the simulator has taken otherwise than Kafka would.
 	Warnings []event.Event
+	// HasSuspendedTraffic says that a jump has held some traffic back.
+	HasSuspendedTraffic bool
 	// AutoCreated are the creations of the topics that a client has asked for.
 	AutoCreated []event.Event
 	// StableStarts are the resets at which "latest" was the last stable offset, below the high

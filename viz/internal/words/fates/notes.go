@@ -32,8 +32,8 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 		}
 		notes = append(notes, fateview.Note{Text: summary, Detail: cause, Tone: fateview.Bad})
 	}
-	notes = slices.Concat(notes, w.uncreated(), w.autoCreated(), w.unheard(), w.gaps(), w.resends(),
-		w.staleValues())
+	notes = slices.Concat(notes, w.uncreated(), w.autoCreated(), w.suspendedTraffic(),
+		w.unheard(), w.gaps(), w.resends(), w.staleValues())
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
 			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,

@@ -60,3 +60,12 @@ func (w Words) autoCreation(e event.Event) fateview.Note {
 	return fateview.Note{Tone: fateview.Warn, Detail: detail,
 		Text: w.say(key, "topic", code(name), "client", code(w.World.Name(e.Peer)))}
 }
+
+// suspendedTraffic explains why a long history has so few records.
+func (w Words) suspendedTraffic() []fateview.Note {
+	if !w.HasSuspendedTraffic {
+		return nil
+	}
+	return []fateview.Note{{Tone: fateview.Warn, Text: w.say("fate.traffic-suspended"),
+		Detail: w.say("fate.traffic-kept")}}
+}
