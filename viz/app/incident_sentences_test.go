@@ -84,9 +84,10 @@ func TestANewPartitionWaitsForTheProducersMetadata(t *testing.T) {
 		return s.playhead.World().Clusters[0].LeaderReplica(0, 3).Log.EndOffset
 	}
 	next := s.Status().Incident.Upcoming
-	require.Len(t, next, 1)
-	assert.Contains(t, next[0].Text, "writes nothing to them (`metadata.max.age.ms`)")
-	perform(t, s, next[0].Line)
+	require.Len(t, next, 2)
+	assert.Contains(t, next[0].Text, "`billing-1` notices", "a classic member has metadata too")
+	assert.Contains(t, next[1].Text, "writes nothing to them (`metadata.max.age.ms`)")
+	perform(t, s, next[1].Line)
 	assert.Zero(t, written())
 	perform(t, s, "wait 30s")
 	assert.Positive(t, written())
