@@ -124,7 +124,11 @@ func provenByGroups(t *testing.T) (all []proof) {
 			if text[0] == '#' || text[0] == '@' || strings.HasPrefix(text, "observe") {
 				continue
 			}
-			l, err := line.Parse(strings.TrimSpace(text))
+			text = strings.TrimSpace(text)
+			if strings.HasPrefix(text, "consumer ") && !strings.Contains(text, "group.protocol") {
+				text += " group.protocol=consumer" // as the recorder sets it
+			}
+			l, err := line.Parse(text)
 			require.NoError(t, err)
 			require.NoError(t, player.Give(l, l.String(), trace.StepsMax))
 		}

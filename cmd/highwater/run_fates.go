@@ -83,7 +83,8 @@ func (o runOptions) printFates(out io.Writer, name string) (int, error) {
 	report := jsonFates{Schema: 1, TimeMS: t.World.Now.Since().MS(), Records: []jsonFate{},
 		Warnings: []jsonLineWarning{}}
 	for _, e := range authorWarnings(name, r) {
-		report.Warnings = append(report.Warnings, jsonLineWarning{Line: e.Line, Text: e.Err.Error()})
+		report.Warnings = append(report.Warnings,
+			jsonLineWarning{Line: e.Line, Text: e.Err.Error()})
 	}
 	report.Findings, report.Differences = app.FateNotes(texts, i18n.Lang(o.lang), r)
 	for _, s := range t.Sections(nil) {

@@ -8,7 +8,8 @@ import (
 )
 
 // Planned returns a topic whose partitions have their brokers, but do not exist yet. Kafka begins
-// its stripes at a random broker. Here they begin so that the first partition in use is on the first.
+// its stripes at a random broker. Here they begin so that the first partition in use is on the
+// first broker.
 func (c *Controller) Planned(t metadata.Topic, parts, factor, first int32) metadata.Topic {
 	stripes := int32(len(c.Image.Brokers))
 	t.Plan = slices.Collect(slices.Chunk(c.Place(stripes, factor), int(factor)))

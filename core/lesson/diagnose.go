@@ -251,7 +251,8 @@ func keepsExpired(b *broker.Broker, now api.Time) bool {
 // advise adds some sentences to the first failed expectation.
 func (r *runner) advise(advice proofread.Text) {
 	for _, failure := range r.Failed {
-		if remark, isRemark := errors.AsType[*proofread.Remark](failure); isRemark && advice.EN != "" {
+		remark, isRemark := errors.AsType[*proofread.Remark](failure)
+		if isRemark && advice.EN != "" {
 			stated := proofread.Text{EN: remark.Text.EN + ".", RU: remark.Text.RU + "."}
 			remark.Text = stated.And(advice)
 			return

@@ -6,7 +6,7 @@ import (
 	"highwater/core/api"
 )
 
-// UnfinishedTopics are those of the blocked calls and of the batches. A Metadata request names them.
+// UnfinishedTopics are those of the blocked calls and the batches. A Metadata request names them.
 func (c *Client) UnfinishedTopics() (topics []int32) {
 	for i := range c.Calls {
 		topics = append(topics, c.Calls[i].TP.Topic)

@@ -33,8 +33,8 @@ func (s *step) clientTopic(name string, part int32, mayCreate bool) (int32, erro
 	case part >= parts:
 		return -1, &line.Error{Key: line.ErrNoPartition, Got: name + "-" + itoa(int64(part))}
 	case parts > line.PartitionsMax:
-		return -1, &line.Error{Key: line.ErrRange, Got: defaultPartitions + "=" + itoa(int64(parts)),
-			Form: line.FormMost, High: line.PartitionsMax}
+		return -1, &line.Error{Key: line.ErrRange, Form: line.FormMost, High: line.PartitionsMax,
+			Got: defaultPartitions + "=" + itoa(int64(parts))}
 	}
 	return s.nextPlace(name), s.checkNewTopic(name)
 }
@@ -133,7 +133,8 @@ func (s *step) createForIdle(id api.NodeID) {
 func (s *step) createForReaders() {
 	for i := range s.w.Members {
 		m := &s.w.Members[i]
-		if m.Running && m.CopyOf == 0 && m.Config.AllowsAutoCreate && s.isMissing(m.Cluster, m.Topic) {
+		if m.Running && m.CopyOf == 0 && m.Config.AllowsAutoCreate &&
+			s.isMissing(m.Cluster, m.Topic) {
 			s.autoCreate(m.ID, m.Cluster, s.w.Topics()[m.Topic].Name)
 		}
 	}

@@ -26,6 +26,7 @@ func TestMirrorMakerRefusesAValueThatItsSettingLacks(t *testing.T) {
 	r := runOf(t, "cluster; cluster")
 	for _, setting := range []string{"sync.group.offsets.enabled=yes",
 		"A.consumer.isolation.level=READ_COMMITTED", "B.exactly.once.source.support=true"} {
-		assert.ErrorContains(t, refusalOf(r, "mirrormaker mm from=1 on=2 "+setting), "Invalid value")
+		assert.ErrorContains(t, refusalOf(r, "mirrormaker mm from=1 on=2 "+setting),
+			"Invalid value")
 	}
 }

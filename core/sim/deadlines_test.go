@@ -20,6 +20,8 @@ func hasReason(w why.Why) func(event.Event) bool {
 }
 
 // What a deadline announces does not happen before it, and happens by the next periodic check.
+const asKIP848 = "restart c" + kip848 + ";wait 6s;"
+
 func TestDeadlinesComeTrue(t *testing.T) {
 	const (
 		compacted = "alter t cleanup.policy=compact segment.ms=1000 delete.retention.ms=60000 " +
@@ -46,8 +48,7 @@ func TestDeadlinesComeTrue(t *testing.T) {
 		{world.PreferredElection, "cluster brokers=2 auto.leader.rebalance.enable=true;" +
 			"topic u replicas=2 on=2;elect u next on=2", hasReason(why.ElectedPreferred), 0},
 		{world.SessionTimeout, "crash c", hasReason(why.ClassicTimedOut), 0},
-		{world.SessionTimeout, "restart c" + kip848 + ";wait 6s;crash c",
-			hasReason(why.MemberTimedOut), 0},
+		{world.SessionTimeout, asKIP848 + "crash c", hasReason(why.MemberTimedOut), 0},
 		{world.PollTimeout, "poll c hang", hasReason(why.PollIntervalExceeded), 0},
 		{world.MetadataRefresh, "restart c group.protocol=classic;wait 5s;alter t partitions=2",
 			hasReason(why.MetadataChanged), 0},

@@ -58,7 +58,7 @@ func (s *step) useInternal(name, key string) (exists bool) {
 }
 
 // createInternal takes as many replicas as a small cluster can hold, like Kafka's sample config,
-// unless their number is set. Of the default 50 partitions, it leaves out those that are not in use.
+// unless their number is set. Of the default 50 partitions, it makes only those that are in use.
 func (s *step) createInternal(name, firstKey string) (isCreated bool) {
 	k, brokers := s.home().Config, int64(len(s.home().Image().Brokers))
 	t := internalTopicOf(k, name)
@@ -71,7 +71,8 @@ func (s *step) createInternal(name, firstKey string) (isCreated bool) {
 	}
 	settings := []metadata.Setting{{Key: "cleanup.policy", Value: "compact"}}
 	if t.minISR > 0 {
-		settings = append(settings, metadata.Setting{Key: "min.insync.replicas", Value: itoa(t.minISR)})
+		settings = append(settings,
+			metadata.Setting{Key: "min.insync.replicas", Value: itoa(t.minISR)})
 	}
 	settings = append(settings, metadata.Setting{Key: "segment.bytes", Value: "104857600"})
 	cfg, _, err := metadata.Give(s.home().ConfigOf(0).Log, settings)

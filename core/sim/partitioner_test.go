@@ -22,7 +22,8 @@ func TestTheRoundRobinPartitionerIgnoresKeys(t *testing.T) {
 		producer.RoundRobin, ends, []scenario.Row{
 		{Rule: "one key takes all partitions in turn", Commands: "produce p t key=a count=7",
 			Want: "322"},
-		{Rule: "a named partition is kept", Commands: "produce p t partition=2 count=4", Want: "004"},
+		{Rule: "a named partition is kept", Commands: "produce p t partition=2 count=4",
+			Want: "004"},
 	})
 }
 

@@ -77,9 +77,9 @@ func TestARefusedDraftStaysWithItsErrorsUnderTheirLines(t *testing.T) {
 
 func TestOnePressTakesAllOffers(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
-	u.pasteText("cluster\nconsume c t\nsleep 1s")
+	u.pasteText("cluster\nalter t retention.ms=1\nsleep 1s")
 	u.click("Take all offers and run")
-	assert.Equal(t, "cluster\ntopic t\nconsume c t\nwait 1s", u.pictured())
+	assert.Equal(t, "cluster\ntopic t\nalter t retention.ms=1\nwait 1s", u.pictured())
 }
 
 func TestNotesFollowTheirLines(t *testing.T) {
@@ -187,20 +187,11 @@ func TestASmallWindowShowsTheLinesOrThePicture(t *testing.T) {
 	assert.Contains(t, u.text(), "3 topic t")
 }
 
-func TestTheTablesButtonsChangeTheLinesAndLeave(t *testing.T) {
+func TestTheTablesButtonLeadsBackToThePicture(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
-	u.pasteText(`cluster brokers=2
-topic t assignment=(b1:b2) cleanup.policy=compact segment.ms=1000 \
-  delete.retention.ms=1000 min.cleanable.dirty.ratio=0.01
-producer p
-produce p t records=(a=1)
-stop b1
-produce p t records=(a, b=1, c=1, d=1) every=1m
-start b1
-wait 10m
-consume c t`)
-	u.click("All records", "steps default=1")
-	assert.Contains(t, u.lines(), "auto.leader.rebalance.enable=true")
+	u.pasteText("# Mine" + oneRecord)
+	u.click("All records")
+	assert.NotNil(t, u.session.Status().Turn)
 	u.click("Back to the picture")
 	assert.Nil(t, u.session.Status().Turn)
 }

@@ -40,6 +40,7 @@ type settings struct {
 	History []string          `json:"history,omitempty"` // console commands, oldest first
 	// Drafts are the histories that the reader has written or pasted, the latest last.
 	Drafts []string `json:"historyDrafts,omitempty"`
+	migrate.DesktopFields
 }
 
 // place is where the user left off.
@@ -104,10 +105,9 @@ func (f *settingsFile) read() ([]byte, error) {
 // parseSettings returns what it could read even with an error.
 func parseSettings(data []byte) (s settings, err error) {
 	if data != nil {
-		text := []byte(charset.Decode(data))
-		err = json.Unmarshal(text, &s)
-		s.Drafts = append(migrate.DesktopDrafts(text), s.Drafts...)
+		err = json.Unmarshal([]byte(charset.Decode(data)), &s)
 	}
+	s.Drafts = append(s.TakeDrafts(), s.Drafts...)
 	for _, texts := range [][]string{s.Drafts, s.History} {
 		for i, text := range texts {
 			texts[i] = secret.Remove(text)

@@ -20,7 +20,8 @@ func savedSettings(t *testing.T, path string) settings {
 
 // twoWindows have the same draft in their editors.
 func twoWindows(t *testing.T) (first, second *user, path string) {
-	path = tempFile(t, "desktop.json", `{"drafts": ["# Old", "cluster"], "games": {"a": "1"}}`)
+	path = tempFile(t, "desktop.json",
+		`{"historyDrafts": ["# Old", "cluster"], "games": {"a": "1"}}`)
 	open := func() *user {
 		u := launch(t, Options{Lang: "en", SettingsFile: path})
 		u.click(writeOwn, "Back to your draft")
@@ -85,4 +86,15 @@ func TestADraftWithTooManyBytesToRunIsKept(t *testing.T) {
 	u.click(writeOwn, theLines)
 	u.Type(strings.Repeat("я", lesson.BytesMax/2))
 	assert.Len(t, u.settings.Drafts, 1)
+}
+
+func TestAFormerDraftGetsItsDefaultsOnceAndLosesItsSecret(t *testing.T) {
+	s, err := parseSettings([]byte(`{"drafts": ["cluster ssl.key.password=hunter2"]}`))
+	assert.NoError(t, err)
+	want := []string{"cluster ssl.key.password=[hidden] auto.create.topics.enable=false " +
+		"auto.leader.rebalance.enable=false"}
+	assert.Equal(t, want, s.Drafts)
+	again, err := parseSettings(s.encode())
+	assert.NoError(t, err)
+	assert.Equal(t, want, again.Drafts)
 }

@@ -131,14 +131,6 @@ func (c *Config) Set(name, value string) (err error) {
 		*to = api.Span(n) * api.Millisecond
 		return err
 	}
-	boolean := func(to *bool) error {
-		isOn, isValid := configvalue.Bool(value)
-		*to = isOn
-		if !isValid {
-			return invalid("true or false")
-		}
-		return nil
-	}
 	if !c.Classic && NeedsClassic(name) {
 		return fmt.Errorf("%s cannot be set when group.protocol=CONSUMER", name)
 	}
@@ -147,11 +139,11 @@ func (c *Config) Set(name, value string) (err error) {
 		c.Reset = value
 		return oneOf(value, Earliest, Latest, NoReset)
 	case "enable.auto.commit":
-		return boolean(&c.AutoCommit)
+		return setBool(&c.AutoCommit, name, value)
 	case "allow.auto.create.topics":
-		return boolean(&c.AllowsAutoCreate)
+		return setBool(&c.AllowsAutoCreate, name, value)
 	case CommitSyncKey:
-		return boolean(&c.CommitSync)
+		return setBool(&c.CommitSync, name, value)
 	case "isolation.level":
 		c.ReadCommitted = value == "read_committed"
 		return oneOf(value, "read_uncommitted", "read_committed")
@@ -186,6 +178,15 @@ func (c *Config) Set(name, value string) (err error) {
 		return nil
 	}
 	return fmt.Errorf("consumer config %s is %w", shorten(name), errNotModelled)
+}
+
+func setBool(to *bool, name, value string) error {
+	isOn, isValid := configvalue.Bool(value)
+	if !isValid {
+		return invalidValue(name, value, "true or false")
+	}
+	*to = isOn
+	return nil
 }
 
 func invalidValue(name, value, want string) error {

@@ -34,7 +34,8 @@ func endsWith(name, ending string) bool {
 }
 
 func isNamePart(c byte) bool {
-	return 'a' <= c|0x20 && c|0x20 <= 'z' || '0' <= c && c <= '9' || c == '.' || c == '_' || c == '-'
+	return 'a' <= c|0x20 && c|0x20 <= 'z' || '0' <= c && c <= '9' ||
+		c == '.' || c == '_' || c == '-'
 }
 
 // isOfKafka tells a config's name from one that a record's key may have too, such as password.

@@ -25,7 +25,7 @@ func TestAStoredHistoryGetsTheDefaultsThatItHad(t *testing.T) {
 			" transaction.state.log.num.partitions=1\nproducer p transactional.id=x",
 		"cluster\nconsumer c t \\\n group=g": "cluster" + formerCluster +
 			" offsets.topic.num.partitions=1\nconsumer group.protocol=consumer c t \\\n group=g",
-		"consumer c t group=g session.timeout.ms=6000": "consumer c t group=g session.timeout.ms=6000",
+		"consumer c t session.timeout.ms=6000": "consumer c t session.timeout.ms=6000",
 	} {
 		assert.Equal(t, now, History(old))
 		assert.Equal(t, now, History(now), "a second time")
@@ -48,11 +48,6 @@ func TestOnlyTheFirstLetterOfALinksHistoryTellsItsDefaults(t *testing.T) {
 }
 
 func formerlyPacked(text string) string { return formerMark + packed.Pack(text)[len(packed.Mark):] }
-
-func TestTheDesktopsDraftsKeepTheirDefaults(t *testing.T) {
-	assert.Equal(t, []string{"cluster" + formerCluster},
-		DesktopDrafts([]byte(`{"drafts": ["cluster"], "historyDrafts": ["cluster brokers=2"]}`)))
-}
 
 func TestACommandTypedIntoAnOldGameKeepsItsProtocol(t *testing.T) {
 	const moves = "1s_!~consumer~c~t~group=g"

@@ -1,7 +1,6 @@
 package migrate
 
 import (
-	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
@@ -35,15 +34,17 @@ func gameName(stored string) string {
 	return block.Without("v").On(stored[:pathEnd]).String()
 }
 
-// DesktopDrafts returns the drafts that desktop.json had under another key up to version 15. It
-// leaves the errors of the file to its reader.
-func DesktopDrafts(file []byte) (drafts []string) {
-	var former struct {
-		Drafts []string `json:"drafts"`
-	}
-	_ = json.Unmarshal(file, &former)
-	for _, text := range former.Drafts {
+// DesktopFields lets the reader of desktop.json decode the keys that it no longer writes.
+type DesktopFields struct {
+	// FormerDrafts were written up to version 15, under other defaults.
+	FormerDrafts []string `json:"drafts,omitempty"`
+}
+
+// TakeDrafts returns the former drafts in today's form, and forgets them.
+func (f *DesktopFields) TakeDrafts() (drafts []string) {
+	for _, text := range f.FormerDrafts {
 		drafts = append(drafts, History(text))
 	}
+	f.FormerDrafts = nil
 	return drafts
 }

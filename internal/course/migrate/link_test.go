@@ -26,7 +26,8 @@ func migrated(t *testing.T, keys, journal string) (nowKeys, nowEntries string) {
 	j, err := trace.ParseLink(l.Get("j"))
 	require.NoError(t, err)
 	_, entries, _ := strings.Cut(strings.TrimSpace(j.String()), "\n")
-	return l.Without("j").Fragment(), strings.NewReplacer("\n", "; ", formerCluster, "").Replace(entries)
+	entries = strings.ReplaceAll(entries, formerCluster, "")
+	return l.Without("j").Fragment(), strings.ReplaceAll(entries, "\n", "; ")
 }
 
 func TestAJournalGetsWhatItsVersionAssumed(t *testing.T) {

@@ -18,7 +18,8 @@ func Restoring(text string, holds func(text string) bool) proofread.Text {
 		return proofread.Text{}
 	}
 	for _, d := range formerDefaults {
-		fewer := slices.DeleteFunc(slices.Clone(needed), func(x formerDefault) bool { return x == d })
+		fewer := slices.DeleteFunc(slices.Clone(needed),
+			func(x formerDefault) bool { return x == d })
 		if len(fewer) > 0 && holds(withDefaults(text, fewer)) {
 			needed = fewer
 		}

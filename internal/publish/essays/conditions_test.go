@@ -15,11 +15,13 @@ import (
 var paceSettings = strings.Fields(`batch.size broker.heartbeat.interval.ms connections.max.idle.ms
 	group.consumer.heartbeat.interval.ms group.consumer.min.heartbeat.interval.ms group.protocol
 	highwater.first.producer.id highwater.jitter linger.ms log.cleaner.backoff.ms
-	metadata.max.age.ms metadata.max.idle.ms reconnect.backoff.ms session.timeout.ms`)
+	metadata.max.age.ms metadata.max.idle.ms offsets.topic.num.partitions reconnect.backoff.ms
+	session.timeout.ms`)
 
 // unnamedSettings has the words in which a machine tells a setting. There are none if no result of
 // that machine rests on it. Like paceSettings, it is model-labelled.
 var unnamedSettings = map[string]map[string]string{
+	"machine-acks":     {"auto.leader.rebalance.enable": ""},
 	"machine-bookmark": {"auto.commit.interval.ms": "every 100 ms here", "auto.offset.reset": ""},
 	"machine-cleanup":  {"internal.segment.bytes": "two records here", "enable.idempotence": ""},
 	"machine-retries":  {"enable.idempotence": "Idempotence off"},

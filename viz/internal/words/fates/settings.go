@@ -8,6 +8,7 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/why"
 	"highwater/internal/eventview"
+	"highwater/viz/cluster"
 	"highwater/viz/internal/fateview"
 	"highwater/viz/internal/words/events"
 )
@@ -41,7 +42,7 @@ func (w Words) autoCreated() (notes []fateview.Note) {
 }
 
 func (w Words) autoCreation(e event.Event) fateview.Note {
-	topics := w.World.Clusters[e.Node.Cluster()].Image().Topics
+	topics := cluster.TopicList(w.World, e.Node.Cluster())
 	name, key := topics[e.Topic].Name, "fate.auto-created"
 	partitions, replicas := events.Of(e).TopicSize()
 	detail := w.say("fate.auto-created-as", "partitions", partitions, "replicas", replicas)
