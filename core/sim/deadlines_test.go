@@ -19,9 +19,9 @@ func hasReason(w why.Why) func(event.Event) bool {
 	return func(e event.Event) bool { return e.Why == w }
 }
 
-// What a deadline announces does not happen before it, and happens by the next periodic check.
 const asKIP848 = "restart c" + kip848 + ";wait 6s;"
 
+// What a deadline announces does not happen before it, and happens by the next periodic check.
 func TestDeadlinesComeTrue(t *testing.T) {
 	const (
 		compacted = "alter t cleanup.policy=compact segment.ms=1000 delete.retention.ms=60000 " +
