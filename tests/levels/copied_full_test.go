@@ -62,9 +62,6 @@ func withCopiedSettings(t *testing.T, command string, blocks []ending.Block) str
 		require.Contains(t, copied, "enable.auto.commit=false")
 	}
 	text := strings.Join(append(words, copied...), " ")
-	if scope == "consumer" && !strings.Contains(text, "group.protocol=") {
-		text += " group.protocol=classic" // Kafka's default, but not the simulator's
-	}
 	return strings.NewReplacer(" replication.factor=", " replicas=", " group.id=", " group=").
 		Replace(text)
 }

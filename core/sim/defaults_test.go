@@ -1,0 +1,78 @@
+package sim_test
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/core/api"
+	"highwater/core/internal/consumer"
+	"highwater/core/log"
+	"highwater/core/metadata"
+	"highwater/core/producer"
+)
+
+// sameValue takes 0.5 and 0.50 for one number.
+func sameValue(kafka, ours string) bool {
+	x, errOfKafka := strconv.ParseFloat(kafka, 64)
+	y, errOfOurs := strconv.ParseFloat(ours, 64)
+	return kafka == ours || errOfKafka == nil && errOfOurs == nil && x == y
+}
+
+// inEffect has a consumer's values whether they are set or not.
+func inEffect(c consumer.Config) []any {
+	return []any{c.Reset, c.AutoCommit, c.ReadCommitted, c.CommitInterval, c.MaxPollInterval,
+		c.AllowsAutoCreate, c.Protocol(), c.SessionTimeout(), c.HeartbeatInterval(),
+		c.MetadataMaxAge(), c.BatchLimit()}
+}
+
+// hasDefault reports whether the simulator models a setting, and then whether it has a value.
+func hasDefault(t *testing.T, owner, name, value string) (isModelled, isSame bool) {
+	broker := metadata.DefaultConfig()
+	switch owner {
+	case "producer":
+		ours, isModelled := producer.DefaultConfig().Get(name)
+		return isModelled, sameValue(value, ours)
+	case "topic":
+		ours, isModelled := broker.Log.Get(name)
+		return isModelled, sameValue(value, ours)
+	case "consumer":
+		set := consumer.DefaultConfig()
+		if !consumer.Models(name) {
+			return false, false
+		}
+		require.NoError(t, set.Set(name, value))
+		return true, slices.Equal(inEffect(set), inEffect(consumer.DefaultConfig()))
+	}
+	if name == "offsets.retention.check.interval.ms" {
+		first := broker.OffsetsCheckAfter(api.Start + 1).Since()
+		return true, value == strconv.FormatInt(first.MS(), 10)
+	}
+	if ours, isModelled := broker.Get(name); isModelled {
+		return true, sameValue(value, ours)
+	}
+	topicKey := log.TopicKey(name)
+	ours, isModelled := broker.Log.Get(topicKey)
+	forTopics, _ := log.TopicValue(name, value)
+	return isModelled, sameValue(forTopics, ours)
+}
+
+// tests/record/tools/Defaults.java has written the file.
+func TestEveryModelledSettingHasKafkasDefault(t *testing.T) {
+	modelled := map[string]int{}
+	for _, text := range drillLines(t, "testdata/defaults.kafka-4.2.0.txt") {
+		owner, setting, _ := strings.Cut(text, " ")
+		name, value, _ := strings.Cut(setting, "=")
+		if isModelled, isSame := hasDefault(t, owner, name, value); isModelled {
+			modelled[owner]++
+			assert.True(t, isSame, text)
+		}
+	}
+	for _, owner := range []string{"broker", "topic", "producer", "consumer"} {
+		assert.GreaterOrEqual(t, modelled[owner], 10, owner)
+	}
+}
