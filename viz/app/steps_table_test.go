@@ -72,15 +72,17 @@ func TestTheWindowsPagesHaveEveryRow(t *testing.T) {
 }
 
 func TestIgnoredSettingsAreNamedAboveTheTableAndTheImage(t *testing.T) {
-	s := withHistory(t, "cluster log.preallocate=true\ntopic t flush.ms=1\n"+
-		"alter t preallocate=true\nproducer p client.id=x\nrestart p compression.lz4.level=3\n"+
+	s := withHistory(t, "cluster num.replica.fetchers=2\ntopic t flush.ms=1\n"+
+		"alter t compression.zstd.level=3\nproducer p client.id=x compression.gzip.level=3\n"+
+		"restart p compression.lz4.level=3\n"+
 		"consumer c t group=g fetch.min.bytes=9\nproduce p t key=a")
 	var named []string
 	for _, e := range s.steps.Fates().Warnings {
 		named = append(named, eventview.ConfigWarning(&e).Setting)
 	}
-	assert.Equal(t, []string{"log.preallocate", "flush.ms", "preallocate", "client.id",
-		"compression.lz4.level", "fetch.min.bytes"}, named)
+	assert.Equal(t, []string{"num.replica.fetchers", "flush.ms", "compression.zstd.level",
+		"compression.gzip.level", "compression.lz4.level", "fetch.min.bytes"}, named,
+		"client.id is harmless")
 	do(t, s, "steps on")
 	assert.Len(t, s.steps.Exchange(s.turnInput(describedSize)).Caveats, len(named))
 }
