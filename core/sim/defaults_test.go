@@ -49,8 +49,9 @@ func hasDefault(t *testing.T, owner, name, value string) (isModelled, isSame boo
 		return true, slices.Equal(inEffect(set), inEffect(consumer.DefaultConfig()))
 	}
 	if name == "offsets.retention.check.interval.ms" {
-		first := broker.OffsetsCheckAfter(api.Start + 1).Since()
-		return true, value == strconv.FormatInt(first.MS(), 10)
+		first := broker.OffsetsCheckAfter(api.Start)
+		period := api.Span(broker.OffsetsCheckAfter(first+1) - first)
+		return true, value == strconv.FormatInt(period.MS(), 10)
 	}
 	if ours, isModelled := broker.Get(name); isModelled {
 		return true, sameValue(value, ours)
