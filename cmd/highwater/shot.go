@@ -40,7 +40,7 @@ An SVG carries the outlines of its letters, so it needs no font.
   -hide PARTS      optional parts to leave out
   -from STOP       first stop of a GIF or of a bare figure's range
   -to STOP         its last stop (default: -at). A bare still shows -at, or else this stop
-  -scene NAME      with -ui bare: a scene's stops. Without it, released stops keep their range
+  -scene NAME      with -ui bare: a scene's stops
   -narrated        make a GIF hold each caption long enough to read, instead of a short loop
   -no-title        leave out a figure's title
   -no-caption      leave out the caption

@@ -21,11 +21,9 @@ func (n *Net) Mix(k *key.Key) {
 	for _, c := range n.Cuts {
 		k.Two(int64(c.A), int64(c.B))
 	}
-	if len(n.pendingDrops) > 0 { // histories without any keep their released hashes
-		k.Int(int64(len(n.pendingDrops)))
-		for _, d := range n.pendingDrops {
-			k.Two(int64(d.client)|key.Flag(d.isRequest)<<32, int64(d.broker))
-		}
+	k.Int(int64(len(n.pendingDrops)))
+	for _, d := range n.pendingDrops {
+		k.Two(int64(d.client)|key.Flag(d.isRequest)<<32, int64(d.broker))
 	}
 }
 

@@ -34,7 +34,7 @@ var warningTexts = map[why.Why]string{
 var (
 	compressionLevels = []string{"compression.gzip.level", "compression.lz4.level",
 		"compression.zstd.level"}
-	// ignoredSilently have no effect, and no warning in the released traces.
+	// ignoredSilently have no effect, and get no warning in a trace.
 	ignoredSilently = []string{"flush.ms", "preallocate", "log.preallocate", "client.id"}
 	brokerOnly      = []string{"producer.id.expiration.ms", "transaction.max.timeout.ms",
 		"transaction.partition.verification.enable"}

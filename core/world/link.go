@@ -29,9 +29,6 @@ func (l *Link) PerRecord() api.Span {
 }
 
 func (l *Link) mix(k *key.Key) {
-	if *l == (Link{}) { // histories without a limit keep their released hashes
-		return
-	}
 	k.Int(l.Bandwidth)
 	k.Two(l.RecordBytes, l.Scale)
 	for _, at := range l.BusyUntil {

@@ -2,7 +2,6 @@ package course
 
 import (
 	"slices"
-	"strings"
 
 	"highwater/internal/course/migrate"
 )
@@ -31,17 +30,11 @@ type Visit struct {
 	Solved  bool     `json:"solved,omitempty"` // its tasks are done
 }
 
-// Progress is what the desktop app stores; web/js/progress.js does the same in a browser. Only
-// Scenes grows; the rest is kept from earlier releases.
+// Progress is what the desktop app stores; web/js/progress.js does the same in a browser.
 type Progress struct {
-	Completed []string            `json:"completed,omitempty"`
-	Visited   map[string][]string `json:"visited,omitempty"` // stops of unfinished lessons
-	Solved    []string            `json:"solved,omitempty"`  // lessons whose tasks are done
-	Scenes    []string            `json:"scenes,omitempty"`  // LESSON/SCENE seen in chapters
+	migrate.FormerProgress
+	Scenes []string `json:"scenes,omitempty"` // LESSON/SCENE seen in chapters
 }
-
-// Done reports whether the lesson is completed.
-func (p *Progress) Done(lesson string) bool { return slices.Contains(p.Completed, lesson) }
 
 // RecordScene notes that a figure, given as LESSON/SCENE, has been seen.
 func (p *Progress) RecordScene(scene string) {
@@ -62,6 +55,5 @@ func (p *Progress) CountRead(scenes []string) (read int) {
 
 // hasRead reports whether a scene's figure has been seen, or its lesson completed.
 func (p *Progress) hasRead(scene string) bool {
-	lesson, _, _ := strings.Cut(scene, "/")
-	return slices.Contains(p.Scenes, scene) || p.Done(lesson)
+	return slices.Contains(p.Scenes, scene) || p.HasCompleted(scene)
 }

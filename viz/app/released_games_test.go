@@ -54,6 +54,7 @@ func playGame(t *testing.T, link string) playedGame {
 
 func TestReleasedGamesPlayToTheirCards(t *testing.T) {
 	noLesson := func(string) *lesson.Lesson { return nil }
+	played := 0
 	for _, release := range []string{"67625bfe", "8a5aeb5a", "a8dde53f"} {
 		text, err := os.ReadFile("../../tests/testdata/released/" + release + "/games.json")
 		require.NoError(t, err)
@@ -65,7 +66,9 @@ func TestReleasedGamesPlayToTheirCards(t *testing.T) {
 			require.NoError(t, err)
 			if l.Has("moves") { // or else it is a former machine's, and has a result but no cards
 				assert.Equal(t, want, playGame(t, want.Link))
+				played++
 			}
 		}
 	}
+	assert.NotZero(t, played)
 }

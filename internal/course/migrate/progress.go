@@ -3,6 +3,7 @@ package migrate
 import (
 	"maps"
 	"slices"
+	"strings"
 )
 
 // NamesOfScene lists one of today's scenes and then its predecessors, all as LESSON/SCENE. Saved
@@ -22,4 +23,18 @@ func NamesOfScene(scene string) []string {
 		}
 	}
 	return names
+}
+
+// FormerProgress is the record of whole lessons that the desktop app once kept. It stays in the
+// file, because nothing of a reader's is dropped.
+type FormerProgress struct {
+	Completed []string            `json:"completed,omitempty"`
+	Visited   map[string][]string `json:"visited,omitempty"` // stops of unfinished lessons
+	Solved    []string            `json:"solved,omitempty"`  // lessons whose tasks are done
+}
+
+// HasCompleted reports whether the lesson of a scene, given as LESSON/SCENE, was completed.
+func (p *FormerProgress) HasCompleted(scene string) bool {
+	lesson, _, _ := strings.Cut(scene, "/")
+	return slices.Contains(p.Completed, lesson)
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -89,6 +90,7 @@ type Link struct {
 	State              *struct {
 		Lesson, Variant, Stop, Lang string
 		Own, Compare                bool
+		Solved                      *bool
 		Time                        string
 		Facts                       map[string]any
 		Logs                        []replica
@@ -118,6 +120,10 @@ func Links(t testing.TB) []Link {
 	return links
 }
 
+// solvedInPassing are the links that do not say when their task was completed, and in which its
+// condition no longer holds at the end.
+var solvedInPassing = []string{"challenge-failover"}
+
 // Check compares the status after opening the link with what the link showed when it was made. A
 // reader's commands keep their result. A place of the book is the nearest one today.
 func (l Link) Check(t testing.TB, got app.Status) {
@@ -137,6 +143,14 @@ func (l Link) Check(t testing.TB, got app.Status) {
 	if want.Lesson != "" { // or else only the stop was recorded
 		assert.Equal(t, []any{want.Lang, want.Own, want.Compare},
 			[]any{got.Lang, got.Fork != nil, got.Compare})
+	}
+	if l.File != "" && want.Lesson != "" { // an author's own file has not changed
+		assert.Equal(t, []any{want.Lesson, want.Variant, want.Stop},
+			[]any{got.Lesson, got.Variant, got.Stop})
+	}
+	isSameTask := l.File != "" || strings.HasPrefix(want.Variant, "challenge-")
+	if want.Solved != nil && isSameTask && !slices.Contains(solvedInPassing, l.Name) {
+		assert.Equal(t, *want.Solved, got.Solved, "solved")
 	}
 	switch {
 	case keys.Has("steps"): // the step on which an address lands may change
