@@ -220,6 +220,11 @@ func (p *pic) findings(which func(f *inspect.Finding) bool) []para {
 	return list
 }
 
+// isWrong reports whether a finding belongs into the summary of a partition.
+func isWrong(f *inspect.Finding) bool {
+	return f.Level > inspect.Note || slices.Contains(suspicious, f.Key)
+}
+
 func (p *pic) aboutPartition() []para {
 	end := int64(-1)
 	for i := len(p.Map.Segments) - 1; i >= 0 && end < 0; i-- {
@@ -239,9 +244,7 @@ func (p *pic) aboutPartition() []para {
 	case r == nil:
 		return append(list, para{text: p.say("files.stopped"), pair: p.T.Wait})
 	}
-	wrong := p.findings(func(f *inspect.Finding) bool {
-		return f.Level > inspect.Note || slices.Contains(suspicious, f.Key)
-	})
+	wrong := p.findings(isWrong)
 	if len(wrong) == 0 {
 		wrong = []para{{text: p.say("files.healthy"), pair: p.T.Live}}
 	}
@@ -323,7 +326,11 @@ func (p *pic) aboutSegment() []para {
 		list = append([]para{{text: s.File.Name, head: true}}, list...)
 	}
 	prefix := strings.TrimSuffix(s.File.Name, "log")
-	wrong := p.findings(func(f *inspect.Finding) bool { return strings.HasPrefix(f.File, prefix) })
+	// A partition opens on its only segment, which therefore speaks for the other files too.
+	isOnly := len(p.Map.Segments) == 1
+	wrong := p.findings(func(f *inspect.Finding) bool {
+		return strings.HasPrefix(f.File, prefix) || isOnly && isWrong(f)
+	})
 	if p.Report != nil && len(wrong) == 0 {
 		wrong = []para{{text: p.say("files.sound"), pair: p.T.Live}}
 	}
