@@ -25,7 +25,11 @@ export async function load(url, loader, size, progress, priority = "auto") {
     import(loader).then(() => "", String)]);
   if (typeof Go !== "function") throw new Failure("loader", loaderError);
   const go = new Go();
-  const { instance } = await instantiate(response, go, size, progress);
+  const { instance } = await instantiate(response, go, size, progress).catch(async (failure) => {
+    if (failure.code !== "damaged") throw failure;
+    // A cache keeps a damaged copy through any reload of the page, so the host is asked once more.
+    return instantiate(await get(url, "application/wasm", priority, "reload"), go, size, progress);
+  });
   return { go, instance };
 }
 
@@ -48,10 +52,10 @@ export async function loadFonts(urls) {
   ])));
 }
 
-async function get(url, type, priority) {
+async function get(url, type, priority, cache = "default") {
   let response;
   try {
-    response = await fetch(url, { credentials: "omit", priority });
+    response = await fetch(url, { credentials: "omit", priority, cache });
     if (response.ok && /\.gz($|\?)/.test(url)) response = await gunzip(response, type);
   } catch (e) {
     throw new Failure(navigator.onLine === false ? "offline" : "network", String(e));
