@@ -28,6 +28,10 @@ func TestTheServiceWorkerKeepsOnlyWholeFiles(t *testing.T) {
 	runNodeTest(t, "testdata/keeper/whole.test.mjs")
 }
 
+func TestThePageFetchesADamagedModuleOnceMore(t *testing.T) {
+	runNodeTest(t, "testdata/load/load.test.mjs")
+}
+
 // Node runs on a copy, so that Go's test cache sees every file that it reads.
 func runNodeTest(t *testing.T, file string) {
 	dir := t.TempDir()
