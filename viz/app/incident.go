@@ -31,6 +31,8 @@ type incidentState struct {
 	routine      []incident.Upcoming
 	// jumpHint says what has become of the traffic, while the latest action is a jump.
 	jumpHint string
+	// rejected tells of the latest config that Kafka has not accepted.
+	rejected string
 	// drillSummary is the first news once a drill is over.
 	drillSummary string
 	// reasons are those of the entries that have been asked about, by their ID and text.
@@ -93,7 +95,8 @@ func (s *snapshot) account() *incidentState {
 		if a.kept == "" && isReaders(r) && r.GoalLine() == "" { // a task is about something else
 			a.kept = cmp.Or(words.Keeping()...)
 		}
-		a.jumpHint = a.JumpHint(h, at.told)
+		a.kept = strings.TrimSpace(words.HeldTombstone() + " " + a.kept)
+		a.jumpHint, a.rejected = a.JumpHint(h, at.told), s.rejectedConfig(r, at.told)
 		hint := s.say("incident.catch-up-steps")
 		a.headline, a.news = a.WithCatchUpHint(a.headline, hint), a.WithCatchUpHint(a.news, hint)
 	}

@@ -66,6 +66,12 @@ func (s *snapshot) workbench() *Workbench {
 				Control{ID: press.Line, Label: press.Name, Line: press.Line})
 		}
 	}
+	s.addCard(bench)
+	return bench
+}
+
+// addCard gives the workbench the words under its picture, and their offers.
+func (s *snapshot) addCard(bench *Workbench) {
 	s.addVerdict(bench)
 	if bench.Verdict == "" {
 		s.addStaleTable(bench)
@@ -73,8 +79,10 @@ func (s *snapshot) workbench() *Workbench {
 	s.addAnswer(bench)
 	s.addTimeNews(bench)
 	s.addPremise(bench)
+	if rejected := s.account().rejected; !strings.Contains(bench.Text+bench.News, rejected) {
+		bench.News = strings.TrimSpace(rejected + " " + bench.News)
+	}
 	bench.News = strings.TrimSpace(s.account().drillSummary + " " + bench.News)
-	return bench
 }
 
 // addPremise keeps the description of an open challenge or drill in view, until a verdict needs the

@@ -70,7 +70,7 @@ func announced(w *world.World, d world.Deadline, all []world.Deadline) bool {
 		return d.Length-api.Span(d.At-w.Now) >= stalledAfter
 	case world.TombstoneRemoval:
 		leader, _ := w.ActiveLeader(d.Node.Cluster(), d.TP)
-		return leader == d.Node
+		return leader == d.Node && !lacksPass(w, d)
 	case world.ISRShrink: // fencing takes the broker out of every ISR first
 		return !slices.ContainsFunc(all, func(o world.Deadline) bool {
 			return o.Kind == world.BrokerFencing && o.Node == d.Node

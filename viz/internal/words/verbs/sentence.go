@@ -47,6 +47,19 @@ func (nr Narrator) Sentence(n int) (sentence, hint string) {
 // Caption is the sentence of step n followed by its hint.
 func (nr Narrator) Caption(n int) string { return join(nr.Sentence(n)) }
 
+// Rejection is the Caption of a command that Kafka has rejected, and empty for any other step.
+func (nr Narrator) Rejection(n int) string {
+	hasError := func(e event.Event) bool { return e.Code != errcode.None }
+	if !slices.ContainsFunc(nr.Timeline.Step(n).Events, hasError) { // it needs no world
+		return ""
+	}
+	a := nr.action(n)
+	if a == nil || a.rejection() == "" {
+		return ""
+	}
+	return nr.Caption(n)
+}
+
 // action is a command with its own step.
 type action struct {
 	Narrator
