@@ -87,6 +87,8 @@ func (b *bridge) connect() {
 		"playAhead":       js.FuncOf(b.playFileAhead),
 		"stopAhead":       js.FuncOf(func(js.Value, []js.Value) any { return b.stopAhead() }),
 		"historyMarkdown": js.FuncOf(b.historyMarkdown),
+		"noteEdits":       js.FuncOf(b.noteEdits),
+		"unplayed":        js.FuncOf(b.unplayed),
 		"lineHelp":        js.FuncOf(lineHelp),
 
 		"searched": js.FuncOf(b.searched),

@@ -43,6 +43,22 @@ func (b *bridge) historyMarkdown(_ js.Value, args []js.Value) any {
 	return b.session.HistoryMarkdown(args[0].String())
 }
 
+// noteEdits takes whether the editor's lines differ from the picture's, and a list of their errors.
+func (b *bridge) noteEdits(_ js.Value, args []js.Value) any {
+	var errors []lessonfile.Note
+	for i := range args[1].Length() {
+		note := args[1].Index(i)
+		errors = append(errors,
+			lessonfile.Note{Line: note.Get("line").Int(), Text: note.Get("text").String()})
+	}
+	if b.session.NoteEdits(args[0].Bool(), errors) {
+		b.stir()
+	}
+	return nil
+}
+
+func (b *bridge) unplayed(js.Value, []js.Value) any { return b.session.Unplayed() }
+
 // commands splits a pasted text.
 func commands(_ js.Value, args []js.Value) any {
 	var list []any

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/lesson"
 	"highwater/internal/base/link"
+	"highwater/internal/base/markup"
 	"highwater/internal/base/secret"
 	"highwater/internal/course/lessonfile"
 	"highwater/internal/ui/scroll"
@@ -87,8 +88,33 @@ func (a *App) followHistory() {
 		a.setLines(shown.Text)
 	}
 	h.pictured, h.opened = shown.Text, shown.Opened
+	a.noteEdits()
 	status := a.session.Status()
 	h.hasPresses = status.CanUndo || h.hasPresses && status.Turn != nil
+}
+
+// noteEdits tells the session how the lines stand to its picture.
+func (a *App) noteEdits() {
+	h := &a.history
+	var errors []lessonfile.Note
+	if h.refused == h.lines.String() {
+		errors = h.errors
+	}
+	a.session.NoteEdits(h.isEdited(), errors)
+}
+
+// refusesToShare plays the reader's edits. If the picture still has other lines, it says why.
+func (a *App) refusesToShare() bool {
+	if !a.showsHistory() {
+		return false
+	}
+	a.runEdits()
+	a.noteEdits()
+	reason := a.session.Unplayed()
+	if reason != "" {
+		a.notify(markup.Plain(reason))
+	}
+	return reason != ""
 }
 
 // titleOf is the first line of a history, without the mark of a comment.

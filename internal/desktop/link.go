@@ -116,11 +116,17 @@ func (a *App) link() string {
 
 // copyReport copies the incident, with a link that leaves the theme to whoever opens it.
 func (a *App) copyReport() {
+	if a.refusesToShare() {
+		return
+	}
 	site := a.siteAddress()
 	a.Copy(strings.ReplaceAll(a.session.IncidentReport(site), site+a.session.Link(), a.link()))
 }
 
 func (a *App) copyLink() {
+	if a.refusesToShare() {
+		return
+	}
 	if a.Copy(a.link()) {
 		a.notify(a.say("page.copied"))
 	}
@@ -140,6 +146,9 @@ func (a *App) showOpenLink() {
 }
 
 func (a *App) showShare() {
+	if a.refusesToShare() {
+		return
+	}
 	var site field
 	site.set(a.settings.Site)
 	a.setDialog(&dialog{title: a.say("page.share"), field: &site, submit: a.copyLink,

@@ -32,6 +32,9 @@ type snapshot struct {
 
 // savePicture saves the current moment. An extension that the user types overrides the format.
 func (a *App) savePicture(format string) {
+	if a.refusesToShare() {
+		return
+	}
 	status := a.session.Status()
 	moment := snapshot{builtIn: a.sources, lesson: status.Lesson, link: status.Link}
 	if file := a.ownLessons[status.Lesson]; file != nil {
@@ -63,7 +66,7 @@ func formatOf(path string) string {
 
 func (m snapshot) write(path string) error {
 	s, err := app.New(app.Options{Lessons: m.builtIn, Texts: assets.Texts, Start: m.lesson,
-		Chrome: app.Plate})
+		Chrome: app.Plate, Workbench: true})
 	if err != nil {
 		return err
 	}

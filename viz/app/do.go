@@ -74,6 +74,10 @@ func (s *Session) perform(text, whole string) error {
 	if !c.keepsMenu && !s.stepsInMenu(l.Verb) {
 		s.leaveMenu(onWorld)
 	}
+	if err := s.checkPlayed(); err != nil && (onWorld || c.changesLines) {
+		s.menu.problem = s.words(err)
+		return err
+	}
 	if !c.keepsSteps {
 		s.leaveSteps()
 	}

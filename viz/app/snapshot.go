@@ -66,6 +66,7 @@ type opened struct {
 	reader       reader
 	progress     tasks.Progress
 	quests       quests
+	unplayed     unplayed
 	alert        string // what was wrong with a link, or with the result of a search
 
 	// All copies of a snapshot share these.

@@ -45,6 +45,7 @@ function draw() {
   const marks = new Map(notes.map((note) => [note.line, "noted"])).set(current ?? 0, "current");
   for (const note of notes.filter(({ skipped }) => skipped)) marks.set(note.line, "skipped");
   for (const error of errors) marks.set(error.line, "refused");
+  program()?.noteEdits(!!shown && isEdited(), isRefused() ? errors : []);
   editor.draw((line) => marks.get(line) ?? "");
   byID("history-run").hidden = !isEdited();
   editor.input.setAttribute("aria-invalid", String(errors.length > 0));

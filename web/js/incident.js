@@ -6,7 +6,7 @@ import { showOutcome } from "./incident-outcome.js";
 import { program } from "./program.js";
 import { t } from "./say.js";
 import { pageAddress, sharedLink } from "./share-formats.js";
-import { copyable, heading, ownKeys } from "./share-parts.js";
+import { copyable, heading, ownKeys, refusesToShare } from "./share-parts.js";
 import { copyText } from "./snippet.js";
 
 /**
@@ -114,7 +114,7 @@ function updateDamage(node, damage) {
 /** Without access to the clipboard, a dialog shows the report, selected. */
 async function copyReport() {
   const simulator = program();
-  if (!simulator || !status) return;
+  if (!simulator || !status || refusesToShare()) return;
   const report = simulator.incidentReport(pageAddress(status))
     .replace(markdownTarget, (/** @type {string} */ link) => String(sharedLink(link)));
   if (await copyText(byID("incident-copy"), report, t("copied"))) return;

@@ -1,5 +1,5 @@
 // What the Share dialog and the figure editor have in common.
-import { el } from "./dom.js";
+import { el, rich } from "./dom.js";
 import { nameNow } from "./link.js";
 import { program } from "./program.js";
 import { t } from "./say.js";
@@ -13,6 +13,21 @@ export function pauseAtMoment() {
   const moment = JSON.parse(simulator.status());
   nameNow();
   return moment;
+}
+
+/** Says so if the editor has other lines than the picture. @returns {boolean} whether it has */
+export function refusesToShare() {
+  const reason = program()?.unplayed();
+  if (!reason) return false;
+  /** @type {HTMLDialogElement} */
+  const dialog = el("dialog", { id: "unshared-dialog", class: "sharing", "aria-label": t("share") },
+    el("div", { class: "rows" },
+      heading(t("share"), () => dialog.close()), el("p", { role: "alert" }, rich(reason))));
+  dialog.addEventListener("close", () => dialog.remove());
+  ownKeys(dialog);
+  document.body.append(dialog);
+  dialog.showModal();
+  return true;
 }
 
 /**
