@@ -68,7 +68,8 @@ func (r linkRequest) open() (*app.Session, error) {
 	if err != nil {
 		return nil, err
 	}
-	return played, followLink(played, r.link.Without("again", "fix", "guess", "view"), r.overrides)
+	own := r.link.Without("again", "fix", "both", "guess", "view")
+	return played, followLink(played, own, r.overrides)
 }
 
 // openToRead opens the link for run, which draws nothing and waits for nothing.

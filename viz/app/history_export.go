@@ -5,56 +5,54 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/lesson"
-	"highwater/internal/base/subject"
 	"highwater/viz/draw"
-	"highwater/viz/internal/column"
 	"highwater/viz/internal/historyview"
 	"highwater/viz/internal/player"
 	"highwater/viz/internal/stepper"
 	"highwater/viz/theme"
 )
 
-// HistoryMarkdown returns the history on screen for a thread: its title, note and commands, its
-// table of fates, its numbered steps and a link to the page at an address. It is empty for a
-// lesson. Its caller has a reader waiting, so a long history has its steps only if they are open.
+// HistoryMarkdown returns the history on screen for a thread: its title, note and commands, the
+// verdict and the table of fates of the moment on display, its numbered steps and a link to the
+// page at an address. It is empty for a lesson. Its caller has a reader waiting, so a long history
+// has its steps only if they are open.
 func (s *Session) HistoryMarkdown(address string) string {
-	lines := s.asHistory()
-	if lines == nil {
+	h := s.share()
+	if h == nil {
 		return ""
 	}
-	summary, told := lines.summary()
-	summary.LacksSteps = told.steps != s.steps && told.steps.IsReading()
-	if summary.LacksSteps {
-		told.steps.Close()
-	} else {
-		told.addSteps(summary, historyview.MarkdownStepsMax)
+	defer h.close()
+	h.LacksSteps = !h.hasOpenSteps && h.told.steps.IsReading()
+	if !h.LacksSteps {
+		h.addSteps(historyview.MarkdownStepsMax)
 	}
-	return summary.Markdown(address + s.Link())
+	return h.Markdown(address + s.Link())
 }
 
-// HistoryImage draws the history on screen at a width, and as high as that needs: its title, its
-// verdict, its picture, the rows of its table that matter, and its lines. The steps are added if
-// the reader has them open. It is nil for a lesson.
+// HistoryImage draws the history on screen at a width, and as high as that needs: its title, the
+// verdict and the picture of the moment on display, the rows of its table that matter, and its
+// lines. The steps are added if the reader has them open. It is nil for a lesson.
 func (s *Session) HistoryImage(width float32) *draw.Frame {
-	lines := s.asHistory()
-	if lines == nil {
+	return s.historyImage(width, s.imageHasSteps())
+}
+
+// HistoryImageWithSteps is HistoryImage with the steps, whether they are open or not.
+func (s *Session) HistoryImageWithSteps(width float32) *draw.Frame {
+	return s.historyImage(width, true)
+}
+
+func (s *Session) historyImage(width float32, hasSteps bool) *draw.Frame {
+	h := s.share()
+	if h == nil {
 		return nil
 	}
-	summary, told := lines.summary()
-	if lines.imageHasSteps() {
-		told.addSteps(summary, historyview.ImageStepsMax)
-	} else if told.steps != lines.steps {
-		told.steps.Close()
+	defer h.close()
+	if hasSteps {
+		h.addSteps(historyview.ImageStepsMax)
 	}
-	colours, still := s.display.colours().OnPage(theme.Page{}), lines.onPaper()
-	var verdict Workbench
-	still.addVerdict(&verdict)
-	if verdict.Verdict != "" {
-		summary.Verdict = &column.Verdict{Headline: verdict.Verdict, Text: verdict.Text,
-			Tone: subject.Tone(verdict.Tone)}
-	}
-	summary.Picture = still.picture(colours, width-historyview.PictureMargins)
-	return summary.Image(colours, width)
+	colours := s.display.colours().OnPage(theme.Page{})
+	h.Picture = h.still.picture(colours, width-historyview.PictureMargins)
+	return h.Image(colours, width)
 }
 
 // imageHasSteps is false at the start of a bare figure, whose steps are always open.
@@ -62,30 +60,70 @@ func (s *snapshot) imageHasSteps() bool {
 	return s.steps != nil && !s.steps.IsTable() && (!s.figure.IsBare() || s.steps.IsEntered())
 }
 
-// asHistory is the history on screen, or the lines on the workbench as one. It is nil for a lesson,
-// and for lines that cannot be played.
-func (s *Session) asHistory() *snapshot {
+// sharedHistory is what the Markdown and the image are both made from, so that they agree with the
+// screen and with each other.
+type sharedHistory struct {
+	*historyview.Summary
+	// lines rests at the end of the lines, as they are played from the start.
+	lines *snapshot
+	// still is the moment on display, on paper.
+	still *snapshot
+	// told has the steps up to that moment, which may still be unread. hasOpenSteps says that they
+	// are the reader's own.
+	told         *snapshot
+	hasOpenSteps bool
+}
+
+// share is nil for a lesson, and for lines that cannot be played.
+func (s *Session) share() *sharedHistory {
 	played, err := s.playedLines()
 	if err != nil || played.Lesson.History == nil || s.run().IsMachine() {
 		return nil
 	}
-	if played == s.run() {
-		return &s.snapshot
+	h := &sharedHistory{lines: s.restingAt(played, played.Plan.Total), still: s.onPaper(),
+		told: new(s.snapshot), hasOpenSteps: s.steps != nil && !s.steps.IsTable()}
+	h.lines.comparison = player.Comparison{}
+	h.Summary = h.lines.summary()
+	h.Verdict, h.Scope = h.still.verdictOnPaper(s.steps == nil), s.scope(h.still)
+	if s.steps == nil {
+		h.told = new(*h.lines)
+		if h.Scope != "" { // the lines lead to another moment
+			h.told = new(*h.still)
+		}
+		h.told.steps = stepper.NewTable(s.texts, h.told.playhead, nil)
 	}
-	lines := s.restingAt(played, played.Plan.Total)
-	lines.steps, lines.comparison = nil, player.Comparison{}
-	return lines
+	h.Table = h.told.steps.Fates().View(s.lang)
+	if !h.hasOpenSteps {
+		h.told.steps = h.told.steps.Following("")
+	}
+	return h
 }
 
-// summary has all of a history but its steps. Those are open in told, and may still be unread: the
-// followed record's, or else the whole history's.
-func (s snapshot) summary() (summary *historyview.Summary, told snapshot) {
-	if s.steps == nil {
-		s.steps = stepper.NewTable(s.texts, s.playhead, nil)
+func (h *sharedHistory) close() {
+	if !h.hasOpenSteps {
+		h.told.steps.Close()
 	}
+}
+
+// scope says how the moment on display differs from the end of the lines, or is empty.
+func (s *snapshot) scope(still *snapshot) string {
+	own, end := s.ownEnd()
+	switch step := still.playhead.Told(); {
+	case s.steps != nil && s.steps.Parent != nil:
+		return s.say("summary.what-if")
+	case s.closeControl() != nil:
+		return s.say("summary.compared")
+	case own.Live() && step < end:
+		return s.say("summary.earlier", "time", still.run().TimeAfter(step).Since().MS())
+	}
+	return ""
+}
+
+// summary has what a history's lines say, at whichever moment.
+func (s *snapshot) summary() *historyview.Summary {
 	l := s.run().Lesson
-	summary = &historyview.Summary{Title: l.Title.In(string(s.lang)), Note: l.History.Note,
-		Text: l.History.Text, Table: s.steps.Root().Fates().View(s.lang), Say: s.say}
+	summary := &historyview.Summary{Title: l.Title.In(string(s.lang)), Note: l.History.Note,
+		Text: l.History.Text, Say: s.say}
 	for _, note := range s.lineNotes() {
 		isNoted := func(b lesson.Block) bool { return b.At == note.Line }
 		command := max(slices.IndexFunc(l.Blocks, isNoted), 0)
@@ -98,22 +136,23 @@ func (s snapshot) summary() (summary *historyview.Summary, told snapshot) {
 	for _, command := range s.run().Home().Played.Lesson.Blocks[1:] {
 		summary.Commands = append(summary.Commands, command.Text)
 	}
-	if s.steps.IsTable() {
-		s.steps = s.steps.Following("")
-	}
-	return summary, s
+	return summary
 }
 
-func (s *snapshot) addSteps(summary *historyview.Summary, most int) {
-	summary.Question, summary.FollowedRow = s.steps.Question(s.lang)
-	summary.Steps, summary.IsWhatIf = s.steps.Worded(s.lang, most), s.steps.Parent != nil
+func (h *sharedHistory) addSteps(most int) {
+	s := h.told
+	h.Question, h.FollowedRow = s.steps.Question(s.lang)
+	h.Steps = s.steps.Worded(s.lang, most)
+	if s.run() != h.lines.run() { // a running clock's steps do not know their lines
+		return
+	}
 	numberAt := map[int]int{}
 	for i, command := range s.run().Home().Played.Lesson.Blocks[1:] {
 		numberAt[command.At] = i + 1
 	}
-	for i, step := range summary.Steps {
+	for i, step := range h.Steps {
 		if command := s.commandAt(s.steps.RestingAt(step.Number).Source()); command != nil {
-			summary.Steps[i].Command = numberAt[command.At]
+			h.Steps[i].Command = numberAt[command.At]
 		}
 	}
 }

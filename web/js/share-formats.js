@@ -14,7 +14,7 @@ import { escapeHTML, snippet } from "./snippet.js";
  * @property {string} caption
  * @property {string} clock
  * @property {object} [incident]
- * @property {{link?: string}} [history] it has lines
+ * @property {object} [history] it has lines
  * @property {object} [turn] it is one of "Step by step"
  * @property {string} themeName
  * @property {string} variant

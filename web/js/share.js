@@ -3,11 +3,10 @@ import { el } from "./dom.js";
 import { hasExporter, runExport, saveFile } from "./export.js";
 import { openFigureMaker } from "./figure-maker.js";
 import { Link } from "./fragment.js";
-import { historyID } from "./link.js";
 import { program } from "./program.js";
 import { t } from "./say.js";
 import { formats, markdown, pageAddress } from "./share-formats.js";
-import { button, copyable, heading, ownKeys, pauseAtMoment } from "./share-parts.js";
+import { button, copyable, heading, ownKeys, pauseAtMoment, refusesToShare } from "./share-parts.js";
 
 /**
  * @typedef {import("./share-formats.js").Moment} Moment
@@ -41,7 +40,7 @@ const tabs = {
 
 export function openShareDialog() {
   const moment = pauseAtMoment();
-  if (!moment) return;
+  if (!moment || refusesToShare()) return;
   let shown = new AbortController();
   const body = el("div");
   const offered = Object.keys(tabs).filter((id) => id !== "thread" || moment.history);
@@ -103,19 +102,6 @@ function imageTab(moment, signal) {
 }
 
 /**
- * A scenario's image is that of its lines.
- * @param {Moment} moment
- * @param {boolean} withSteps those of the record that the reader follows, or else all
- */
-function answerLink({ link, lesson, lang, history }, withSteps) {
-  const isOwn = lesson === historyID;
-  const keys = new Link(link);
-  const text = (isOwn ? keys.get("history") : history?.link) ?? "";
-  const lines = new Link().with({ lesson: historyID, history: text, lang });
-  return withSteps ? (isOwn ? keys : lines).with({ at: "end", steps: "start" }) : lines;
-}
-
-/**
  * @param {HTMLElement} result shows the progress, then the image or the error
  * @param {Moment} moment
  * @param {{format: string, from: string}} kind
@@ -127,10 +113,8 @@ async function renderImage(result, moment, kind, signal) {
   const theme = ["dark", "night"].includes(moment.themeName) ? "dark" : "light";
   try {
     const isAnswer = ["diagram", "steps"].includes(kind.format);
-    const shown = isAnswer ? answerLink(moment, kind.format === "steps") : new Link(moment.link);
     const type = isAnswer ? "png" : kind.format;
-    const format = isAnswer ? "diagram" : kind.format;
-    const image = { ...kind, format, link: String(shown.with({ theme })) };
+    const image = { ...kind, link: String(new Link(moment.link).with({ theme })) };
     const bytes = await runExport({ image },
       { signal, progress: (fraction) => { bar.value = fraction; } });
     const src = URL.createObjectURL(new Blob([bytes], { type: `image/${type}` }));

@@ -73,8 +73,6 @@ func Read(parse func(name string, src []byte) (*lesson.Lesson, error), name stri
 // Editor is what a console shows of the history on screen. All its texts are plain.
 type Editor struct {
 	Text string `json:"text"`
-	// Link is Text as a link has it. Only a scenario has one, whose own link is another.
-	Link string `json:"link,omitempty"`
 	// Opened is the text that was opened, to which presses and the clock have added since. It is
 	// empty for a scenario.
 	Opened string `json:"opened,omitempty"`

@@ -39,6 +39,8 @@ type Options struct {
 	Comparison *Comparison
 	// OnlyWatched leaves out what a machine asks of a player.
 	OnlyWatched bool
+	// WithSteps adds a history's steps, even if they are not open.
+	WithSteps bool
 	// Opaque paints the ground of a bare figure. A GIF always has it.
 	Opaque bool
 	// SystemFonts leaves the outlines of letters out of an SVG, which are most of its size.
@@ -86,9 +88,13 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 }
 
 // WriteHistory exports the session's history as one PNG or SVG that stands alone, and returns its
-// height. Of the options it takes only the format, the width and the scale.
+// height. Of the options it takes only the format, the width, the scale and WithSteps.
 func WriteHistory(w io.Writer, s *app.Session, o Options) (height float32, err error) {
-	f := s.HistoryImage(o.Width)
+	image := s.HistoryImage
+	if o.WithSteps {
+		image = s.HistoryImageWithSteps
+	}
+	f := image(o.Width)
 	switch {
 	case f == nil:
 		return 0, errors.New("only a history has an image of its picture, its table and its lines")

@@ -56,6 +56,7 @@ func (s *Summary) Image(colours *theme.Theme, width float32) *draw.Frame {
 	quiet := colours.Words(theme.Body).In(colours.Mute)
 	p.write(s.Title, colours.Words(theme.Title).Bold(), padding)
 	p.write(shortened(s.Note, imageNoteMax), colours.Words(theme.Lead), padding)
+	p.remark(s.Scope)
 	p.verdict()
 	p.picture()
 	p.table()
@@ -141,7 +142,7 @@ func (p *page) table() {
 		columns = max(columns, len(section.Head))
 	}
 	notes, rows := imageNotesMax, min(max(imageCellsMax/columns, 1), imageRowsMax)
-	if p.Verdict != nil { // it has the answer, and the table only bears it out
+	if p.hasHeadline() { // it has the answer, and the table only bears it out
 		notes, rows = notes/2, (rows+1)/2
 	}
 	table, rest := p.shortTable(notes, rows)
@@ -217,6 +218,9 @@ func (p *page) story() {
 			}
 		}
 		p.commands(lines)
+	}
+	if !slices.ContainsFunc(p.Steps, func(s Step) bool { return s.Command > 0 }) {
+		commandsUpTo(len(p.Commands))
 	}
 	for i, step := range p.Steps {
 		p.remark(p.stepsLeftOutBefore(i))

@@ -27,7 +27,15 @@ func (s *Summary) Markdown(address string) string {
 		add(s.Say("summary.note") + " " + shortened(s.Note, markdownNoteMax))
 	}
 	table, rest := s.shortTable(markdownNotesMax, markdownRowsMax)
-	blocks = append(blocks, markup.CodeBlock(s.Text), strings.TrimSuffix(table.Markdown(), "\n"))
+	blocks = append(blocks, markup.CodeBlock(s.Text))
+	add(s.Scope)
+	if v := s.Verdict; v != nil {
+		blocks = append(blocks, "**"+markup.Markdown(s.Say("summary.verdict"))+"**")
+		add(v.Headline)
+		add(v.Text)
+		add(v.News)
+	}
+	blocks = append(blocks, strings.TrimSuffix(table.Markdown(), "\n"))
 	add(rest)
 	for sentence, output := range s.shortRemarks {
 		add(sentence)

@@ -22,8 +22,12 @@ type Summary struct {
 	// Remarks say how a command was read, or what it has printed.
 	Remarks []Remark
 	Table   *fateview.Table
-	// Verdict is nil if nothing has been harmed. Only the image has it, and the Picture.
+	// Scope says how the rest differs from the end of the commands: it may be an earlier moment, a
+	// comparison or a "What if". It is empty if it does not.
+	Scope string
+	// Verdict is nil if there is nothing to say.
 	Verdict *column.Verdict
+	// Picture is only for the image.
 	Picture *draw.Frame
 	// FollowedRow counts the table's rows from 1. It is 0 if the steps are the whole history's.
 	FollowedRow int
@@ -33,9 +37,7 @@ type Summary struct {
 	Steps []Step
 	// LacksSteps says that the history is too long to wait for them.
 	LacksSteps bool
-	// IsWhatIf says that they follow a fault which the commands and the table do not have.
-	IsWhatIf bool
-	Say      func(key string, args ...any) string
+	Say        func(key string, args ...any) string
 }
 
 // Remark belongs to a command. All its texts are plain, and Output may be empty. An output was
@@ -137,9 +139,7 @@ func (s *Summary) shortTable(notesMax, rowsMax int) (short *fateview.Table, rest
 		last := &short.Sections[len(short.Sections)-1]
 		last.Rows = append(last.Rows, fateview.Row{Cells: rows[i].Cells})
 	}
-	notes := slices.DeleteFunc(slices.Clone(s.Table.Notes), func(note fateview.Note) bool {
-		return s.Verdict != nil && strings.HasPrefix(note.Text, s.Verdict.Headline)
-	})
+	notes := slices.DeleteFunc(slices.Clone(s.Table.Notes), s.verdictRepeats)
 	// What makes the simulator differ from Kafka stands first, and so is kept.
 	for i := range min(len(notes), notesMax) {
 		short.Notes = append(short.Notes,
@@ -154,6 +154,14 @@ func (s *Summary) shortTable(notesMax, rowsMax int) (short *fateview.Table, rest
 	return short, rest
 }
 
+func (s *Summary) hasHeadline() bool { return s.Verdict != nil && s.Verdict.Headline != "" }
+
+// verdictRepeats reports whether the verdict says what a note of the table does.
+func (s *Summary) verdictRepeats(note fateview.Note) bool {
+	return s.hasHeadline() && strings.HasPrefix(note.Text, s.Verdict.Headline) ||
+		s.Verdict != nil && note.Detail == "" && strings.Contains(s.Verdict.News, note.Text)
+}
+
 // stepsHeading is what stands above the steps. The remark may be empty.
 func (s *Summary) stepsHeading() (heading, remark string) {
 	if slices.ContainsFunc(s.Steps, func(step Step) bool { return step.Time != "" }) {
@@ -162,9 +170,6 @@ func (s *Summary) stepsHeading() (heading, remark string) {
 		remark = s.Say("summary.no-steps")
 	} else if len(s.Steps) == 0 {
 		remark = s.Say("steps.none")
-	}
-	if s.IsWhatIf {
-		remark = strings.TrimSpace(s.Say("summary.what-if") + " " + remark)
 	}
 	return cmp.Or(s.Question, s.Say("summary.steps")), remark
 }

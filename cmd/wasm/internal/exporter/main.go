@@ -98,19 +98,20 @@ func openSession(task js.Value) (*app.Session, error) {
 	return s, err
 }
 
-// renderHistory draws the history of a link, with the steps if the link opens them.
-func renderHistory(s *app.Session, link string) ([]byte, error) {
+// renderHistory draws the history of a link, with the steps on request or if the link opens them.
+func renderHistory(s *app.Session, link string, withSteps bool) ([]byte, error) {
 	if err := s.OpenLink(link); err != nil {
 		return nil, err
 	}
 	var out bytes.Buffer
-	_, err := picture.WriteHistory(&out, s, picture.Options{Format: "png", Width: 720, Scale: 2})
+	_, err := picture.WriteHistory(&out, s,
+		picture.Options{Format: "png", Width: 720, Scale: 2, WithSteps: withSteps})
 	return out.Bytes(), err
 }
 
 func render(s *app.Session, image js.Value) ([]byte, error) {
-	if text(image, "format") == "diagram" {
-		return renderHistory(s, text(image, "link"))
+	if format := text(image, "format"); format == "diagram" || format == "steps" {
+		return renderHistory(s, text(image, "link"), format == "steps")
 	}
 	if err := s.OpenLink(text(image, "link")); err != nil {
 		return nil, err
