@@ -1,6 +1,6 @@
 // Command speed measures how fast Highwater reads, decodes and cleans segments, beside Kafka's own
 // classes and the client franz-go, on the same data and in the same run. It prints the tables of
-// docs/reference/measurements.md and needs Linux, Go, a JDK 17 and Maven:
+// docs/reference/measurements.md and needs Linux, Go, a JDK 25 and Maven:
 //
 //	cd tests/speed && go run .
 //
