@@ -20,6 +20,8 @@ type ownProblem struct {
 	// view is the box's in viewLang, which is "" after a change.
 	view     box.View
 	viewLang amount.Lang
+	// sections are the book's results for the view's complaint.
+	sections []lessonsearch.Place
 	// refusal says why the text has no answer, and pasted that it came from the clipboard.
 	refusal  error
 	pasted   bool
@@ -37,6 +39,10 @@ func (a *App) lang() amount.Lang { return amount.Lang(a.session.Status().Lang) }
 func (a *App) boxView() *box.View {
 	if p := &a.own; p.viewLang != a.lang() {
 		p.view, p.viewLang, p.expanded = p.View(a.lang()), a.lang(), map[int]bool{}
+		p.sections = nil
+		if p.view.Query != "" {
+			p.sections = builtinIndex().SearchGiven(p.view.Query, p.view.Premises)
+		}
 	}
 	return &a.own.view
 }
@@ -50,6 +56,16 @@ func (a *App) readQuery() {
 			read = a.own.Paste
 		}
 		a.own.refusal = read(query)
+		a.dismissOtherSubject()
+	}
+}
+
+// dismissOtherSubject takes back the causes that were suggested for words alone, if the book does
+// not cover those. The search then says so, and a button still leads to the causes.
+func (a *App) dismissOtherSubject() {
+	v := a.boxView()
+	if v.Kind == box.Question && v.Answer != nil && !builtinIndex().Covers(v.Query) {
+		a.own.refusal, a.own.viewLang = a.own.TakeAs(box.Question), ""
 	}
 }
 
@@ -63,6 +79,7 @@ func (a *App) pasteIntoBox(text string) {
 		a.showAnswer(pasted.refusal)
 		return
 	}
+	a.dismissOtherSubject()
 	if pasted.refusal == nil && a.boxView().Answer == nil {
 		a.Type(strings.TrimSpace(text))
 		return
@@ -87,9 +104,6 @@ func (a *App) showAnswer(err error) {
 		a.show(startScreen)
 	default:
 		a.form.problem, a.own.refusal = "", nil
-		if query := a.boxView().Query; query != "" {
-			a.search(query)
-		}
 		a.controls.selected = 0
 		a.show(answerScreen)
 	}

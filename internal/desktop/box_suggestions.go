@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strconv"
 
-	"highwater/internal/course/lessonsearch"
 	"highwater/internal/ops/symptom"
 	"highwater/internal/ui/form"
 	"highwater/viz/draw"
@@ -32,10 +31,7 @@ func (c *column) suggestions() {
 
 // ranked draws the first entries, and folds the others.
 func (c *column) ranked(s *symptom.Suggestions) {
-	var sections []lessonsearch.Place
-	if c.boxView().Query != "" {
-		sections = c.catalog.results
-	}
+	sections := c.own.sections
 	entries := slices.DeleteFunc(slices.Clone(s.Ranked),
 		func(e symptom.Entry) bool { return e.Section > len(sections) })
 	drawAll := func(entries []symptom.Entry) {

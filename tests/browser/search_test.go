@@ -42,7 +42,8 @@ func TestPageAndCLIRankAlike(t *testing.T) {
 		"org.apache.kafka.clients.producer.KafkaProducer timeout", "acks=1 data loss?", "KIP-1279",
 		"constructor of the idempotent produ", "max.inflight=1 breaks ordering?",
 		"Отменённая транзакция становится закоммиченной", "KRaft quorum lost", "растёт лаг консь",
-		"no leader after a rolling restart"} {
+		"no leader after a rolling restart", "Консьюмер завис, а транзакций у нас нет",
+		"Messages arrive out of order, and idempotence is enabled"} {
 		want, _ := data.Index.Search(query)
 		require.NotEmpty(t, want, query)
 		got := p.search(query)

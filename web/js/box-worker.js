@@ -5,6 +5,7 @@ import { language, t } from "./say.js";
 /**
  * @typedef {{id: string, label: string, on: boolean, found: boolean}} Choice
  * @typedef {{kind: string, kinds: Choice[], topics?: Choice[], link: string, place: string, query: string,
+ *   premises?: string[],
  *   history?: string, ways?: import("./answer.js").Part[], suggestions?: import("./suggestions.js").Suggestions,
  *   answer?: import("./answer.js").Answer, table?: import("./layout-table.js").Table,
  *   diagnosis?: import("./diagnosis.js").Diagnosis, figure?: import("./diagnosis.js").Figure}} View

@@ -6,10 +6,12 @@ import { DiagnosisView } from "./diagnosis.js";
 import { byID, el, part, rich } from "./dom.js";
 import { goToPlayer, historyFile } from "./file-drop.js";
 import { currentLink, Link } from "./fragment.js";
+import { keptResults } from "./kept-results.js";
 import { failureGrid } from "./layout-table.js";
 import { BYTES_MAX, isOversized, refuseOversized } from "./paste-limit.js";
 import { t } from "./say.js";
-import { isLookup, loadIndex, mayBeComplaint, mayBeMore, sectionsFor, showResults } from "./search.js";
+import { isLookup, isUncovered, loadIndex, mayBeComplaint, mayBeMore, resultOf, sectionsFor,
+  showResults } from "./search.js";
 import { buttonsOf, suggestionsOf } from "./suggestions.js";
 
 /** @typedef {import("./box-worker.js").View} View */
@@ -37,6 +39,8 @@ let diagnosisView;
 let current = null;
 /** @type {string[]} */
 let pastes = [];
+/** @type {import("./search.js").Summary[]} the book's results, for an answer without its words */
+let restored = [];
 /** @type {Map<string, string>} the places of this answer by their links, for the browser's Back */
 const visited = new Map();
 
@@ -124,19 +128,21 @@ async function show(v) {
     return;
   }
   const { table, suggestions, query, answer: { symptoms } } = v;
-  const sections = suggestions?.ranked ? await sectionsFor(query) : []; // or the list would change under the reader
+  // The list waits for them, or it would change under the reader.
+  const results = query ? await sectionsFor(query, v.premises ?? []) : restored;
   if (current !== v) return;
   showSurroundings(v);
   diagnosisView.show(v.diagnosis, v.figure);
   part(view.extra, [symptoms, table], () => [
     symptoms && el("div", { class: "answer-symptoms" }, el("h3", {}, t("box-symptoms")), buttonsOf(symptoms, turn)),
     table && el("div", { id: "layout-result" }, failureGrid(table, (link) => ({ href: sceneAddress(link) })))]);
-  part(view.under, [suggestions, query, !sections], () => suggestions && suggestionsOf(suggestions, sections, turn));
+  part(view.under, [suggestions, results],
+    () => suggestions && suggestionsOf(suggestions, results && results.map(resultOf), turn));
   view.show(v.answer);
   view.complain("");
   visited.set(v.link || UNLINKED, v.place);
   const replaces = currentLink().has("setup") && !isTurn;
-  history[replaces ? "replaceState" : "pushState"](null, "", v.link || UNLINKED);
+  history[replaces ? "replaceState" : "pushState"]({ results }, "", v.link || UNLINKED);
   showAnswerPage(true);
 }
 
@@ -172,6 +178,8 @@ const isFirstText = (/** @type {string} */ verb) => verb === "begin" || verb ===
  */
 async function begin(...requests) {
   const typed = input.value;
+  const isFirst = requests.length === 1 && isFirstText(requests[0].verb);
+  restored = requests[0].verb === "open" ? keptResults() : [];
   current = null;
   visited.clear();
   byID("results").replaceChildren();
@@ -179,17 +187,24 @@ async function begin(...requests) {
   notify(t("box-reading"));
   try {
     const views = await Promise.all(requests.map(askBox));
+    const v = views[views.length - 1];
+    const isElsewhere = isFirst && v.kind === "question" && v.answer && await isUncovered(v.query);
     if (input.value !== typed) return;
+    if (isElsewhere) {
+      notify(byID("nothing").dataset.nothing ?? "");
+      offerKinds(true);
+      return;
+    }
     pastes = requests.filter(({ verb }) => isFirstText(verb)).map(({ text }) => text);
     notify("");
     view.fold(false);
     diagnosisView.show(undefined, undefined);
-    await show(views[views.length - 1]);
+    await show(v);
   } catch (error) {
     if (input.value !== typed) return;
     showAnswerPage(false);
     notify(/** @type {Error} */ (error).message);
-    if (requests.length === 1 && isFirstText(requests[0].verb)) offerKinds(false);
+    if (isFirst) offerKinds(false);
     byID("nothing").scrollIntoView({ block: "nearest" });
   }
 }
@@ -311,5 +326,6 @@ export function wireBox() {
     });
   }
   addEventListener("hashchange", followAddress);
+  if (!currentLink().has("setup")) byID("results").replaceChildren(...keptResults().map(resultOf));
   followAddress();
 }

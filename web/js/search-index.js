@@ -1,7 +1,11 @@
 // Looks a query up in the lesson index. This is the counterpart of internal/base/rank/query.go,
-// which documents the scoring; a browser test holds the two equal.
+// which documents the scoring, and of lessonsearch's Search; a browser test holds them equal.
 
 /** @typedef {{lesson: string, variant?: string, stop?: string}} Place */
+/**
+ * One way to state something of a setup. internal/base/premise has the patterns.
+ * @typedef {{key: string, stated: string, beside: string, veto: string, denies: boolean}} Premise
+ */
 /**
  * @typedef {object} Index
  * @property {Place[]} places
@@ -11,6 +15,9 @@
  * @property {Record<string, string>} synonyms
  * @property {string[]} ignored
  * @property {string[]} endings
+ * @property {Premise[]} premises
+ * @property {Record<string, number[]>} ruledOut
+ * @property {Record<string, string[]>} subjects
  */
 
 const wordsMax = 50;
@@ -22,6 +29,9 @@ const weakestShare = 3;
 /** @param {string} text */
 const splitWords = (text) => text.replace(/\borg\.apache\.(?:[a-z]+\.)+/g, "").toLowerCase()
   .replace(/ё/g, "е").match(/[\p{L}\p{N}]+(?:[._][\p{L}\p{N}]+)*/gu) ?? [];
+
+/** @param {string} word */
+const isNumber = (word) => /^\d+$/.test(word);
 
 /**
  * The scores of a term, by position in index.places.
@@ -72,10 +82,47 @@ function terms(index, words) {
   const term = (word) => termOf(index, stem(index, word));
   /** @param {string} word */
   const known = (word) => Object.hasOwn(index.words, term(word));
-  const stems = words.flatMap((word, i) => (known(word) ? [word] : word.split(/[._]/))
+  /** @param {string} word */
+  const completed = (word) => complete(index, word) || term(word);
+  return words.flatMap((word, i) => (known(word) ? [word] : word.split(/[._]/))
     .filter((part) => !index.ignored.includes(part))
-    .map((part) => known(part) || i < words.length - 1 || /^\d+$/.test(part) ? term(part) : complete(index, part)));
-  return new Set([...stems, ...stems.slice(1).map((next, i) => `${stems[i]} ${next}`)]);
+    .map((part) =>
+      known(part) || i < words.length - 1 || isNumber(part) ? term(part) : completed(part)));
+}
+
+/**
+ * Tells whether a query is on the book's subject, as lessonsearch's Covers does.
+ * @param {Index} index
+ * @param {string} query
+ */
+export function covers(index, query) {
+  const stems = terms(index, [...splitWords(query)]);
+  const has = (/** @type {string} */ list) => stems.some((s) => index.subjects[list].includes(s));
+  if (has("own") || has("trouble") && has("part") || stems.some((s) => /[._]/.test(s))) return true;
+  if (has("foreign")) return false;
+  const telling = stems.filter((s) => !isNumber(s) && !index.subjects.plain.includes(s));
+  const known = telling.filter((s) => Object.hasOwn(index.words, s)).length;
+  const unknown = telling.length - known;
+  if (has("part")) return known >= unknown;
+  return has("trouble") ? known > unknown : known >= 3 * unknown;
+}
+
+/**
+ * Divides a query into its premises and its question, as premise.Reader does.
+ * @param {Index} index
+ * @param {string} query
+ */
+function readPremises(index, query) {
+  const keys = [];
+  let rest = query.toLowerCase();
+  for (const { key, stated, beside, veto, denies } of index.premises) {
+    const marked = rest.replace(new RegExp(stated, "gu"), "$1§");
+    const has = (/** @type {string} */ pattern) => new RegExp(pattern, "u").test(marked);
+    if (marked === rest || !has(beside) || has(veto)) continue;
+    keys.push(key);
+    if (denies) rest = marked.replaceAll("§", " ");
+  }
+  return terms(index, [...splitWords(rest)]).length ? { keys, rest } : { keys: [], rest: query };
 }
 
 /**
@@ -84,18 +131,34 @@ function terms(index, words) {
  * @returns {number[] | null} positions in index.places, best first; null if the query is too long
  */
 export function lookUp(index, query) {
-  const words = [...splitWords(query)];
-  if (words.length > wordsMax) return null;
+  if (splitWords(query).length > wordsMax) return null;
+  const { keys, rest } = readPremises(index, query);
+  return lookUpGiven(index, rest, keys);
+}
+
+/**
+ * Is lookUp for a query whose premises have been read already.
+ * @param {Index} index
+ * @param {string} query
+ * @param {string[]} premises
+ * @returns {number[]}
+ */
+export function lookUpGiven(index, query, premises) {
+  if (!covers(index, query)) return [];
+  const stems = terms(index, [...splitWords(query)]);
+  const pairs = stems.slice(1).map((next, i) => `${stems[i]} ${next}`);
+  const ruledOut = premises.flatMap((key) => index.ruledOut[key] ?? []);
   const ofPlace = index.places.map(() => 0);
   /** @type {Map<number, number>} */
   const ofLesson = new Map();
-  for (const term of terms(index, words)) {
+  for (const term of new Set([...stems, ...pairs])) {
     for (const [place, score] of scoresOf(index.words, term)) ofPlace[place] += score;
     for (const [place, score] of scoresOf(index.lessons, term)) {
       ofLesson.set(place, (ofLesson.get(place) ?? 0) + score);
     }
   }
-  const results = [...ofLesson].map(([lesson, score]) => {
+  const open = [...ofLesson].filter(([lesson]) => !ruledOut.includes(lesson));
+  const results = open.map(([lesson, score]) => {
     const places = index.owners.flatMap((owner, i) => owner === lesson ? [i] : []);
     const place = places.reduce((best, i) => ofPlace[i] > ofPlace[best] ? i : best);
     return { place, score: score + ofPlace[place] };

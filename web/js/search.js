@@ -1,7 +1,8 @@
 // The questions of the front page's box. The index is downloaded when the box is first used.
 import { byID, el } from "./dom.js";
+import { keepResults } from "./kept-results.js";
 import { noticeUpdate } from "./late-failure.js";
-import { lookUp } from "./search-index.js";
+import { covers, lookUp, lookUpGiven } from "./search-index.js";
 
 /** @typedef {{title: string, text: string, href: string}} Summary */
 /**
@@ -29,17 +30,15 @@ export function loadIndex() {
 }
 
 /**
- * Returns the glossary entries whose name contains the query, as list items.
+ * Returns the glossary entries whose name contains the query.
  * @param {string} query
  * @param {Summary[]} terms
- * @returns {HTMLElement[]}
+ * @returns {Summary[]}
  */
 function definitions(query, terms) {
   const wanted = query.toLowerCase();
   return terms.filter(({ title }) => wanted.length > 1 && title.toLowerCase().includes(wanted))
-    .slice(0, 1)
-    .map(({ title, text }) => el("li", { class: "definition" }, el("strong", {}, title),
-      el("span", {}, text)));
+    .slice(0, 1);
 }
 
 /**
@@ -73,21 +72,32 @@ export function isLookup(text, data) {
     .some((pattern) => new RegExp(pattern).test(text.toLowerCase()));
 }
 
-/** @param {Summary} summary */
-function resultOf({ title, text, href }) {
+/** @param {Summary} summary without an address, a definition */
+export function resultOf({ title, text, href }) {
+  const words = [el("strong", {}, title), el("span", {}, text)];
+  if (!href) return el("li", { class: "definition" }, words);
   const root = document.documentElement.dataset.root ?? "";
-  return el("li", {}, el("a", { href: root + href }, el("strong", {}, title), el("span", {}, text)));
+  return el("li", {}, el("a", { href: root + href }, words));
 }
 
 /**
- * Returns the results for a complaint's words, as list items.
+ * Returns the results for a complaint's words.
  * @param {string} query
- * @returns {Promise<HTMLElement[] | null>} null if the index could not be loaded
+ * @param {string[]} premises
+ * @returns {Promise<Summary[] | null>} null if the index could not be loaded
  */
-export async function sectionsFor(query) {
-  if (!query) return [];
+export async function sectionsFor(query, premises) {
   const data = await loadIndex();
-  return data && (lookUp(data.index, query) ?? []).map((place) => resultOf(data.summaries[place]));
+  return data && lookUpGiven(data.index, query, premises).map((place) => data.summaries[place]);
+}
+
+/**
+ * Tells whether a complaint's words are on another subject. Without the index, they are not.
+ * @param {string} query
+ */
+export async function isUncovered(query) {
+  const data = await loadIndex();
+  return !!data && !covers(data.index, query);
 }
 
 /**
@@ -100,12 +110,15 @@ export function showResults(query, isQuestion, data) {
   const list = byID("results");
   list.replaceChildren();
   list.dataset.query = query;
+  if (!query) keepResults([]);
   if (!isQuestion) return "";
   if (!data) return "failed";
   const found = lookUp(data.index, query);
   if (!found) return "long";
   const forms = data.forms.filter(({ pattern }) => new RegExp(pattern).test(query.toLowerCase()));
   const results = [...forms.slice(0, 1), ...found.map((place) => data.summaries[place])];
-  list.append(...definitions(query, data.terms), ...results.map(resultOf));
+  const shown = [...definitions(query, data.terms), ...results];
+  list.append(...shown.map(resultOf));
+  keepResults(shown);
   return results.length ? "" : "nothing";
 }

@@ -11,9 +11,9 @@ import (
 // prefixMin is how many letters of an unfinished last word are enough.
 const prefixMin = 3
 
-// terms returns the distinct stems of a query's words, and their pairs. A name that no document has
-// counts as its parts, and a last word that none has as the beginning of a word.
-func (x *Index) terms(words []string) (terms []string) {
+// Terms returns the stems of a query's words. A name that no document has counts as its parts, and
+// a last word that none has as the beginning of a word, if there is such a word.
+func (x *Index) Terms(words []string) (terms []string) {
 	for i, word := range words {
 		parts := []string{word}
 		if x.Words[x.Term(word)] == nil && strings.ContainsFunc(word, isJoiner) {
@@ -22,13 +22,19 @@ func (x *Index) terms(words []string) (terms []string) {
 		for _, part := range parts {
 			term := x.Term(part)
 			if x.Words[term] == nil && i == len(words)-1 && !IsNumber(part) {
-				term = x.complete(part)
+				term = cmp.Or(x.complete(part), term)
 			}
 			if !x.Ignores(part) {
 				terms = append(terms, term)
 			}
 		}
 	}
+	return terms
+}
+
+// termsAndPairs returns each of them once.
+func (x *Index) termsAndPairs(words []string) []string {
+	terms := x.Terms(words)
 	terms = append(terms, pairs(terms)...)
 	slices.Sort(terms)
 	return slices.Compact(terms)
@@ -54,7 +60,7 @@ type Match struct{ Place, Score int }
 // Rank returns the documents that have some of a query's words, best first.
 func (x *Index) Rank(words []string) (matches []Match) {
 	ofPlace, ofDocument := make([]int, len(x.Owners)), map[int]int{}
-	for _, term := range x.terms(words) {
+	for _, term := range x.termsAndPairs(words) {
 		for place, score := range x.Words[term] {
 			ofPlace[place] += score
 		}

@@ -8,6 +8,7 @@ import (
 
 	"highwater/assets"
 	"highwater/core/lesson"
+	"highwater/internal/base/premise"
 	"highwater/internal/base/rank"
 	"highwater/viz/i18n"
 )
@@ -33,6 +34,14 @@ type Place struct {
 type Index struct {
 	Places []Place `json:"places"`
 	*rank.Index
+	// Premises are for the page. RuledOut has, for each of their keys, the first places of the
+	// documents that contradict it.
+	Premises []premise.Rule   `json:"premises"`
+	RuledOut map[string][]int `json:"ruledOut"`
+	// Subjects has the lists of subjects.txt, as terms.
+	Subjects map[string][]string `json:"subjects"`
+
+	reader *premise.Reader
 }
 
 const (
@@ -44,20 +53,33 @@ const (
 	weakestShare = 3
 )
 
-// Search returns the best place in each matching lesson or scenario, best first. ok is false if
-// the query is too long.
+// Search returns the best place in each matching lesson or scenario, best first. It leaves out what
+// the query rules out, and finds nothing for one on another subject. ok is false if the query is
+// too long.
 func (x *Index) Search(query string) (places []Place, ok bool) {
-	words := rank.Words(query)
-	if len(words) > WordsMax {
+	if len(rank.Words(query)) > WordsMax {
 		return nil, false
 	}
-	best := x.Rank(words)
+	read := x.reader.Read(query)
+	if len(x.Terms(rank.Words(read.Rest))) == 0 { // a denial alone asks about its subject
+		read = premise.Reading{Rest: query}
+	}
+	return x.SearchGiven(read.Rest, read.Keys), true
+}
+
+// SearchGiven is Search for a query whose premises have been read already.
+func (x *Index) SearchGiven(query string, premises []string) (places []Place) {
+	if !x.Covers(query) {
+		return nil
+	}
+	best := slices.DeleteFunc(x.Rank(rank.Words(query)),
+		func(m rank.Match) bool { return x.isRuledOut(m.Place, premises) })
 	for _, match := range best[:min(len(best), ResultsMax)] {
 		if weakestShare*match.Score >= best[0].Score {
 			places = append(places, x.Places[match.Place])
 		}
 	}
-	return places, true
+	return places
 }
 
 // Build indexes the lessons and the book, which may be empty. It fails if a question names a place
@@ -89,7 +111,8 @@ func Build(lessons []*lesson.Lesson, book Book) (*Index, error) {
 	if len(heads) > 0 {
 		x.Scale(x.bookFirst)
 	}
-	return x, nil
+	x.addSubjects()
+	return x, x.addPremises(premises, len(heads) > 0)
 }
 
 var placeholder = regexp.MustCompile(`\{[^}]*\}|\$[a-z-]+`)

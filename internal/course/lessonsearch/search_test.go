@@ -199,3 +199,10 @@ func TestASectionNeedsAClaimInBothLanguages(t *testing.T) {
 	_, err := Build(nil, Book{Sections: []*Section{s}})
 	assert.ErrorContains(t, err, `the heading "Limits" needs {claim=`)
 }
+
+func TestMistakesInPremisesAreRejected(t *testing.T) {
+	_, x := builtIn(t)
+	assert.ErrorContains(t, x.addPremises("nothing: reorder", false), `no premise "nothing"`)
+	assert.ErrorContains(t, x.addPremises("idempotent: nothing", false), `scenario "nothing"`)
+	assert.ErrorContains(t, x.addPremises("idempotent: storage#no", true), `"storage#no"`)
+}

@@ -1,6 +1,7 @@
 package box
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -111,13 +112,31 @@ func (b *Box) hear(r *reading) {
 
 func (b *Box) suggest(sentences []string) {
 	c := &b.complaint
-	words := rank.Words(strings.Join(sentences, " "))
-	c.query = strings.Join(words[:min(len(words), questionWordsMax)], " ")
 	// The evidence includes the fits, and the fits of earlier sentences would break ties.
 	c.fits, c.facts = nil, symptom.FactsIn(sentences)
+	sentences = symptom.WithoutDenials(sentences)
+	words := rank.Words(strings.Join(sentences, " "))
+	c.query = strings.Join(words[:min(len(words), questionWordsMax)], " ")
 	evidence := b.evidence()
 	c.suggested = evidence.Closest(symptom.Hear(sentences))
 	c.fits = evidence.Fitting(c.suggested, sentences)
+}
+
+// premises are the facts of the reader's words, and those of the pasted values.
+func (b *Box) premises() []string {
+	values := map[string]string{} // a setup does not tell a given default from an assumed one
+	for _, s := range b.steps {
+		ofTopic, _ := s.about(b.topic) // an unreadable topic states nothing
+		for _, e := range slices.Concat(ofTopic, s.entries[Producer], s.entries[Consumer],
+			s.entries[Replication]) {
+			values[e.Name] = e.Text
+		}
+	}
+	keys := slices.Clone(b.complaint.facts)
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		keys = append(keys, symptom.Premises(name+"="+values[name]).Keys...)
+	}
+	return keys
 }
 
 // faultyKind is the first whose values cannot work, or "".

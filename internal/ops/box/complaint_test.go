@@ -267,7 +267,7 @@ func TestALinkHasTheAnswerAndNoneOfTheWords(t *testing.T) {
 		paste(t, "The hush reader is stuck.\nINFO Seeking to offset 5120 for partition hush-3"),
 	} {
 		v := b.View(amount.RU)
-		v.Query = "" // it goes only to the search
+		v.Query, v.Premises = "", nil // they go only to the search
 		shown, err := json.Marshal(v)
 		require.NoError(t, err)
 		assert.NotContains(t, string(shown), "hush")

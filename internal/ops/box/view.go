@@ -28,6 +28,8 @@ type View struct {
 	// Suggestions follow the answer's parts. Their sections are what the search finds for Query.
 	Suggestions *symptom.Suggestions `json:"suggestions,omitempty"`
 	Query       string               `json:"query"`
+	// Premises rule some of those sections out.
+	Premises []string `json:"premises,omitempty"`
 	// Diagnosis is set if the answer is a cause's card.
 	Diagnosis *symptom.Diagnosis `json:"diagnosis,omitempty"`
 	// Figure plays under the headline. It may be nil.
@@ -87,6 +89,9 @@ func (b *Box) View(lang amount.Lang) View {
 	} else if c.suggested != nil && b.kind == Log {
 		v.Suggestions = b.evidence().Suggest(c.suggested, lang)
 	}
+	if v.Query != "" {
+		v.Premises = b.premises()
+	}
 	if problem := b.found[Layout]; problem != nil {
 		v.Answer.Warnings = append(v.Answer.Warnings,
 			say("box.layout.unread", "cause", markup.Escape(Explain(problem, lang))))
@@ -110,7 +115,6 @@ func (b *Box) showPlace(v *View, lang amount.Lang) {
 		v.Suggestions = b.evidence().Suggest(b.complaint.suggested, lang)
 	default:
 		v.Suggestions = b.evidence().List(key, lang)
-		v.Query = ""
 	}
 	if s := v.Suggestions; s != nil {
 		v.Answer = &form.Answer{Headline: s.Title, Conditions: sayIn(lang)("box.choose")}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"sync"
+
+	"highwater/internal/base/premise"
 )
 
 // fact is something that a reader's sentences state, and that some causes contradict. It does for
@@ -14,6 +16,7 @@ type fact struct {
 	// key is what a link holds, so it stays.
 	key string
 	// The fact holds if the words match all of stated, and do not match veto, which may be nil.
+	// Without stated, it is a premise.
 	stated []*regexp.Regexp
 	veto   *regexp.Regexp
 	// vetoArea is the heading of a kind of config whose paste is a veto too.
@@ -59,9 +62,12 @@ const (
 
 const producerStops = "producer-stops"
 
+var mirrorSymptoms = []string{"no-copy", "no-group", "other-offsets", "copy-start", "names",
+	"copy-lags", "copy-differs"}
+
 // facts are compiled only once the box hears a complaint.
 var facts = sync.OnceValue(func() []fact {
-	return slices.Concat(clientFacts(), recordFacts(), setupFacts())
+	return slices.Concat(clientFacts(), recordFacts(), setupFacts(), premiseFacts())
 })
 
 // clientFacts say who is in trouble.
@@ -69,8 +75,7 @@ func clientFacts() []fact {
 	return []fact{
 		{key: "client", stated: []*regexp.Regexp{beginning(producerWords + "|" + consumerWords)},
 			veto: beginning(mirrorWords), vetoArea: "area-mirror",
-			symptoms: []string{"no-copy", "no-group", "other-offsets", "copy-start", "names",
-				"copy-lags", "copy-differs"}},
+			symptoms: mirrorSymptoms},
 		{key: producerStops,
 			stated: []*regexp.Regexp{beginning(producerWords), beginning(stopWords)},
 			veto:   beginning(readingWords), vetoArea: "area-consumer",
@@ -118,35 +123,45 @@ func setupFacts() []fact {
 				`deployment|__consumer|(one|single|1) replica|одн\pL+ реплик|` +
 				`под(а|ов|ы)` + endOfWord),
 			causes: []string{"default-replicas", "single-why"}},
-		{key: "uncompacted",
-			stated: []*regexp.Regexp{beginning(`(not|n['’]t) a compacted|(non-?|un)compacted|` +
-				`(without|no|(not|n['’]t) use) (log )?compaction|compaction is (off|disabled)|` +
-				`(that|which) is not compacted|без компакции|компакция (вы|от)ключена`)},
-			// "There is no compaction" is a complaint of its own.
-			veto:     beginning(keptWords + `|duplicat|old|key|дубл|стар|ключ` + endOfWord),
-			symptoms: []string{"comes-back"},
-			causes: []string{"key-overwritten", "missed-commit", "missed-abort", "missed-marker",
-				"missed-tombstone", "key-missing"}},
-		{key: "no-transactions",
-			stated: []*regexp.Regexp{beginning(`(without|us(e|ing) no|\w*(not|n['’]t) us(e|ing)) ` +
-				`transactions|no transactions(,|\.?$| are used)|(non-?|not )transactional|` +
-				`без транзакций|не использу\pL+ транзакци|транзакци\pL+ (нет|не использу)`)},
-			// An open transaction is easily missed, and a comparison names both cases.
-			veto:     beginning(`with (them|transactions)|с транзакци|с ними|открыт`),
-			symptoms: []string{"transaction"},
-			causes: []string{"open-transaction", "hanging-transaction", "aborted-run", "fenced",
-				"missed-marker", "missed-commit", "missed-abort", "transaction-log", "isolation"}},
-		{key: "idempotent",
-			stated: []*regexp.Regexp{beginning(`idempoten\w+ (is )?(enabled|on\b|turned on)|` +
-				`(enabled|with) idempoten[ct][ey]|(an|our|my) idempotent producer|` +
-				`идемпотентность (\pL+ ){0,2}включена|включ(ил\pL*|ена) идемпотентность|` +
-				`идемпотентн\pL+ продюсер`)},
-			// A reader who lacks it, or asks about it, needs just these causes.
-			veto: beginning(`(not|never|\w*n['’]t|cannot) (\w+ )?(enabled|an\b|idempoten)|` +
-				`disabled|off\b|false|without|need|should|would|if\b|не включ|(вы|от)ключ|` +
-				`нуж[не]|(без|ли|если)` + endOfWord),
-			causes: []string{"retry-duplicates", "retry-overtaken", "one-in-flight"}},
 	}
+}
+
+// premiseFacts have no words here, because the search reads the same ones.
+func premiseFacts() []fact {
+	missed := []string{"missed-commit", "missed-abort", "missed-marker"}
+	return []fact{
+		{key: "uncompacted", symptoms: []string{"comes-back", "not-compacted", "tombstones"},
+			causes: slices.Concat(missed,
+				[]string{"key-overwritten", "missed-tombstone", "key-missing",
+					"compacted-growth"})},
+		{key: "no-transactions", symptoms: []string{"transaction"},
+			causes: slices.Concat(missed, []string{"open-transaction", "hanging-transaction",
+				"aborted-run", "fenced", "transaction-log", "isolation"})},
+		{key: "no-mirror", symptoms: mirrorSymptoms},
+		{key: "no-tiers", causes: []string{"upload-first"}},
+		{key: "no-unclean", causes: []string{"unclean-on"}},
+		{key: "no-restart", causes: []string{"restarted"}},
+		{key: "no-outage", symptoms: []string{"outage"},
+			causes: []string{"leader-down", "last-in-sync", "unflushed", "recovering"}},
+		// Idempotence needs acks=all and retries, whatever the client's defaults are.
+		{key: "idempotent", causes: []string{"retry-duplicates", "retry-overtaken", "one-in-flight",
+			"acks-none", "acks-leader", "no-retries", "java-defaults", "librdkafka-defaults",
+			"python-defaults", "sarama-defaults", "kafkajs-defaults", "other-defaults"}},
+		{key: "acks-all", causes: []string{"acks-none", "acks-leader"}},
+		{key: "no-auto-commit", causes: []string{"auto-commit-late", "auto-commit-early"}},
+	}
+}
+
+var premiseReader = sync.OnceValue(premise.NewReader)
+
+// Premises finds those of a text. Its rest is what the reader complains of.
+func Premises(text string) premise.Reading { return premiseReader().Read(text) }
+
+// WithoutDenials drops words such as "not a compacted topic", which sound like a complaint.
+func WithoutDenials(sentences []string) []string {
+	const between = " \x00" // no text has it
+	read := Premises(strings.Join(sentences, "."+between))
+	return strings.Split(read.Rest, between)
 }
 
 var (
@@ -159,14 +174,15 @@ var (
 
 // FactsIn returns the keys of what a reader's sentences state.
 func FactsIn(sentences []string) (keys []string) {
-	whole := strings.ToLower(strings.Join(sentences, ". "))
-	troubles := slices.DeleteFunc(clause.Split(whole, -1), func(part string) bool {
+	read := Premises(strings.Join(sentences, ". "))
+	troubles := slices.DeleteFunc(clause.Split(read.Rest, -1), func(part string) bool {
 		return isWell.MatchString(part) && !isTroubled.MatchString(part)
 	})
 	text := strings.Join(troubles, ", ")
 	isMissing := func(words *regexp.Regexp) bool { return !words.MatchString(text) }
 	for _, f := range facts() {
-		if !slices.ContainsFunc(f.stated, isMissing) && (f.veto == nil || isMissing(f.veto)) {
+		isStated := f.stated != nil && !slices.ContainsFunc(f.stated, isMissing)
+		if isStated && (f.veto == nil || isMissing(f.veto)) || slices.Contains(read.Keys, f.key) {
 			keys = append(keys, f.key)
 		}
 	}
