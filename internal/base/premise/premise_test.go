@@ -31,6 +31,7 @@ func TestWordsThatOnlyResembleAPremiseStateNone(t *testing.T) {
 	for _, text := range []string{"My topic is not compacted", "Why is compaction disabled?",
 		"What if we do not use transactions?", "It does not work without transactions",
 		"cleanup.policy=delete,compact", "Is acks=all safer than acks=1?",
+		"Does an idempotent producer keep the order?",
 		"We have not enabled idempotence", "Идемпотентность не включена",
 		"Old values of a key stay, and compaction is off", "Что будет, если отключили компакцию?"} {
 		assert.Empty(t, r.Read(text).Keys, text)

@@ -122,7 +122,7 @@ func statements() []Rule {
 			`включ(ил|[её]н)\p{L}* идемпотентност`, `идемпотентн\p{L}+ продюсер`,
 			`продюсер\p{L}* `+filler+`идемпотентн`),
 			`(without|disabl\w+|без) (idempoten|идемпотент)|(it|that) (off|disabled)|without it|`+
-				`idempoten\w+`+equals+`(false|`+off+`)|без не[её]`),
+				`idempoten\w+`+equals+`(false|`+off+`)|без не[её]|(does|can|will) `+mark),
 		statement("acks-all", `acks`+equals+`(all\b|-1)`,
 			`acks`+equals+`[01]\b|(vs|or|and) [01]\b`),
 		statement("no-auto-commit", anyOf(unused(autoCommit), absent(autoCommit),
