@@ -12,8 +12,8 @@ type command struct {
 	showsControls bool
 	// closesReplay marks a verb that changes the history or the picture.
 	closesReplay bool
-	// changesLines marks a verb that rewrites a history's lines without a command of the cluster.
-	changesLines bool
+	// rewrites marks a verb that changes a history's lines without a command of the cluster.
+	rewrites bool
 	// closesForm marks a move to a moment, whose caption a producer's form would hide.
 	closesForm bool
 	// keepsMenu leaves an open menu open.
@@ -49,10 +49,9 @@ func init() { // the rows refer back to the table
 		"skip":   {do: withValue("wait", (*Session).skipWait), needsClock: true},
 		"follow": {do: withDirection((*Session).event)},
 
-		"undo": {do: withoutArguments((*Session).undo), closesReplay: true, changesLines: true},
-		"redo": {do: withoutArguments((*Session).redo), closesReplay: true, changesLines: true},
-		"future": {do: moves((*player.Playhead).ReturnToLesson), closesReplay: true,
-			changesLines: true},
+		"undo": {do: withoutArguments((*Session).undo), closesReplay: true, rewrites: true},
+		"redo": {do: withoutArguments((*Session).redo), closesReplay: true, rewrites: true},
+		"future": {do: moves((*player.Playhead).ReturnToLesson), closesReplay: true, rewrites: true},
 
 		"lesson":   {do: withValue("lesson", (*Session).openLesson)},
 		"lines":    {do: withoutArguments((*Session).openAsLines), keepsSteps: true},
