@@ -24,7 +24,7 @@ func TestAHistoryThatIsTooLongIsToldInPart(t *testing.T) {
 
 	steps.Follow = "last"
 	said = oneLine(turns.Tell(texts(t), i18n.EN, r, steps, nil).Lines())
-	assert.Contains(t, said, "appends last=1 at offset 600")
+	assert.Contains(t, said, "appends last=1 from the retry, at offset 600")
 	assert.Contains(t, said, "the steps begin when this record is sent")
 	assert.NotContains(t, said, "the steps show only")
 }
