@@ -33,15 +33,11 @@ func (s *Session) HistoryMarkdown(address string) string {
 // verdict and the picture of the moment on display, the rows of its table that matter, and its
 // lines. The steps are added if the reader has them open. It is nil for a lesson.
 func (s *Session) HistoryImage(width float32) *draw.Frame {
-	return s.historyImage(width, s.imageHasSteps())
+	return s.ChosenHistoryImage(width, s.imageHasSteps())
 }
 
-// HistoryImageWithSteps is HistoryImage with the steps, whether they are open or not.
-func (s *Session) HistoryImageWithSteps(width float32) *draw.Frame {
-	return s.historyImage(width, true)
-}
-
-func (s *Session) historyImage(width float32, hasSteps bool) *draw.Frame {
+// ChosenHistoryImage is HistoryImage with or without the steps, whether they are open or not.
+func (s *Session) ChosenHistoryImage(width float32, hasSteps bool) *draw.Frame {
 	h := s.share()
 	if h == nil {
 		return nil
@@ -110,7 +106,7 @@ func (s *snapshot) scope(still *snapshot) string {
 	own, end := s.ownEnd()
 	switch step := still.playhead.Told(); {
 	case s.steps != nil && s.steps.Parent != nil:
-		return s.say("summary.what-if")
+		return s.steps.WhatIfQuestion(s.lang) + " " + s.say("summary.what-if")
 	case s.closeControl() != nil:
 		return s.say("summary.compared")
 	case own.Live() && step < end:

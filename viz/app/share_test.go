@@ -80,7 +80,7 @@ func TestShareTellsTheMomentOnDisplay(t *testing.T) {
 		assert.NotContains(t, words, "bob=#5", form)
 		assert.Contains(t, words, letters("kill b1"), "%s has all lines", form)
 	}
-	withSteps := strings.Join(drawnWords(exporterOf(t, s).HistoryImageWithSteps(720)), " ")
+	withSteps := strings.Join(drawnWords(exporterOf(t, s).ChosenHistoryImage(720, true)), " ")
 	assert.Contains(t, withSteps, "appends")
 	assert.NotContains(t, withSteps, "crashes")
 
@@ -145,6 +145,9 @@ func TestShareHasTheTableOfAnOpenBranch(t *testing.T) {
 		assert.Contains(t, words, letters("a fault that the commands do not have"), form)
 	}
 	assert.Contains(t, letters(s.HistoryMarkdown("")), failed)
+	short := letters(strings.Join(drawnWords(exporterOf(t, s).ChosenHistoryImage(720, false)), " "))
+	assert.Contains(t, short, letters("What if"))
+	assert.NotContains(t, short, letters("Times are counted"))
 }
 
 func TestSharedTextWithAVerdictOpensAsTheSameLines(t *testing.T) {

@@ -39,8 +39,8 @@ type Options struct {
 	Comparison *Comparison
 	// OnlyWatched leaves out what a machine asks of a player.
 	OnlyWatched bool
-	// WithSteps adds a history's steps, even if they are not open.
-	WithSteps bool
+	// HasSteps, if set, says whether a history's image has its steps. By default it has open ones.
+	HasSteps *bool
 	// Opaque paints the ground of a bare figure. A GIF always has it.
 	Opaque bool
 	// SystemFonts leaves the outlines of letters out of an SVG, which are most of its size.
@@ -88,13 +88,14 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 }
 
 // WriteHistory exports the session's history as one PNG or SVG that stands alone, and returns its
-// height. Of the options it takes only the format, the width, the scale and WithSteps.
+// height. Of the options it takes only the format, the width, the scale and HasSteps.
 func WriteHistory(w io.Writer, s *app.Session, o Options) (height float32, err error) {
-	image := s.HistoryImage
-	if o.WithSteps {
-		image = s.HistoryImageWithSteps
+	var f *draw.Frame
+	if o.HasSteps != nil {
+		f = s.ChosenHistoryImage(o.Width, *o.HasSteps)
+	} else {
+		f = s.HistoryImage(o.Width)
 	}
-	f := image(o.Width)
 	switch {
 	case f == nil:
 		return 0, errors.New("only a history has an image of its picture, its table and its lines")

@@ -25,7 +25,7 @@ func TestThreeFaultsCanBeLaidOnTopOfEachOther(t *testing.T) {
 			return
 		}
 		require.NoError(t, err)
-		assert.Equal(t, count, strings.Count(branch.whatIfQuestion(i18n.EN), " and "))
+		assert.Equal(t, count, strings.Count(branch.WhatIfQuestion(i18n.EN), " and "))
 		s = branch
 	}
 }

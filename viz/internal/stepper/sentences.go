@@ -82,7 +82,7 @@ func (s *Stepper) Question(lang i18n.Lang) (heading string, row int) {
 		return "", 0
 	}
 	isFollowed := func(r *fate.Row) bool { return r.ID == s.told.Followed.ID }
-	for _, section := range s.Root().Fates().Sections {
+	for _, section := range s.Fates().Sections {
 		for _, line := range section.Lines {
 			row++
 			if slices.ContainsFunc(line, isFollowed) {

@@ -65,7 +65,7 @@ func (s *Stepper) sentencesOf(p *press, lang i18n.Lang) stepview.Sentences {
 	words := s.wordsOf(p, lang)
 	heading := words.Reached
 	if s.Parent != nil && p != s.presses[0] { // a link can open any step of a branch
-		heading = s.whatIfQuestion(lang)
+		heading = s.WhatIfQuestion(lang)
 	}
 	return stepview.Sentences{Heading: heading, Headline: words.Headline,
 		Detail: strings.TrimSpace(words.Explanation + " " + words.Origin)}
@@ -113,7 +113,7 @@ func (s *Stepper) opening(lang i18n.Lang) (headline, explanation string) {
 	case len(s.presses) == 1:
 		return say("steps.none")
 	case s.Parent != nil:
-		return s.whatIfQuestion(lang), s.whatIfOpening(lang)
+		return s.WhatIfQuestion(lang), s.whatIfOpening(lang)
 	case s.told.Opening() == "" && s.told.Heading() != "":
 		return s.told.Heading(), s.texts.Say(lang, "steps.follow-says")
 	}

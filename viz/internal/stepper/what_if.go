@@ -53,8 +53,8 @@ func (s *Stepper) Faults() []string {
 	return append(s.Parent.Faults(), s.fault.place+":"+s.fault.Name)
 }
 
-// whatIfQuestion names all faults that lead from the Root to this branch.
-func (s *Stepper) whatIfQuestion(lang i18n.Lang) string {
+// WhatIfQuestion names all faults that lead from the Root to this branch.
+func (s *Stepper) WhatIfQuestion(lang i18n.Lang) string {
 	if w := s.steps.Written; w != nil {
 		return w.Question.In(string(lang))
 	}

@@ -98,14 +98,14 @@ func openSession(task js.Value) (*app.Session, error) {
 	return s, err
 }
 
-// renderHistory draws the history of a link, with the steps on request or if the link opens them.
+// renderHistory draws the history of a link, with or without its steps.
 func renderHistory(s *app.Session, link string, withSteps bool) ([]byte, error) {
 	if err := s.OpenLink(link); err != nil {
 		return nil, err
 	}
 	var out bytes.Buffer
 	_, err := picture.WriteHistory(&out, s,
-		picture.Options{Format: "png", Width: 720, Scale: 2, WithSteps: withSteps})
+		picture.Options{Format: "png", Width: 720, Scale: 2, HasSteps: &withSteps})
 	return out.Bytes(), err
 }
 
