@@ -12,8 +12,8 @@ type command struct {
 	showsControls bool
 	// closesReplay marks a verb that changes the history or the picture.
 	closesReplay bool
-	// rewrites marks a verb that changes a history's lines without a command of the cluster.
-	rewrites bool
+	// edits marks a verb that changes a history's lines without a command of the cluster.
+	edits bool
 	// closesForm marks a move to a moment, whose caption a producer's form would hide.
 	closesForm bool
 	// keepsMenu leaves an open menu open.
@@ -49,9 +49,9 @@ func init() { // the rows refer back to the table
 		"skip":   {do: withValue("wait", (*Session).skipWait), needsClock: true},
 		"follow": {do: withDirection((*Session).event)},
 
-		"undo": {do: withoutArguments((*Session).undo), closesReplay: true, rewrites: true},
-		"redo": {do: withoutArguments((*Session).redo), closesReplay: true, rewrites: true},
-		"future": {do: moves((*player.Playhead).ReturnToLesson), closesReplay: true, rewrites: true},
+		"undo": {do: withoutArguments((*Session).undo), closesReplay: true, edits: true},
+		"redo": {do: withoutArguments((*Session).redo), closesReplay: true, edits: true},
+		"future": {do: moves((*player.Playhead).ReturnToLesson), closesReplay: true, edits: true},
 
 		"lesson":   {do: withValue("lesson", (*Session).openLesson)},
 		"lines":    {do: withoutArguments((*Session).openAsLines), keepsSteps: true},

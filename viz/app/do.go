@@ -74,7 +74,7 @@ func (s *Session) perform(text, whole string) error {
 	if !c.keepsMenu && !s.stepsInMenu(l.Verb) {
 		s.leaveMenu(onWorld)
 	}
-	if err := s.checkPlayed(); err != nil && (onWorld || c.rewrites) {
+	if err := s.checkPlayed(); err != nil && (onWorld || c.edits) {
 		s.menu.problem = s.words(err)
 		return err
 	}
