@@ -49,8 +49,8 @@ func init() { // the rows refer back to the table
 		"skip":   {do: withValue("wait", (*Session).skipWait), needsClock: true},
 		"follow": {do: withDirection((*Session).event)},
 
-		"undo": {do: withoutArguments((*Session).undo), closesReplay: true, edits: true},
-		"redo": {do: withoutArguments((*Session).redo), closesReplay: true, edits: true},
+		"undo":   {do: withoutArguments((*Session).undo), closesReplay: true, edits: true},
+		"redo":   {do: withoutArguments((*Session).redo), closesReplay: true, edits: true},
 		"future": {do: moves((*player.Playhead).ReturnToLesson), closesReplay: true, edits: true},
 
 		"lesson":   {do: withValue("lesson", (*Session).openLesson)},
