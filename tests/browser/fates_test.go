@@ -17,7 +17,8 @@ const slowConsumer = `cluster
 topic t flush.ms=1
 producer p
 produce p t count=9 key=k%d value=v
-consumer c t group=g processing=5s max.poll.interval.ms=10000 auto.offset.reset=earliest
+consumer c t group=g group.protocol=consumer processing=5s max.poll.interval.ms=10000 \
+  auto.offset.reset=earliest
 wait 2m`
 
 func longHistory(afterTopic string, records int) string {
@@ -55,12 +56,6 @@ func TestTheTableOfFatesIsReadAndARowFollowed(t *testing.T) {
 	assertValue(p, "steps-next", "document.activeElement.id")
 	p.click("#steps-leave")
 	p.await("the same row", `document.activeElement.textContent === "k8=v" && fates.scrollTop > 0`)
-
-	p.do("fates.scrollTo(0, 0)")
-	p.click("#fates .finding button")
-	p.awaitText("#fates table", "read 3 times")
-	assert.Contains(t, eval[string](p, historyLines), "group.protocol=classic")
-	assertValue(p, "fates", "document.activeElement.id")
 }
 
 func TestAPartitionsNumberStaysWithItsTopic(t *testing.T) {

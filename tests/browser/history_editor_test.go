@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"highwater/internal/base/packed"
+	"highwater/internal/course/migrate"
 	"highwater/internal/testutil/released"
 )
 
@@ -142,6 +143,7 @@ func TestAReleasedDraftOpens(t *testing.T) {
 				p := openEditor(t, setup{before: "if (origin !== 'null') localStorage[" +
 					strconv.Quote(key) + "] ??= " + strconv.Quote(value)})
 				_, text, _ := strings.Cut(value, " ")
+				text = migrate.History(text)
 				title, _, _ := strings.Cut(strings.TrimPrefix(text, "# "), "\n")
 				p.click("#history-back")
 				p.awaitLines(text)
@@ -306,7 +308,7 @@ func TestOnePressTakesAllOffers(t *testing.T) {
 	p.runHistory("cluster\nproducer p\nproduce p t a=1\nconsume c t\nsleep 1s")
 	p.awaitText("#history-errors", "Line 5")
 	p.click("#history-errors .all-offers")
-	p.awaitLines("cluster\nproducer p\ntopic t\nproduce p t records=(a=1)\nconsume c t\nwait 1s")
+	p.awaitLines("cluster\nproducer p\nproduce p t records=(a=1)\nconsume c t\nwait 1s")
 	p.await("the run", `highwater.last.history.text.endsWith("wait 1s")`)
 	p.assertText("", "#history-errors")
 }

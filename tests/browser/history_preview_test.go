@@ -69,7 +69,7 @@ func TestALinkShowsItsHistoryWhileTheSimulatorLoads(t *testing.T) {
 	const lines = markedUpLines + "\n# <s>Roll</s> it."
 	whole := packed.Pack(lines)
 	for link, reason := range map[string]string{
-		whole[:len(whole)/2]: "damaged", whole + ")": "damaged", "b" + whole[1:]: "damaged",
+		whole[:len(whole)/2]: "damaged", whole + ")": "damaged", "z" + whole[1:]: "damaged",
 		packed.Pack(strings.Repeat("#", 100*corelesson.BytesMax)): "larger",
 		strings.Repeat("a", trace.LinkBytesMax+1):                 "larger",
 	} {
