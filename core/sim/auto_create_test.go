@@ -2,12 +2,15 @@ package sim_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"highwater/core/sim"
+	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/testutil/scenario"
 )
@@ -80,4 +83,12 @@ func TestMirrorMakerCommitsOnlyAfterABlockedSend(t *testing.T) {
 		log := copies.LeaderReplica(copies.Image().TopicIndex("A.t"), part).Log
 		assert.EqualValues(t, 2, log.LastStableOffset(), "a record and its marker")
 	}
+}
+
+func TestACreationNamesTheClientThatHasAsked(t *testing.T) {
+	r := sim.NewRun()
+	events := mustRun(t, r, "cluster", "producer p", "produce p t")
+	i := slices.IndexFunc(events, hasReason(why.TopicAutoCreated))
+	require.GreaterOrEqual(t, i, 0)
+	assert.Equal(t, "p", r.W.Name(events[i].Peer))
 }

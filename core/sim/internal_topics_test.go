@@ -2,9 +2,14 @@ package sim_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
+
+	"highwater/core/sim"
+	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/testutil/scenario"
 )
@@ -56,4 +61,12 @@ func TestAnInternalTopicHasThePartitionsInUse(t *testing.T) {
 			Commands: "cluster brokers=3" + written + a + "quorum down; " + b,
 			Want:     "__consumer_offsets-47/50 x3, __consumer_offsets-48/50 x3, a read 1, b read 1"},
 	})
+}
+
+func TestAClientIsToldWhyItHasNoCoordinator(t *testing.T) {
+	for _, client := range []string{"consumer c t group=g", "producer p transactional.id=p"} {
+		events := mustRun(t, sim.NewRun(), "cluster offsets.topic.replication.factor=2 "+
+			"transaction.state.log.replication.factor=2", "topic t", client)
+		assert.True(t, slices.ContainsFunc(events, hasReason(why.ConfigNeedsBrokers)), client)
+	}
 }
