@@ -88,10 +88,10 @@ var variations = []variation{
 		example: &Kind{Lesson: "consumer-groups", Stop: "gone", Event: event.PollFailed,
 			Scene: `cluster
 topic t
-consumer c1 t group=g group.instance.id=one
+consumer c1 t group=g group.protocol=consumer group.instance.id=one
 wait 7s
 crash c1
-consumer c2 t group=g group.instance.id=one
+consumer c2 t group=g group.protocol=consumer group.instance.id=one
 wait 7s`}},
 	{key: "position-reset", marks: []string{"no committed offset", "no previously committed"},
 		to: Kind{Wording: "no-offset-yet", Causes: []string{"new-group", "offsets-expired"}},

@@ -39,13 +39,18 @@ func (s *step) clientTopic(name string, part int32, mayCreate bool) (int32, erro
 	return s.nextPlace(name), s.checkNewTopic(name)
 }
 
-// nextPlace is the number for a topic that a client has asked for. Clients follow a name only to a
-// higher number than that of the deleted topic.
+// nextPlace is the number for a topic that a client has asked for. It is not that of another
+// cluster's topic, with which it shares only the name. And clients follow a name only to a higher
+// number than that of the deleted topic.
 func (s *step) nextPlace(name string) int32 {
-	place := s.home().Image().Place(name)
+	place, fresh := s.home().Image().Place(name), int32(len(s.topics()))
 	wasDeleted := func(t metadata.Topic) bool { return t.Gone && t.Name == name }
-	if slices.ContainsFunc(s.topics()[place:], wasDeleted) {
-		return int32(len(s.topics()))
+	isTaken := func(c world.Cluster) bool {
+		return c.Image().Topics[place].Exists() || c.Image().Topics[place].Gone
+	}
+	if place == fresh || slices.ContainsFunc(s.topics()[place:], wasDeleted) ||
+		slices.ContainsFunc(s.w.Clusters, isTaken) {
+		return fresh
 	}
 	return place
 }

@@ -116,6 +116,13 @@ func launchWithReleasedSettings(t *testing.T, dir string, args ...string) *user 
 	var was, now map[string]any
 	require.NoError(t, json.Unmarshal([]byte(text), &was))
 	require.NoError(t, json.Unmarshal([]byte(fileText(t, file)), &now))
+	if drafts, hasDrafts := was["drafts"].([]any); hasDrafts {
+		for i, draft := range drafts {
+			drafts[i] = migrate.History(draft.(string))
+		}
+		was["historyDrafts"] = drafts
+		delete(was, "drafts")
+	}
 	assert.Subset(t, now, was)
 	return launch(t, Options{SettingsFile: file, Args: args})
 }

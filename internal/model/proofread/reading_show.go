@@ -50,7 +50,7 @@ func (g *reading) readShow() {
 		}
 		return command
 	}
-	if parts := len(topic.Parts); parts > 1 && !has(g.line, "partition") {
+	if parts := len(topic.Parts); parts > 1 && topic.Plan == nil && !has(g.line, "partition") {
 		g.note("The command shows only partition 0 of %d.",
 			"Команда показывает только партицию 0 из %d.", parts)
 		for part := 1; part < parts && !has(g.line, "broker"); part++ {

@@ -36,7 +36,7 @@ func Choose(w *world.World, ln line.Line) (Choice, error) {
 		return c, &line.Error{Key: line.ErrNoTopic, Got: topic,
 			Hint: line.Nearest(topic, topicNames(topics))}
 	}
-	part := int32(ln.Number("partition", 0))
+	part := int32(ln.Number("partition", int64(topics[index].FirstPartition())))
 	c.Topic, c.Partition = &topics[index], c.Cluster.Partition(index, part)
 	if c.Partition == nil {
 		return c, &line.Error{Key: line.ErrNoPartition, Got: w.PartName(index, part)}
