@@ -182,7 +182,9 @@ type Topic struct {
 	RatioPPM   int64 // CompressionRatioEstimator, in millionths
 
 	usedAt api.Time // of the last send to it, or 0; Kafka's client asks only about such topics
-	turn   int64    // counts the choices of the round-robin partitioner
+	// askedAt is when a send last brought it back among those. Its refreshes are counted from then.
+	askedAt api.Time
+	turn    int64 // counts the choices of the round-robin partitioner
 }
 
 // Load is the weight of a partition for the adaptive sticky partitioner.

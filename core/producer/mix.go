@@ -120,6 +120,7 @@ func (m *mixing) topic(t *Topic) {
 	m.Two(int64(t.Sticky), t.Produced)
 	m.Two(t.RatioPPM, int64(len(t.Loads))<<1|key.Flag(t.Known))
 	m.Two(int64(t.usedAt), t.turn)
+	m.Int(int64(t.askedAt))
 	for _, l := range t.Loads {
 		m.Two(int64(l.Partition), l.UpTo)
 	}

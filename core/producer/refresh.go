@@ -25,9 +25,19 @@ func (c *Client) NextRefreshOf(t *Topic, after api.Time) api.Time {
 	if t.usedAt == 0 || age == 0 || c.Meta.UpdatedAt == 0 {
 		return api.Never
 	}
-	last := c.Meta.UpdatedAt + max(after-c.Meta.UpdatedAt, 0)/age*age
+	first := max(c.Meta.UpdatedAt, t.askedAt)
+	last := first + max(after-first, 0)/age*age
 	if last >= t.usedAt+api.Time(c.Config.MetadataMaxIdleMS)*millisecond {
 		return api.Never
 	}
 	return last + age
+}
+
+// noteUse keeps a topic among those that the refreshes name. After a long pause, the phase of
+// Kafka's refreshes is a matter of chance. Here the next one comes a whole period after the send.
+func (c *Client) noteUse(t *Topic, now api.Time) {
+	if c.NextRefreshOf(t, now) == api.Never {
+		t.askedAt = now
+	}
+	t.usedAt = now
 }

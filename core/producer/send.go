@@ -62,7 +62,7 @@ func (c *Client) runCall(now api.Time, call *Call, e *Effects) why.Why {
 		return why.None
 	}
 	topic := c.topic(call.TP.Topic)
-	topic.usedAt = now
+	c.noteUse(topic, now)
 	if call.Blocked != why.WaitMemory && (!topic.Known || call.TP.Partition >= topic.Partitions) {
 		return c.awaitMetadata(now, call, fail)
 	}

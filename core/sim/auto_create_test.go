@@ -58,6 +58,8 @@ func TestADeletedTopicComesBack(t *testing.T) {
 		{Rule: "but with it", Commands: "delete-topic t; wait 301s", Want: "t 1x1:0"},
 		{Rule: "unless an earlier refresh has found it unused",
 			Commands: "wait 11m; delete-topic t; wait 1h"},
+		{Rule: "the refreshes then count from its next send",
+			Commands: "wait 14m; produce p t; delete-topic t; wait 299s"},
 		{Rule: "or the producer has ended", Commands: "crash p; delete-topic t; wait 1h"},
 		{Rule: "at once for a member", Want: "t 1x1:0",
 			Commands: "consumer c t group=g; wait 5s; delete-topic t"},
