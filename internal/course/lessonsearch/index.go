@@ -40,8 +40,6 @@ type Index struct {
 	RuledOut map[string][]int `json:"ruledOut"`
 	// Subjects has the lists of subjects.txt, as terms.
 	Subjects map[string][]string `json:"subjects"`
-
-	reader *premise.Reader
 }
 
 const (
@@ -60,7 +58,7 @@ func (x *Index) Search(query string) (places []Place, ok bool) {
 	if len(rank.Words(query)) > WordsMax {
 		return nil, false
 	}
-	read := x.reader.Read(query)
+	read := premiseReader().Read(query)
 	if len(x.Terms(rank.Words(read.Rest))) == 0 { // a denial alone asks about its subject
 		read = premise.Reading{Rest: query}
 	}

@@ -5,12 +5,15 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"highwater/internal/base/premise"
 )
 
 //go:embed premises.txt
 var premises string
+
+var premiseReader = sync.OnceValue(premise.NewReader)
 
 // listsIn reads lines of the form "NAME: words". Those of one name add up.
 func listsIn(text string) map[string][]string {
@@ -25,7 +28,7 @@ func listsIn(text string) map[string][]string {
 
 // addPremises fills in RuledOut. Without a book, the names of its sections are passed over.
 func (x *Index) addPremises(text string, hasBook bool) error {
-	x.Premises, x.reader, x.RuledOut = premise.Rules(), premise.NewReader(), map[string][]int{}
+	x.Premises, x.RuledOut = premise.Rules(), map[string][]int{}
 	for key, names := range listsIn(text) {
 		if !premise.Exists(key) {
 			return fmt.Errorf("premises.txt: there is no premise %q", key)
