@@ -228,7 +228,7 @@ func (s *step) commitOffset(c *world.Command) error {
 	}
 	e := event.Event{Kind: event.OffsetCommitted, Node: k.ID, Topic: k.Topic, Part: k.Part,
 		To: k.Reading.Next}
-	if g := s.w.Group(s.at, k.Group); g != nil && len(g.Sessions) > 0 {
+	if s.w.HasMembers(s.at, k.Group) {
 		e.Kind, e.Group = event.Refused, k.Group
 		e.Code, e.Why = errcode.UnknownMemberID, why.GroupHasMembers
 		s.emit(e)

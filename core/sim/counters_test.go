@@ -78,7 +78,6 @@ var recountMinimums = map[string]int{
 // reachedByReason names what damage with a kind and reason shows.
 var reachedByReason = map[string]string{
 	"skipped early-commit":    "a skip in an abandoned batch",
-	"skipped closed":          "a skip in an abandoned batch",
 	"skipped crash":           "a skip in an abandoned batch",
 	"skipped offsets-reset":   "a skip by an offset reset",
 	"skipped seek":            "a skip by a seek",

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/internal/consumer"
 	"highwater/core/line"
@@ -118,12 +117,9 @@ func (s *step) controlProcess(m *world.Member, c *world.Command) error {
 		}
 		s.commitPositions(m)
 	case c.Verb == world.CloseClient:
-		s.closeMember(m)
+		s.closeApplications(m)
 	default:
-		s.renewOffsets(m, m.Config.AutoCommit && m.Polling())
-		s.noteUnowned(m, m.Partitions())
-		m.Stop()
-		s.emit(s.memberEvent(event.PollChanged, m, why.ConsumerCrashed))
+		s.crashMember(m)
 	}
 	return nil
 }
@@ -131,40 +127,6 @@ func (s *step) controlProcess(m *world.Member, c *world.Command) error {
 // hasLeftForNotPolling reports whether only its application keeps a member out of its group.
 func (s *step) hasLeftForNotPolling(m *world.Member) bool {
 	return m.Epoch == 0 && (m.Busy() || m.Hung) && s.w.ReachesCoordinator(m)
-}
-
-// restartMember closes a running member and starts it again after a downtime. Configs that are not
-// given stay.
-func (s *step) restartMember(m *world.Member, down api.Span, settings []metadata.Setting) error {
-	next, topic := *m, s.w.Topics()[m.Topic].Name
-	if err := cmp.Or(s.configureMember(&next, topic, settings),
-		fitsGroup(&next, s.w.Members)); err != nil {
-		return err
-	}
-	if m.Running {
-		s.closeMember(m)
-	}
-	s.reserveTopic(topic, next.Topic)
-	s.moveCopyReader(&next)
-	*m = next
-	if down == 0 {
-		s.startMember(m)
-		return nil
-	}
-	m.Stop()
-	m.StartsAt = s.w.Now.Add(down)
-	s.makeGroup(m)
-	return nil
-}
-
-func (s *step) closeMember(m *world.Member) {
-	s.emit(s.memberEvent(event.PollChanged, m, why.ConsumerClosed))
-	s.autoCommit(m)
-	s.leave(m, why.ConsumerClosed)
-	m.Stop()
-	if reader := s.copyReader(m); reader != nil && reader.Running {
-		s.closeMember(reader)
-	}
 }
 
 // changesPoll reports whether an action of controlPoll would have an effect.

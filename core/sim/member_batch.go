@@ -97,24 +97,31 @@ func (s *step) pollLate(m *world.Member) {
 func (s *step) endBatch(m *world.Member) {
 	done := m.Batch
 	m.Batch = consumer.Batch{Partition: done.Partition, FetchedTo: done.FetchedTo}
-	if m.Hung {
-		return
-	}
-	s.tellBehind(m, &done)
-	if m.Config.CommitSync && m.Epoch == 0 && s.w.ReachesCoordinator(m) {
-		s.commitLate(m)
-	} else {
-		s.commitProcessed(m)
+	if !m.Hung {
+		s.tellBehind(m, &done)
+		s.commitBatch(m)
 	}
 	commits := nextPeriod(m.StartedAt, max(m.Config.CommitInterval, api.Millisecond),
 		done.Start) <= s.w.Now
 	switch {
+	case slices.Contains(s.closing, m.ID):
+		s.closeMember(m)
+	case m.Hung:
 	case m.Config.Classic:
 		s.pollClassic(m, commits)
 	case m.Epoch == 0:
 		s.pollLate(m)
 	default:
 		s.pollAsync(m, &done, commits)
+	}
+}
+
+// commitBatch is the commit of an application that makes its own, after a batch's last record.
+func (s *step) commitBatch(m *world.Member) {
+	if m.Config.CommitSync && m.Epoch == 0 && s.w.ReachesCoordinator(m) {
+		s.commitLate(m)
+	} else {
+		s.commitProcessed(m)
 	}
 }
 

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -75,31 +74,6 @@ func (s *step) changeMembers(c *world.Command) error {
 		if reader := s.copyReader(m); reader != nil {
 			reader.Processing = c.Span
 		}
-	}
-	return nil
-}
-
-// restartGroup closes all members before it starts any, so that they can change their protocol.
-func (s *step) restartGroup(members []*world.Member, settings []metadata.Setting) error {
-	var next []world.Member
-	for _, old := range members {
-		m := *old
-		if err := cmp.Or(s.configureMember(&m, s.w.Topics()[m.Topic].Name, settings),
-			fitsGroup(&m, next)); err != nil {
-			return err
-		}
-		m.Running = true
-		next = append(next, m)
-	}
-	for _, m := range members {
-		if m.Running {
-			s.closeMember(m)
-		}
-	}
-	for i, m := range members {
-		s.reserveTopic(s.w.Topics()[m.Topic].Name, next[i].Topic)
-		*m = next[i]
-		s.startMember(m)
 	}
 	return nil
 }

@@ -167,8 +167,12 @@ func (r *recount) step(step event.Step) {
 		case event.PartitionAssigned:
 			r.assigned(e, tp)
 		case event.PollChanged:
-			if e.Why == why.ConsumerCrashed || e.Why == why.ConsumerClosed {
+			switch e.Why {
+			case why.ConsumerCrashed:
 				abandoned = append(abandoned, r.ended(e.Node)...)
+			case why.ConsumerClosed:
+				r.process(e.Node, 0)
+				delete(r.batches, e.Node)
 			}
 		case event.MirrorState, event.TopicDeleted:
 			r.handOver(e, tp)

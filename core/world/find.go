@@ -209,14 +209,11 @@ func (w *World) Consumer(name string) *Consumer {
 	return nil
 }
 
-// HasMembers tells that a consumer of a group is there, in the cluster that it reads from.
+// HasMembers reports whether a consumer has joined a group. One that assigns its own partitions
+// joins none, although it commits under the group's name.
 func (w *World) HasMembers(cluster int, group string) bool {
-	if g := w.Group(cluster, group); g != nil && len(g.Sessions) > 0 {
-		return true
-	}
-	return slices.ContainsFunc(w.Consumers, func(c Consumer) bool {
-		return c.Group == group && c.Cluster == cluster && !c.Gone
-	})
+	g := w.Group(cluster, group)
+	return g != nil && len(g.Sessions) > 0
 }
 
 // Message finds a message that is on the way or waits at a server.

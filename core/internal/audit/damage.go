@@ -131,7 +131,6 @@ const (
 	recreatedTopic Reason = "recreated-topic"
 	noOffset       Reason = "no-offset"        // it had been reading, without a commit
 	earlyCommit    Reason = "early-commit"     // a crash after a KIP-848 client's auto-commit
-	closedInBatch  Reason = "closed"           // before it had processed its batch
 	notSynced      Reason = "not-synced"       // it moved to the other end of MirrorMaker 2
 	rewritten      Reason = "rewritten"        // other records took offsets that it had passed
 	committedAhead Reason = "committed-ahead"  // none of the above explains the group's offset

@@ -59,22 +59,20 @@ func (a *Audit) processed(f *Fetch, to int64) {
 	}
 }
 
-// Ended notes that a member's process has ended, with whatever it had not processed.
+// Ended notes that a member's process has ended. Only a crash leaves records unprocessed.
 func (a *Audit) Ended(now api.Time, member api.NodeID, crashed bool) {
 	a.noteEnd(member, crashed)
+	if !crashed {
+		return
+	}
 	for i := range a.fetches {
 		f := &a.fetches[i]
 		if f.ID != member || f.endedFor != "" {
 			continue
 		}
-		f.endedAt = now
-		switch {
-		case !crashed:
-			f.endedFor = closedInBatch
-		case f.CommitsEarly:
+		f.endedFor, f.endedAt = Crashed, now
+		if f.CommitsEarly {
 			f.endedFor = earlyCommit
-		default:
-			f.endedFor = Crashed
 		}
 	}
 }

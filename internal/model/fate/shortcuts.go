@@ -17,7 +17,6 @@ type Shortcut string
 // The shortcuts that can decide a record's fate.
 const (
 	InstantJoin     Shortcut = "instant-join"
-	ClosedInBatch   Shortcut = "closed-in-batch"
 	ConsumeOverCut  Shortcut = "consume-over-cut"
 	FencedInstance  Shortcut = "fenced-instance"
 	UnwrittenCommit Shortcut = "unwritten-commit"
@@ -82,10 +81,7 @@ func (t *Table) noteLateCommit(w *world.World, events []event.Event) {
 // closeShortcuts adds those that show in the harms and the waits.
 func (t *Table) closeShortcuts(end *world.World) {
 	for _, d := range end.Damage() {
-		switch {
-		case d.Cause.Reason == "closed":
-			t.take(ClosedInBatch)
-		case d.Cause.Reason == "commit-lost" && len(end.Clusters[d.Cluster].Brokers) > 1:
+		if d.Cause.Reason == "commit-lost" && len(end.Clusters[d.Cluster].Brokers) > 1 {
 			t.take(UnawaitedCommit)
 		}
 	}

@@ -63,7 +63,6 @@ var (
 	staticMembers     = cure{id: "static-members"}
 	supervise         = cure{id: "supervise"}
 	stopCleanly       = cure{id: "stop-cleanly"}
-	finishBatch       = cure{id: "finish-batch"}
 	rewindGroup       = cure{id: "rewind-group"}
 	restoreAccess     = cure{id: "restore-access"}
 	failOver          = cure{id: "fail-over"}
@@ -129,7 +128,6 @@ var causes = []struct {
 		[]cure{resetEarliest}},
 	{"offsets-expired", []cure{longOffsets, resetEarliest}},
 	{"rewritten", []cure{cleanElection, higherMinISR}},
-	{"closed", []cure{finishBatch, smallPolls}},
 	{"early-commit committed-ahead", []cure{manualCommit, smallPolls}},
 	{"crash session-timeout revoked uncommitted", []cure{manualCommit, deduplicate}},
 	{"poll-timeout slow-batch late-rejoin overdue", []cure{smallPolls, longPoll, fasterProcessing}},

@@ -143,8 +143,6 @@ var incidents = []struct {
 	{"crash after a commit", orders + reading + " group.protocol=classic" + slow +
 		"wait 10s; commit c1; crash c1",
 		[]string{"skipped 2 records of orders-0: offsets 4–5", "c1 fetched the data and crashed"}},
-	{"closed within a batch", orders + reading + " group.protocol=classic" + slow + "close c1",
-		[]string{"skipped 3 records of orders-0: offsets 3–5", "was closed before processing"}},
 	{"never committed", orders + latest + "restart c1; wait 9s",
 		[]string{skippedTwo, "had no committed offset", "`auto.offset.reset=latest`"}},
 	{"seek to the end", orders + latest + "poll c1 skip; wait 2s",

@@ -45,7 +45,6 @@ var causes = []struct {
 	{`crashed before`, happened(event.PollChanged, why.ConsumerCrashed)},
 	{`went silent, and is removed|no consumer of the group was polling`,
 		commanded("crash c", "restart c", "processing=")},
-	{`was closed before`, happened(event.PollChanged, why.ConsumerClosed)},
 	{`gave up the partition`, happened(event.PartitionRevoked)},
 	{`had not committed|ahead of what it had process`, happened(event.PartitionAssigned)},
 	{`lost its coordinator|not reach a group coordinator|lost that commit`, brokerFault},

@@ -264,10 +264,6 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: threeWritten + "suspend b1; suspend b2; suspend b3; send p t count=1; " +
 			"wait 30s; resume b1; resume b2; resume b3; wait 1min",
 		says: "waited", never: "have been down"},
-	{rule: "a close in the middle of a batch is a shortcut",
-		commands: oneBroker + "produce p t count=5; consumer c t" + fromStart +
-			" processing=5s; wait 7s; close c; wait 5s",
-		says: "skipped|finishes its batch first"},
 	{rule: "a wait has its whole length, and each cause its share",
 		commands: heldByMinISR + "; produce q t records=(b=1); wait 5s",
 		says:     "for about 20 s|10 s of that: fewer in-sync|10 s of that: a leader recomputes"},
