@@ -185,6 +185,8 @@ type Topic struct {
 	// askedAt is when a send last brought it back among those. Its refreshes are counted from then.
 	askedAt api.Time
 	turn    int64 // counts the choices of the round-robin partitioner
+	// staleUntil is the periodic refresh that tells an idle client of the topic's deletion, or 0.
+	staleUntil api.Time
 }
 
 // Load is the weight of a partition for the adaptive sticky partitioner.

@@ -121,6 +121,9 @@ func (m *mixing) topic(t *Topic) {
 	m.Two(t.RatioPPM, int64(len(t.Loads))<<1|key.Flag(t.Known))
 	m.Two(int64(t.usedAt), t.turn)
 	m.Int(int64(t.askedAt))
+	if t.staleUntil != 0 {
+		m.Time(int64(t.staleUntil))
+	}
 	for _, l := range t.Loads {
 		m.Two(int64(l.Partition), l.UpTo)
 	}

@@ -32,7 +32,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"Batches.Data.BaseTimestamp", "Batches.Data.MaxTimestamp",
 			"Nodes.InFlight.Parts.Data.BaseTimestamp",
 			"Nodes.InFlight.Parts.Data.MaxTimestamp"},
-		Micros: []string{"Calls.StartedAt", "InitAfter", "Batches.CreatedAt",
+		Micros: []string{"Calls.StartedAt", "InitAfter", "Topics.staleUntil", "Batches.CreatedAt",
 			"Batches.LastAttemptAt", "Batches.DrainedAt", "Nodes.InFlight.SentAt",
 			"Nodes.TriedAt", "Nodes.RetryAt", "Nodes.SetupBy", "Nodes.ReadyAt", "Nodes.DrainedAt",
 			"Meta.UpdatedAt", "Meta.TriedAt", "Meta.AllowedAt",

@@ -6,6 +6,24 @@ import (
 	"highwater/core/api"
 )
 
+// KeepDeleted lets the metadata of a topic outlive its deletion. Nobody tells Kafka's producer.
+func (c *Client) KeepDeleted(now api.Time, topic int32) {
+	if t, ok := c.Topic(topic); ok && c.NextRefreshOf(t, now) != api.Never {
+		t.staleUntil = c.NextRefreshOf(t, now)
+	}
+}
+
+// StalePartitions is how many partitions a deleted topic has in the client's metadata. It is 0
+// once a refresh has come.
+func (c *Client) StalePartitions(now api.Time, deleted int32) int32 {
+	t, ok := c.Topic(deleted)
+	hasLeader := func(l api.Leader) bool { return l.TP.Topic == deleted }
+	if !ok || now >= t.staleUntil || !slices.ContainsFunc(c.Meta.Leaders, hasLeader) {
+		return 0
+	}
+	return t.Partitions
+}
+
 // Follow tells the client that a new topic has the name of a deleted one. Kafka's producer queues
 // records by name, so what it has not finished for the old topic is now for the new one, and keeps
 // its sequence numbers.

@@ -97,6 +97,7 @@ func (s *step) deleteTopic(c *world.Command) error {
 		ctl.DeleteTopic(topic)
 	})
 	s.atOnce(s.at)
+	s.keepStaleMetadata(topic)
 	for _, p := range s.w.Producers {
 		if at, _ := s.nextIdleCreation(p.ID, s.w.Now); at != api.Never {
 			s.alarm(p.ID)

@@ -48,11 +48,10 @@ func (s *step) produce(c *world.Command) error {
 		return err
 	}
 	s.askForTopic(p.ID, c.Topic, topic)
-	s.warm(p.ID, topic)
+	s.warm(p.ID, s.topicAsKnown(p.ID, topic))
 	s.quiet = c.Verb == world.Produce
 	id := p.ID
 	start := s.w.Now
-	tp := api.TP{Topic: topic, Partition: c.Part}
 	for i := range n {
 		s.runUntil(start.Add(api.Span(i) * c.Span))
 		r := makeRecord(c, i)
@@ -60,7 +59,7 @@ func (s *step) produce(c *world.Command) error {
 			number := sent + max(c.First, 1)
 			r.Key, r.Value = []byte(keys[sent%int64(len(keys))]), []byte("#"+itoa(number))
 		}
-		s.call(id, tp, r)
+		s.call(id, api.TP{Topic: s.topicAsKnown(id, topic), Partition: c.Part}, r)
 	}
 	if s.quiet {
 		s.drain(id)

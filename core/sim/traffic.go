@@ -118,8 +118,9 @@ func (s *step) sendTraffic(id api.NodeID) {
 		}
 		r := trafficRecord(t, p.Sent+1)
 		t.Topic = s.currentTopic(p.Cluster, t.Topic)
-		s.warm(id, t.Topic)
-		s.call(id, api.TP{Topic: t.Topic, Partition: t.Partition}, r)
+		topic := s.topicAsKnown(id, t.Topic)
+		s.warm(id, topic)
+		s.call(id, api.TP{Topic: topic, Partition: t.Partition}, r)
 		t.Sent++
 		if t.Sent == trafficRecordsMax {
 			s.stopTraffic(i, why.TrafficLimit)
