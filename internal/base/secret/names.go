@@ -1,6 +1,7 @@
 package secret
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -8,38 +9,43 @@ import (
 // endings are how the names of secrets end. Kafka's prefixes nest, as in listener.name.tls. or
 // A->B.producer., so a name's beginning says nothing. Besides Kafka's configs of type PASSWORD,
 // these are those of librdkafka, Schema Registry, Spring Boot, Strimzi and storage plugins.
-var endings = strings.Fields(`password passwd passphrase secret token jaas.config
-	keystore.key key.store.key certificate.chain truststore.certificates trust.store.certificates
-	secret.key master.key access.key account.key api.key apikey private.key key.pem
+var endings = strings.Fields(`password passwords passwd passphrase secret token jaas.config
+	key.store.key certificate.chain trust.store.certificates
+	secret.key master.key access.key account.key api.key private.key key.pem storepass keypass
 	sasl.username oauthbearer.config user.info user.key user.p12`)
 
-// isSecretName ignores the case, and takes the _ of a variable and the - of Spring for a dot.
 func isSecretName(name string) bool {
 	return slices.ContainsFunc(endings, func(ending string) bool {
 		return endsWith(name, ending) || endsWith(strings.TrimSuffix(name, "_CONFIG"), ending)
 	})
 }
 
+// endsWith ignores the case. An ending's dot may also be the _ of a variable or the - of Spring, or
+// be missing, as in secretKey.
 func endsWith(name, ending string) bool {
-	if len(name) < len(ending) {
-		return false
-	}
-	for i, c := range []byte(name[len(name)-len(ending):]) {
-		isDot := ending[i] == '.' && (c == '_' || c == '-')
-		if c|0x20 != ending[i] && !isDot {
+	at := len(name) - 1
+	for i := len(ending) - 1; i >= 0; i-- {
+		switch {
+		case at < 0:
+			return false
+		case ending[i] == '.':
+			if isJoiner(name[at]) {
+				at--
+			}
+		case name[at]|0x20 == ending[i]:
+			at--
+		default:
 			return false
 		}
 	}
 	return true
 }
 
+func isJoiner(c byte) bool { return c == '.' || c == '_' || c == '-' }
+
 func isNamePart(c byte) bool {
-	return 'a' <= c|0x20 && c|0x20 <= 'z' || '0' <= c && c <= '9' ||
-		c == '.' || c == '_' || c == '-'
+	return 'a' <= c|0x20 && c|0x20 <= 'z' || '0' <= c && c <= '9' || isJoiner(c)
 }
 
-// isOfKafka tells a config's name from one that a record's key may have too, such as password.
-func isOfKafka(name string) bool {
-	name = strings.ToLower(name)
-	return strings.Contains(name, "ssl.") || strings.Contains(name, "sasl.")
-}
+// ofKafka tells a config's name from one that a record's key or a topic may have too.
+var ofKafka = regexp.MustCompile(`(?i)(ssl|sasl|(basic|bearer)[._]auth)[._]`)

@@ -14,20 +14,16 @@ const pemStart = "-----BEGIN"
 const reach = 1024
 
 var (
-	// separator is what follows a name in our lines, in properties, JSON, YAML and code, and in the
-	// variables of a Kubernetes manifest.
-	separator = regexp.MustCompile(
-		`^(\\?["'\]]*[ \t]*(=>?|:)[ \t]*|["']?[ \t]*\n[ \t]*value:[ \t]*)`)
-	// nextArgument is the comma of props.put(NAME, "value").
-	nextArgument = regexp.MustCompile(`^["']?[ \t]*,\s*["']`)
-	userinfo     = regexp.MustCompile(`^://([^\s/?#,]+|[^\s/?#,:]+:\d*[^\s/?#,\d][^\s@]*)@`)
+	userinfo = regexp.MustCompile(
+		`^(\\?:\\?/\\?/)([^\s/?#,]+|[^\s/?#,:]+:\d*[^\s/?#,\d][^\s@]*)@`)
+	// ofJAASUser follows the user_NAME with which a broker's login module lists a password.
+	ofJAASUser = regexp.MustCompile(`^ *= *\\?"`)
 	// pem follows pemStart: the rest of the first line, the key, and the last line.
 	pem = regexp.MustCompile(
 		`^( [A-Z0-9 ]+-----)((?:[\s\\]*[\w+/=]{4,})*)([\s\\]*-----END [A-Z0-9 ]+-----)?`)
-	// lineStart is what may stand before the name of a setting that has a line to itself.
-	lineStart = regexp.MustCompile(`^[\s#>"'-]*(export |ENV )?$`)
-	// aboutRecords are the commands in which a name is a record's key.
-	aboutRecords = regexp.MustCompile(`^[\s>$\x60]*(do )?(produce|send|raw|traffic|expect) `)
+	// aboutRecords are the commands, and the list in any other, in which a name is a record's key.
+	aboutRecords = regexp.MustCompile(
+		`^[\s>$\x60]*(do )?(produce|send|raw|traffic|expect) | records=\([^)]*$`)
 )
 
 // span is the place of a secret in a text. The zero value is no secret.
@@ -102,40 +98,22 @@ func (s *scan) secretAfter(word span) span {
 	name, rest := s.text[word.from:word.to], s.text[word.to:]
 	ahead := rest[:min(len(rest), reach)]
 	switch {
-	case strings.HasPrefix(ahead, "://"):
-		if found := userinfo.FindString(ahead); found != "" {
-			return span{from: word.to + len("://"), to: word.to + len(found) - len("@")}
+	case strings.HasPrefix(ahead, "://"), strings.HasPrefix(ahead, `\://`),
+		strings.HasPrefix(ahead, `:\/\/`): // as Java's properties and some JSON escape it
+		if found := userinfo.FindStringSubmatch(ahead); found != nil {
+			from := word.to + len(found[1])
+			return span{from: from, to: from + len(found[2])}
 		}
 	case strings.HasSuffix(name, pemStart):
 		if found := pem.FindStringSubmatch(rest); found != nil {
 			key := word.to + len(found[1])
 			return span{from: key, to: key + len(found[2])}
 		}
-	case strings.HasPrefix(name, "user_") && strings.HasPrefix(ahead, `="`), // of JAAS
-		isSecretName(name):
+	case strings.HasPrefix(name, "user_") && ofJAASUser.MatchString(ahead), isSecretName(name):
 		command := s.text[s.command:min(word.from, s.command+reach)]
-		if isOfKafka(name) || !aboutRecords.MatchString(command) {
+		if ofKafka.MatchString(name) || !aboutRecords.MatchString(command) {
 			return s.valueOf(word, ahead)
 		}
 	}
 	return span{}
-}
-
-// valueOf is empty if a name is only a word of a sentence.
-func (s *scan) valueOf(name span, ahead string) span {
-	word, before := s.text[name.from:name.to], s.text[max(s.line, name.from-reach):name.from]
-	v := value{text: s.text, isAlone: lineStart.MatchString(before),
-		isJAAS:    endsWith(word, "jaas.config"),
-		isInQuery: strings.HasSuffix(before, "?") || strings.HasSuffix(before, "&")}
-	isQualified := strings.ContainsAny(word, "._-")
-	isArgument := strings.HasSuffix(strings.TrimRight(before, `"'`), "(") ||
-		strings.HasSuffix(word, "_CONFIG")
-	if comma := nextArgument.FindString(ahead); comma != "" && isQualified && isArgument {
-		return v.at(name.to + len(comma) - len(`"`))
-	}
-	between := separator.FindString(ahead)
-	if between == "" || !v.isAlone && !isQualified && between[0] == ':' {
-		return span{}
-	}
-	return v.at(name.to + len(between))
 }

@@ -39,8 +39,37 @@ var scenarios = []string{
 	`send shop orders records=(db=postgres://«bob:hunter2»@db/orders)`,
 	`# https://registry/ids?access_token=«hunter2»&subject=orders`,
 	"-----BEGIN PRIVATE KEY-----«MIIEvQ+/=»-----END PRIVATE KEY-----",
+	`send shop orders records=(a=1) KAFKA_SSL_KEY_PASSWORD=«hunter2» basic.auth.user.info=«a:b»`,
+	"ssl.key.password «hunter2»\nacks 1",
+	"password:\n  «hunter2»\nacks: 1",
+	"{\n  \"password\":\n    \"«hunter2»\",\n  \"acks\": 1\n}",
+	`password: '«it''s hunter2»'`,
+	"password: |2 # of the client\n  «hunter2»",
+	`sasl: { mechanism: 'plain', username: 'app', password: '«hunter2»' },`,
+	`{"name": "KAFKA_SASL_PASSWORD", "value": "«hunter2»"}`,
+	`<property name="ssl.key.password" value="«hunter2»"`,
+	`props.put("password", "«hunter2»");`,
+	`props.put("sasl.jaas.config", "«Plain required password='" + "hunter2" + "';»");`,
+	`rd_kafka_conf_set(conf, "sasl.password", "«hunter2»", errstr);`,
+	`mapOf("sasl.password" to "«hunter2»", "acks" to "1")`,
+	`Map("sasl.password" -> "«hunter2»")`,
+	`KAFKA_CLIENT_PASSWORDS=«hunter2,hunter3»`,
+	`secretAccessKey: «hunter2»`,
+	`  user_bob = "«hunter2»"`,
+	`rpk topic list --password «hunter2» --user app`,
+	`keytool -storepass «hunter2» -list`,
+	`schema.registry.url=https\://«bob\:hunter2»@registry`,
+	`{"url": "https:\/\/«bob:hunter2»@registry"}`,
+	`producer shop ssl.key.password:«1234»`,
+	`producer shop sasl.jaas.config=«Plain required password=a;b;» acks=1`,
 
 	// These have no secret.
+	`kafka-consumer-groups.sh --reset-offsets --topic auth-token:0,1 --to-earliest`,
+	`move send do=(produce shop users records=(token=1,b=2))`,
+	`producer shop ssl.key.password= acks=1`,
+	"secret:\n  secretName: tls\npassword:\n  - a",
+	`ssl.key.password is not the cause`,
+	`kafka-console-consumer.sh --ask-password --topic orders`,
 	`produce shop users records=(password=1, token=2) value={"password":"x"}`,
 	"send shop users \\\n  records=(password=1)",
 	`expect users-0.value.password=1`,
@@ -76,7 +105,7 @@ func TestASecretOfSeveralLinesLeavesThemInPlace(t *testing.T) {
 
 func TestAnyTextKeepsItsLinesAndSettles(t *testing.T) {
 	pieces := strings.Split(`password|sasl.jaas.config|=|=|: | | |"|'|(|)|[|]|;|,|\|x|a.b=1|`+
-		"https://|@|-----BEGIN KEY-----|abcd|send |\n|\\\n|>", "|")
+		"https://|@|-----BEGIN KEY-----|abcd|send |\n|\\\n|>|+|{|-|:|1|value", "|")
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(pieces), 0, 14).Draw(t, "text"), "")
 		clean := Remove(text)

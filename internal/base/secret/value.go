@@ -8,7 +8,9 @@ import (
 var (
 	// nextSetting ends a value: the next of a command's or a tool's settings, or a comment.
 	nextSetting = regexp.MustCompile(`^(,[\w-]+\.[\w.-]+=| +[\w.>-]+=\S| +--?\w| +# )`)
-	blockScalar = regexp.MustCompile(`^[|>][+-]?[ \t]*\n([ \t]+)`)
+	blockScalar = regexp.MustCompile(`^[|>][+\d-]*[ \t]*(?:#.*)?\n([ \t]+)`)
+	// joint is where a quoted value goes on: at YAML's doubled quote, or at the + of code.
+	joint = regexp.MustCompile(`^(''|"\s*\+\s*")`)
 )
 
 // value is what the place of a secret's name says about where its value ends.
@@ -34,10 +36,15 @@ func (v value) at(start int) span {
 	if end == len(rest) || rest[end] != rest[0] {
 		return span{from: start, to: start + end}
 	}
-	if after := rest[end+1:]; after != "" && !strings.Contains(" \t\r\n,;)}]\\`\"'", after[:1]) {
+	if after := rest[end+1:]; !endsValue(after) {
 		return span{from: start, to: start + end + 1 + v.bareLength(after)}
 	}
 	return span{from: start + 1, to: start + end}
+}
+
+// endsValue tells from what follows a quote or a semicolon that it is not a part of the value.
+func endsValue(after string) bool {
+	return after == "" || strings.Contains(" \t\r\n,;)}]\\`\"'", after[:1])
 }
 
 // indented is a block of YAML, whose lines have the first one's indentation.
@@ -58,7 +65,13 @@ func closingQuote(text string) int {
 		switch text[i] {
 		case '\\':
 			i++
-		case text[0], '\n':
+		case text[0]:
+			length := len(joint.FindString(text[i:min(len(text), i+reach)]))
+			if length == 0 {
+				return i
+			}
+			i += length - 1
+		case '\n':
 			return i
 		}
 	}
@@ -87,7 +100,7 @@ func (v value) bareLength(text string) int {
 			depth++
 		case depth > 0 && (c == ')' || c == ']'):
 			depth--
-		case c == ';' && v.isJAAS && !isList:
+		case c == ';' && v.isJAAS && !isList && endsValue(rest[1:]):
 			return i + 1
 		case hasSpaces:
 		case c == ' ' || c == '\t' || c == ',':
