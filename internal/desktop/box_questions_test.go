@@ -67,3 +67,24 @@ func TestAQuestionOnAnotherSubjectIsToldSo(t *testing.T) {
 		assert.Contains(t, u.text(), "does not cover", question)
 	}
 }
+
+// The limits are the figures of docs/reference/box.md.
+func TestTheSearchSeldomMisjudgesASubject(t *testing.T) {
+	const answeredMax, refusedMax = 24, 4
+	data, err := os.ReadFile("testdata/subjects.txt")
+	require.NoError(t, err)
+	var answered, refused []string
+	for line := range strings.Lines(string(data)) {
+		label, question, _ := strings.Cut(strings.TrimSpace(line), " | ")
+		found, _ := builtinIndex().Search(question)
+		switch {
+		case label == "-" && len(found) > 0:
+			answered = append(answered, question)
+		case label == "+" && len(found) == 0:
+			refused = append(refused, question)
+		}
+	}
+	t.Logf("unrelated but answered: %d; covered but refused: %d", len(answered), len(refused))
+	assert.LessOrEqual(t, len(answered), answeredMax, answered)
+	assert.LessOrEqual(t, len(refused), refusedMax, refused)
+}
