@@ -98,9 +98,7 @@ func (a *App) drawPanel(b draw.Box) {
 func (c *column) state() {
 	t := c.kit.T
 	for _, check := range c.session.Status().Invariants {
-		if !check.OK {
-			c.rich(check.Text, t.Words(theme.Body).In(t.Gone.Edge))
-		}
+		c.rich(check.Text, t.Words(theme.Body).In(t.Gone.Edge))
 	}
 	if len(c.panel.tables) == 0 {
 		c.hint(c.say("stage.empty"))

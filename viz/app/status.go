@@ -75,7 +75,7 @@ type Status struct {
 
 	Selected   *screens.Selected `json:"selected"`   // nil if nothing is selected
 	Tables     []Table           `json:"tables"`     // one a replica; rebuilt only at rest
-	Invariants []Check           `json:"invariants"` // broken ones first
+	Invariants []Check           `json:"invariants"` // the broken ones
 
 	Navigation []Control `json:"navigation"` // Back and Next
 	Scenario   string    `json:"scenario"`   // the lesson's setting
@@ -239,11 +239,10 @@ type Table = screens.Table
 // Row is one of a Table.
 type Row = screens.Row
 
-// Check is one invariant and whether it holds.
+// Check is an invariant that is broken.
 type Check struct {
 	Name string `json:"name"`
 	Text string `json:"text"`
-	OK   bool   `json:"ok"`
 }
 
 // TranscriptItem is one step in words.
@@ -265,10 +264,9 @@ type Fork struct {
 
 // Console is the last line typed and its answer.
 type Console struct {
-	Line   string   `json:"line"`
-	Output string   `json:"output"`
-	Error  string   `json:"error"`
-	Hints  []string `json:"hints"` // completions of what is typed
+	Line   string `json:"line"`
+	Output string `json:"output"`
+	Error  string `json:"error"`
 	// Tabular says that Output is in columns, which wrapping would destroy.
 	Tabular bool `json:"tabular,omitempty"`
 }

@@ -25,8 +25,8 @@ export function side(s) {
   if (!s.playing) atRest(s);
   section("checks", s.invariants.length ? s.invariants : null, (list) => [
     el("h2", { id: "checks-head" }, t("invariants")),
-    el("ul", { class: "checks" }, list.map((c) => el("li", { class: c.ok ? "ok" : "broken" },
-      el("span", { class: "unseen" }, c.ok ? t("holds") : t("broken"), ": "), rich(c.text)))),
+    el("ul", { class: "checks" }, list.map((c) => el("li", {},
+      el("span", { class: "unseen" }, t("broken"), ": "), rich(c.text)))),
   ]);
   answer(s.console);
 }
@@ -125,5 +125,4 @@ function answer(c) {
   node.tabIndex = c.tabular ? 0 : -1; // so that the arrow keys can scroll it
   node.hidden = node.textContent === "";
   $("line").setAttribute("aria-invalid", String(c.error !== ""));
-  part($("hints"), c.hints, (list) => list.map((h) => el("option", { value: h })));
 }
