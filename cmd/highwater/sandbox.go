@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"highwater/assets"
+	"highwater/internal/base/secret"
 	"highwater/internal/ops/layout"
 	"highwater/internal/publish/site"
 	"highwater/viz/i18n"
@@ -59,8 +60,10 @@ func runSandbox(args []string, out io.Writer) (int, error) {
 		return exitUsage, fmt.Errorf("-min-isr %d: expected at least 1", *minISR)
 	case !slices.Contains(i18n.Langs(), i18n.Lang(*lang)):
 		return exitUsage, fmt.Errorf("-lang %s: expected ru or en", *lang)
-	case !strings.HasPrefix(*root, "http") || strings.ContainsAny(*root, "#? "):
-		return exitUsage, fmt.Errorf("-site %s: expected a URL such as https://example.org/", *root)
+	case !strings.HasPrefix(*root, "http") || strings.ContainsAny(*root, "#? ") ||
+		secret.Remove(*root) != *root:
+		return exitUsage, fmt.Errorf("-site %s: expected a URL such as https://example.org/",
+			secret.Remove(*root))
 	}
 	texts, err := i18n.Parse(assets.Texts)
 	if err != nil {

@@ -17,6 +17,7 @@ import (
 	"highwater/core/trace"
 	"highwater/internal/base/link"
 	packing "highwater/internal/base/packed"
+	"highwater/internal/base/secret"
 	"highwater/viz/app"
 )
 
@@ -123,4 +124,35 @@ func statusJSON(t require.TestingT, s *app.Session) string {
 	var text strings.Builder
 	require.NoError(t, printJSON(&text, s.Status()))
 	return text.String()
+}
+
+func TestExplainQuotesALogWithoutItsSecrets(t *testing.T) {
+	for _, line := range []string{
+		"ERROR Something odd happened with ssl.key.password=" + secretMark,
+		"ERROR Request to https://app:" + secretMark + "@registry/ids failed",
+		"org.apache.kafka.common.config.ConfigException: Invalid value https://app:" + secretMark +
+			"@registry for configuration schema.registry.url: no such host",
+	} {
+		_, text, errs := runWith("explain", line)
+		_, object, _ := runWith("explain", line, "-json")
+		out := text + errs + object
+		assertNoSecret(t, line, out)
+		assert.Contains(t, out, secret.Hidden, line)
+	}
+}
+
+func TestAPublicAddressWithACredentialIsRefused(t *testing.T) {
+	const address = "https://app:" + secretMark + "@book.example/"
+	post, out := filepath.Join(t.TempDir(), "post.md"), filepath.Join(t.TempDir(), "out")
+	require.NoError(t, os.WriteFile(post, []byte("# Post\n\nText.\n"), 0o644))
+	for _, args := range [][]string{{"article", post, "-site", address, "-o", out},
+		{"article", post, "-url", address, "-o", out},
+		{"site", "segments", "-url", address, "-o", out}, {"sandbox", post, "-site", address},
+	} {
+		status, _, errs := runWith(args...)
+		assert.Equal(t, exitUsage, status, args)
+		assert.Contains(t, errs, "https://"+secret.Hidden+"@book.example/", args)
+		assertNoSecret(t, fmt.Sprint(args), errs)
+		assert.NoDirExists(t, out, args)
+	}
 }

@@ -44,7 +44,7 @@ func isLink(text string) bool {
 func validSite(address string) bool {
 	u, err := url.Parse(address)
 	isWeb := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Host != ""
-	return isWeb && !strings.ContainsAny(address, "#? ")
+	return isWeb && u.User == nil && !strings.ContainsAny(address, "#? ")
 }
 
 // withoutLook leaves the theme, the motion and the layout to whoever opens a link.

@@ -124,4 +124,6 @@ func TestBadFlagsAreNamed(t *testing.T) {
 		_, err := New(&fakeSystem{}, o)
 		assert.ErrorContains(t, err, flag)
 	}
+	_, err := New(&fakeSystem{}, Options{Site: "https://app:hunter2@example.org"})
+	assert.ErrorContains(t, err, "-site https://[hidden]@example.org")
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"highwater/internal/base/secret"
 )
 
 // Options come from the command line. Those that are set override the saved settings.
@@ -41,7 +43,8 @@ func (o Options) validate() error {
 	case o.TextSize != 0 && (o.TextSize < minTextSize || o.TextSize > maxTextSize):
 		return fmt.Errorf("-text-size %d: expected %d to %d", o.TextSize, minTextSize, maxTextSize)
 	case o.Site != "" && !validSite(o.Site):
-		return fmt.Errorf("-site %s: expected a URL such as https://example.org/kafka/", o.Site)
+		return fmt.Errorf("-site %s: expected a URL such as https://example.org/kafka/",
+			secret.Remove(o.Site))
 	}
 	return nil
 }

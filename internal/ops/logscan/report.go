@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"highwater/core/pasted"
+	"highwater/internal/base/secret"
 )
 
 // Limits on what a report keeps.
@@ -279,8 +280,10 @@ func (s *Scanner) countUnrecognised(at Location) {
 	s.report.Unrecognised = append(s.report.Unrecognised[:kept], Unrecognised{at, 1})
 }
 
-// quote returns a bounded copy of a line, which does not keep the read buffer alive.
+// quote returns a bounded copy of a line without its secrets, which does not keep the read buffer
+// alive.
 func quote(text string) string {
+	text = secret.Remove(text)
 	if len(text) > maxQuoted {
 		return strings.ToValidUTF8(text[:maxQuoted], "") + "…"
 	}

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/internal/base/secret"
 	"highwater/internal/course/migrate"
 	"highwater/internal/publish/article"
 	"highwater/internal/publish/folder"
@@ -187,9 +188,10 @@ func isSameFile(info fs.FileInfo, name string) bool {
 // ParseDirectoryURL checks the value of a flag, and returns it with a slash at the end.
 func ParseDirectoryURL(flag, given string) (string, error) {
 	u, err := url.Parse(given)
-	if err != nil || strings.ContainsAny(given, "?#") || u.Scheme != "" && !isOnWeb(u) {
+	if err != nil || strings.ContainsAny(given, "?#") || u.Scheme != "" && !isOnWeb(u) ||
+		u.User != nil {
 		return "", fmt.Errorf("%s %q: expected the address of a directory, such as "+
-			"https://example.org/kafka/ or /kafka/", flag, given)
+			"https://example.org/kafka/ or /kafka/", flag, secret.Remove(given))
 	}
 	return directoryURL(u), nil
 }

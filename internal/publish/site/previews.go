@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"highwater/internal/base/link"
+	"highwater/internal/base/secret"
 	"highwater/internal/course"
 )
 
@@ -27,9 +28,9 @@ type preview struct {
 // rooted checks the address at which the site will be served.
 func rooted(address string) (string, error) {
 	u, err := url.Parse(address)
-	if err != nil || !isOnWeb(u) || u.Fragment != "" || u.RawQuery != "" {
+	if err != nil || !isOnWeb(u) || u.Fragment != "" || u.RawQuery != "" || u.User != nil {
 		return "", fmt.Errorf("-url %q: expected the site's public URL, "+
-			"such as https://kafka.example.org/highwater/", address)
+			"such as https://kafka.example.org/highwater/", secret.Remove(address))
 	}
 	return strings.TrimSuffix(u.String(), "/") + "/", nil
 }
