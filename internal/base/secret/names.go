@@ -15,9 +15,17 @@ var endings = strings.Fields(`password passwords passwd passphrase secret token 
 	sasl.username oauthbearer.config user.info user.key user.p12`)
 
 func isSecretName(name string) bool {
-	return slices.ContainsFunc(endings, func(ending string) bool {
+	return isPasswordVariable(name) || slices.ContainsFunc(endings, func(ending string) bool {
 		return endsWith(name, ending) || endsWith(strings.TrimSuffix(name, "_CONFIG"), ending)
 	})
+}
+
+// shortPassword needs capitals or an owner before pass, which is also a word, as in second_pass.
+var shortPassword = regexp.MustCompile(
+	`\w_PASS$|(?i:\w_pwd|(db|key|store|user|admin|sasl|kafka)_pass)$`)
+
+func isPasswordVariable(name string) bool {
+	return (endsWith(name, "pass") || endsWith(name, "pwd")) && shortPassword.MatchString(name)
 }
 
 // endsWith ignores the case. An ending's dot may also be the _ of a variable or the - of Spring, or

@@ -1,6 +1,8 @@
 package secret
 
 import (
+	"cmp"
+	"iter"
 	"regexp"
 	"strings"
 )
@@ -10,6 +12,9 @@ const Hidden = "[hidden]"
 
 const pemStart = "-----BEGIN"
 
+// pemGap parts the lines of a key, also where a string has them escaped.
+const pemGap = `(?:\\[rn]|[\s\\])*`
+
 // reach bounds each look ahead, so that the work grows no faster than the text.
 const reach = 1024
 
@@ -18,9 +23,10 @@ var (
 		`^(\\?:\\?/\\?/)([^\s/?#,]+|[^\s/?#,:]+:\d*[^\s/?#,\d][^\s@]*)@`)
 	// ofJAASUser follows the user_NAME with which a broker's login module lists a password.
 	ofJAASUser = regexp.MustCompile(`^ *= *\\?"`)
-	// pem follows pemStart: the rest of the first line, the key, and the last line.
-	pem = regexp.MustCompile(
-		`^( [A-Z0-9 ]+-----)((?:[\s\\]*[\w+/=]{4,})*)([\s\\]*-----END [A-Z0-9 ]+-----)?`)
+	// pem follows pemStart: the rest of the first line, the key with the headers of an encrypted
+	// one, and the last line.
+	pem = regexp.MustCompile(`^( [A-Z0-9 ]+-----)((?:` + pemGap +
+		`(?:(?:Proc-Type|DEK-Info): *[\w,-]+|[\w+/=]{4,}))*)(` + pemGap + `-----END [A-Z0-9 ]+-----)?`)
 	// aboutRecords are the commands, and the list in any other, in which a name is a record's key.
 	aboutRecords = regexp.MustCompile(
 		`^[\s>$\x60]*(do )?(produce|send|raw|traffic|expect) | records=\([^)]*$`)
@@ -38,29 +44,71 @@ type scan struct {
 
 // Remove replaces each secret by Hidden. Lines keep their numbers. A second call changes nothing.
 func Remove(text string) string {
+	// A secret can hold a quote or a bracket that decides where its neighbour ends, so the text is
+	// read again. This ends, because each change leaves less that is not Hidden.
+	for {
+		clean := removeOnce(text)
+		if clean == text {
+			return text
+		}
+		text = clean
+	}
+}
+
+func removeOnce(text string) string {
 	var clean strings.Builder
-	s, copied := scan{text: text}, 0
-	for at := 0; at < len(text); {
-		end := at
-		for end < len(text) && isNamePart(text[end]) {
-			end++
-		}
-		if end == at {
-			at++
-			s.noteLineEnd(at)
-			continue
-		}
-		found := s.secretAfter(span{from: at, to: end})
-		at = max(end, found.to)
-		if value := text[found.from:found.to]; !isBlank(value) {
-			clean.WriteString(text[copied:found.from] + Hidden + lineBreaksOf(value))
-			copied = found.to
-		}
+	copied := 0
+	for _, found := range secretsOf(text) {
+		clean.WriteString(text[copied:found.from] + Hidden + lineBreaksOf(text[found.from:found.to]))
+		copied = found.to
 	}
 	if copied == 0 {
 		return text
 	}
 	return clean.String() + text[copied:]
+}
+
+// secretsOf yields the place of each secret, with the word that introduces it.
+func secretsOf(text string) iter.Seq2[string, span] {
+	return func(yield func(string, span) bool) {
+		s := scan{text: text}
+		for at := 0; at < len(text); {
+			word := span{from: at, to: at}
+			for word.to < len(text) && isNamePart(text[word.to]) {
+				word.to++
+			}
+			if word.to == at {
+				at++
+				s.noteLineEnd(at)
+				continue
+			}
+			found := s.secretAfter(word)
+			at = max(word.to, found.to)
+			if isBlank(text[found.from:found.to]) {
+				continue
+			}
+			if !yield(text[word.from:word.to], found) {
+				return
+			}
+		}
+	}
+}
+
+// group is the place of a match's second group, if its first starts at an index.
+func group(index int, match []string) span {
+	if match == nil {
+		return span{}
+	}
+	from := index + len(match[1])
+	return span{from: from, to: from + len(match[2])}
+}
+
+func (s *scan) ahead(from int) string { return s.text[from:min(len(s.text), from+reach)] }
+
+func (s *scan) lineTo(word span) string { return s.text[max(s.line, word.from-reach):word.from] }
+
+func (s *scan) commandTo(word span) string {
+	return s.text[s.command:min(word.from, s.command+reach)]
 }
 
 func (s *scan) noteLineEnd(after int) {
@@ -95,25 +143,24 @@ func lineBreaksOf(value string) string {
 
 // secretAfter finds the secret that a word introduces.
 func (s *scan) secretAfter(word span) span {
-	name, rest := s.text[word.from:word.to], s.text[word.to:]
-	ahead := rest[:min(len(rest), reach)]
+	name, ahead := s.text[word.from:word.to], s.ahead(word.to)
 	switch {
 	case strings.HasPrefix(ahead, "://"), strings.HasPrefix(ahead, `\://`),
 		strings.HasPrefix(ahead, `:\/\/`): // as Java's properties and some JSON escape it
-		if found := userinfo.FindStringSubmatch(ahead); found != nil {
-			from := word.to + len(found[1])
-			return span{from: from, to: from + len(found[2])}
-		}
+		return group(word.to, userinfo.FindStringSubmatch(ahead))
 	case strings.HasSuffix(name, pemStart):
-		if found := pem.FindStringSubmatch(rest); found != nil {
-			key := word.to + len(found[1])
-			return span{from: key, to: key + len(found[2])}
-		}
+		return group(word.to, pem.FindStringSubmatch(s.text[word.to:]))
+	case endsWith(name, "authorization"):
+		return s.credentialOfHeader(word)
+	case name == "Bearer":
+		return s.tokenOfBearer(word)
 	case strings.HasPrefix(name, "user_") && ofJAASUser.MatchString(ahead), isSecretName(name):
-		command := s.text[s.command:min(word.from, s.command+reach)]
-		if ofKafka.MatchString(name) || !aboutRecords.MatchString(command) {
-			return s.valueOf(word, ahead)
+		if !ofKafka.MatchString(name) && aboutRecords.MatchString(s.commandTo(word)) {
+			return span{}
 		}
+		return cmp.Or(s.contentOf(word), s.valueOf(word, ahead))
+	case name[0] == '-':
+		return s.userOfCurl(word)
 	}
 	return span{}
 }

@@ -62,8 +62,30 @@ var scenarios = []string{
 	`{"url": "https:\/\/«bob:hunter2»@registry"}`,
 	`producer shop ssl.key.password:«1234»`,
 	`producer shop sasl.jaas.config=«Plain required password=a;b;» acks=1`,
+	`docker run -e DB_PASS=«hunter2» -e MYSQL_PWD=«hunter2» kafka`,
+	"export KAFKA_PASS='«hunter2»'\nkeystore_pass: «hunter2»",
+	`curl -u «bob:hunter2» https://registry`,
+	"curl -X POST \\\n  -sSu '«bob:hunter 2»' https://registry",
+	`# curl --user «bob:"hunter 2"» -U«a:b» https://registry`,
+	`curl -H "Authorization: Basic «Ym9iOmh1bnRlcjI=»" https://registry`,
+	`Proxy-Authorization: bearer «hunter2»`,
+	`{"Authorization": "Bearer «eyJh.bGci-O_i»"}`,
+	`request.setHeader("Authorization", "Basic «YTpi»");`,
+	`# It sent Bearer «eyJhbGciOiJIUzI1NiJ9.e30.abc» twice.`,
+	`<user>bob</user><password>«hunter 2»</password>`,
+	"<ns:keyStorePassword type=\"plain\">\n  «hunter2»\n</ns:keyStorePassword>",
+	`<password>«<![CDATA[a<b]]>»</password>`,
+	`<entry key="ssl.key.password">«hunter2»</entry>`,
+	"<name>ssl.key.password</name>\n<value>«hunter2»</value>",
+	`"-----BEGIN RSA PRIVATE KEY-----«\nProc-Type: 4,ENCRYPTED\nDEK-Info: DES-CBC,0A\n\nMIIE»\n"`,
 
 	// These have no secret.
+	`produce shop pwd records=(pass=1, DB_PASS=2, pwd=3) value=<password>x</password>`,
+	"topic pwd partitions=1\nPWD=/home\npass: 1\nsecond_pass=2\nBYPASS=1",
+	"docker run -u 1000:1000 kafka\ncurl -u bob https://registry:8081",
+	`en: Authorization: Basic authentication is enough. Bearer tokens expire.`,
+	"en: <b>Write <password> there</b>, between `<password>` and `</password>`.",
+	`<secret><name>tls</name></secret> <password/> <token></token>`,
 	`kafka-consumer-groups.sh --reset-offsets --topic auth-token:0,1 --to-earliest`,
 	`move send do=(produce shop users records=(token=1,b=2))`,
 	`producer shop ssl.key.password= acks=1`,
@@ -103,9 +125,30 @@ func TestASecretOfSeveralLinesLeavesThemInPlace(t *testing.T) {
 		"MIIEvQ\nAbCd==\n-----END PRIVATE KEY-----"), "MIIEvQ")
 }
 
+func TestAnEncryptedKeyGoesWithItsHeaders(t *testing.T) {
+	const begin, end = "-----BEGIN RSA PRIVATE KEY-----", "\n-----END RSA PRIVATE KEY-----\nwait 1s"
+	const key = "\nProc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,0A1B\n\nMIIEvQ\nAbCd=="
+	assert.Equal(t, begin+"[hidden]\n\n\n\n\n"+end, Remove(begin+key+end))
+	assert.Equal(t, "ssl.keystore.key=[hidden]\n\n\n\n\n\n\nwait 1s",
+		Remove("ssl.keystore.key="+begin+key+end))
+}
+
+func TestAQuotedValueOfYAMLGoesOnToItsClosingQuote(t *testing.T) {
+	for text, want := range map[string]string{
+		"password: \"one\n  two\"\nacks: 1":          "password: \"[hidden]\n\"\nacks: 1",
+		"password: 'one\n\n  it''s\n  two' # note":   "password: '[hidden]\n\n\n' # note",
+		"password:\n  \"one two\n  three\"":          "password:\n  \"[hidden]\n\"",
+		"password: \"open\n  name: \"kept\"":         "password: [hidden]\n  name: \"kept\"",
+		"password: 'open\nwait 1s\nen: The brokers'": "password: [hidden]\nwait 1s\nen: The brokers'",
+	} {
+		assert.Equal(t, want, Remove(text))
+	}
+}
+
 func TestAnyTextKeepsItsLinesAndSettles(t *testing.T) {
 	pieces := strings.Split(`password|sasl.jaas.config|=|=|: | | |"|'|(|)|[|]|;|,|\|x|a.b=1|`+
-		"https://|@|-----BEGIN KEY-----|abcd|send |\n|\\\n|>|+|{|-|:|1|value", "|")
+		"https://|@|-----BEGIN KEY-----|abcd|send |\n|\\\n|>|+|{|-|:|1|value|"+
+		"A_PWD|curl -u |Authorization: Basic |<password>|</password>|Proc-Type: 4", "|")
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(pieces), 0, 14).Draw(t, "text"), "")
 		clean := Remove(text)

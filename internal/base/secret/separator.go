@@ -17,7 +17,8 @@ var (
 	// beforeLastWord is the space that a file of properties may have in place of a sign.
 	beforeLastWord = regexp.MustCompile(`^([ \t]+)[^\s=:]\S*(\n|$)`)
 	// beforeOwnLine leads to a value under its name. A key or a list there is no value.
-	beforeOwnLine = regexp.MustCompile(`^(\n[ \t]+)("[^"\n]*",?|[^\s:#-][^\s:]*)(\n|$)`)
+	beforeOwnLine = regexp.MustCompile(
+		`^(\n[ \t]+)("[^"\n]*(?:",?)?|'[^'\n]*'?|[^\s:#-][^\s:]*)(\n|$)`)
 	// leftEmpty is a command's setting without a value, and the next one.
 	leftEmpty = regexp.MustCompile(`^= +[\w.>-]+=[^\s=]`)
 	// partition follows a topic in the arguments of Kafka's tools, as in auth-token:0,1.
@@ -28,7 +29,7 @@ var (
 
 // valueOf is empty if a name is only a word of a sentence, or a topic's.
 func (s *scan) valueOf(name span, ahead string) span {
-	word, before := s.text[name.from:name.to], s.text[max(s.line, name.from-reach):name.from]
+	word, before := s.text[name.from:name.to], s.lineTo(name)
 	v := value{text: s.text, isAlone: lineStart.MatchString(before),
 		isJAAS:    endsWith(word, "jaas.config"),
 		isInQuery: strings.HasSuffix(before, "?") || strings.HasSuffix(before, "&")}

@@ -9,6 +9,8 @@ var (
 	// nextSetting ends a value: the next of a command's or a tool's settings, or a comment.
 	nextSetting = regexp.MustCompile(`^(,[\w-]+\.[\w.-]+=| +[\w.>-]+=\S| +--?\w| +# )`)
 	blockScalar = regexp.MustCompile(`^[|>][+\d-]*[ \t]*(?:#.*)?\n([ \t]+)`)
+	// lastOnLine is what may follow the quote that closes a value of several lines.
+	lastOnLine = regexp.MustCompile(`^,?([ \t]*(\r?\n|$)|[ \t]+#)`)
 	// joint is where a quoted value goes on: at YAML's doubled quote, or at the + of code.
 	joint = regexp.MustCompile(`^(''|"\s*\+\s*")`)
 )
@@ -32,7 +34,10 @@ func (v value) at(start int) span {
 	if rest == "" || rest[0] != '"' && rest[0] != '\'' {
 		return span{from: start, to: start + v.bareLength(rest)}
 	}
-	end := closingQuote(rest)
+	end := closingQuote(rest, 1)
+	if v.isAlone {
+		end = closingQuoteBelow(rest, end)
+	}
 	if end == len(rest) || rest[end] != rest[0] {
 		return span{from: start, to: start + end}
 	}
@@ -60,8 +65,9 @@ func indented(text string, start int, indentation string) span {
 }
 
 // closingQuote is the index of the quote that closes a text's first, or else of its line's end.
-func closingQuote(text string) int {
-	for i := 1; i < len(text); i++ {
+// The search starts at an index.
+func closingQuote(text string, from int) int {
+	for i := from; i < len(text); i++ {
 		switch text[i] {
 		case '\\':
 			i++
@@ -78,6 +84,22 @@ func closingQuote(text string) int {
 	return len(text)
 }
 
+// closingQuoteBelow follows a quoted value of YAML from the end of its first line, over indented
+// and empty lines. Unless a quote ends one of them or the next, the value was never closed.
+func closingQuoteBelow(text string, lineEnd int) int {
+	for end := lineEnd; end < len(text) && text[end] == '\n' && end < lineEnd+8*reach; {
+		line := text[end+1:]
+		end = closingQuote(text, end+1)
+		if end < len(text) && text[end] == text[0] && lastOnLine.MatchString(text[end+1:]) {
+			return end
+		}
+		if line == "" || !strings.Contains(" \t\n", line[:1]) {
+			break
+		}
+	}
+	return lineEnd
+}
+
 // bareLength measures a value without quotes around it, which may be a list in brackets.
 func (v value) bareLength(text string) int {
 	depth := 0
@@ -92,7 +114,7 @@ func (v value) bareLength(text string) int {
 		case c == '\n', c == '\r', c == '&' && v.isInQuery:
 			return lengthWithin(text[:i], isList)
 		case c == '"' && hasSpaces && i > 0 && text[i-1] == '=':
-			i += closingQuote(rest)
+			i += closingQuote(rest, 1)
 			if i < len(text) && text[i] == '\n' {
 				return i
 			}
