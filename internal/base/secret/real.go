@@ -7,7 +7,8 @@ import (
 
 var (
 	// placeholder is how a value starts that a reader is meant to fill in.
-	placeholder = regexp.MustCompile(`^[\s"'\\(]*(<|\$[{(]|\$[A-Z_]+\b|\{\{|\{\w*\}|%\w+%|%[sv]\b|` +
+	placeholder = regexp.MustCompile(`^[\s"'\\(]*` +
+		`(<|\$[{(]|\$[A-Z_]+\b|\{\{|\{\w*\}|%\w+%|%[sv]\b|` +
 		`\*\*|\.\.\.|…|•|\[[\pL _-]+\]|(?i:x{3,}\b|your|my[_-]?(pass|secret|token)|` +
 		`(change|replace)[_-]?(me|it)|(redacted|password|secret|token|pass)\b)|` +
 		`[A-Z_]*(PASSWORD|SECRET|TOKEN|KEY)\b)`)

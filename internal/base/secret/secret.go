@@ -26,7 +26,8 @@ var (
 	// pem follows pemStart: the rest of the first line, the key with the headers of an encrypted
 	// one, and the last line.
 	pem = regexp.MustCompile(`^( [A-Z0-9 ]+-----)((?:` + pemGap +
-		`(?:(?:Proc-Type|DEK-Info): *[\w,-]+|[\w+/=]{4,}))*)(` + pemGap + `-----END [A-Z0-9 ]+-----)?`)
+		`(?:(?:Proc-Type|DEK-Info): *[\w,-]+|[\w+/=]{4,}))*)` +
+		`(` + pemGap + `-----END [A-Z0-9 ]+-----)?`)
 	// aboutRecords are the commands, and the list in any other, in which a name is a record's key.
 	aboutRecords = regexp.MustCompile(
 		`^[\s>$\x60]*(do )?(produce|send|raw|traffic|expect) | records=\([^)]*$`)
@@ -59,7 +60,8 @@ func removeOnce(text string) string {
 	var clean strings.Builder
 	copied := 0
 	for _, found := range secretsOf(text) {
-		clean.WriteString(text[copied:found.from] + Hidden + lineBreaksOf(text[found.from:found.to]))
+		value := text[found.from:found.to]
+		clean.WriteString(text[copied:found.from] + Hidden + lineBreaksOf(value))
 		copied = found.to
 	}
 	if copied == 0 {

@@ -135,11 +135,11 @@ func TestAnEncryptedKeyGoesWithItsHeaders(t *testing.T) {
 
 func TestAQuotedValueOfYAMLGoesOnToItsClosingQuote(t *testing.T) {
 	for text, want := range map[string]string{
-		"password: \"one\n  two\"\nacks: 1":          "password: \"[hidden]\n\"\nacks: 1",
-		"password: 'one\n\n  it''s\n  two' # note":   "password: '[hidden]\n\n\n' # note",
-		"password:\n  \"one two\n  three\"":          "password:\n  \"[hidden]\n\"",
-		"password: \"open\n  name: \"kept\"":         "password: [hidden]\n  name: \"kept\"",
-		"password: 'open\nwait 1s\nen: The brokers'": "password: [hidden]\nwait 1s\nen: The brokers'",
+		"password: \"one\n  two\"\nacks: 1":        "password: \"[hidden]\n\"\nacks: 1",
+		"password: 'one\n\n  it''s\n  two' # note": "password: '[hidden]\n\n\n' # note",
+		"password:\n  \"one two\n  three\"":        "password:\n  \"[hidden]\n\"",
+		"password: \"open\n  name: \"kept\"":       "password: [hidden]\n  name: \"kept\"",
+		"password: 'open\nwait 1s\nen: Users'":     "password: [hidden]\nwait 1s\nen: Users'",
 	} {
 		assert.Equal(t, want, Remove(text))
 	}
