@@ -11,6 +11,7 @@ import (
 	"highwater/assets"
 	"highwater/core/inspect"
 	"highwater/core/lesson"
+	"highwater/internal/base/secret"
 	"highwater/internal/course/lessonsearch"
 	"highwater/internal/course/migrate"
 	"highwater/viz/i18n"
@@ -69,8 +70,8 @@ func searchLessons(out io.Writer, query, lang string) (int, error) {
 		if err != nil {
 			return exitUsage, err
 		}
-		fmt.Fprintln(out,
-			texts.Say(i18n.Lang(lang), "sheet.no-match", "query", fmt.Sprintf("%.80q", query)))
+		quoted := fmt.Sprintf("%.80q", secret.Remove(query))
+		fmt.Fprintln(out, texts.Say(i18n.Lang(lang), "sheet.no-match", "query", quoted))
 		return exitFailed, nil
 	}
 	for _, place := range places {

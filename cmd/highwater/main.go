@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"highwater/core/inspect"
+	"highwater/internal/base/secret"
 )
 
 // Exit statuses.
@@ -109,8 +110,16 @@ func run(args []string, out, errs io.Writer) int {
 			return c.do(args[1:], out, errs)
 		}
 	}
-	fmt.Fprintf(errs, "highwater: unknown command %q; try `highwater help`\n", args[0])
+	printError(errs, "highwater",
+		fmt.Errorf("unknown command %q; try `highwater help`", args[0]), args)
 	return exitUsage
+}
+
+// printError prints every error of the program. It may quote an argument, but not its secret.
+func printError(errs io.Writer, prefix string, err error, args []string) {
+	for _, message := range errorLines(err) {
+		fmt.Fprintf(errs, "%s: %s\n", prefix, inspect.Visible(secret.RemoveEchoes(message, args)))
+	}
 }
 
 // do runs the command. What it wrote must have arrived: a full disk is no success.
@@ -127,9 +136,7 @@ func (c *command) do(args []string, out, errs io.Writer) int {
 	if err == nil {
 		return status
 	}
-	for _, message := range errorLines(err) {
-		fmt.Fprintf(errs, "highwater %s: %s\n", c.name, inspect.Visible(message))
-	}
+	printError(errs, "highwater "+c.name, err, args)
 	if status == exitOK {
 		return exitUsage
 	}

@@ -156,3 +156,23 @@ func TestAPublicAddressWithACredentialIsRefused(t *testing.T) {
 		assert.NoDirExists(t, out, args)
 	}
 }
+
+func TestNoErrorEchoesTheSecretOfAnArgument(t *testing.T) {
+	for _, given := range []string{"https://app:" + secretMark + "@registry.invalid/ids",
+		`sasl.jaas.config=PlainLoginModule required username="app" password="` + secretMark + `";`,
+	} {
+		lines := [][]string{{given}, {"help", given}, {"run", "segments", "-variant", given},
+			{"run", "segments", "-until", given}, {"run", "segments", "-lang=" + given},
+			{"export", "segments", "-broker", given}, {"why", "-config", given},
+			{"why", "-set", given}, {"clean", t.TempDir(), "-set", given}}
+		for _, c := range commands() {
+			lines = append(lines, []string{c.name, given}, []string{c.name, "-" + given})
+		}
+		for _, args := range lines {
+			_, out, errs := runWith(args...)
+			assertNoSecret(t, fmt.Sprint(args, out, errs), out+errs)
+		}
+		_, _, errs := runWith("export", "segments", "-broker", given)
+		assert.Regexp(t, `\[hidden\].*" for flag -broker`, errs)
+	}
+}
