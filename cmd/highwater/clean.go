@@ -22,6 +22,7 @@ import (
 	"highwater/internal/ops/diskclean"
 	"highwater/internal/ops/kafkaconfig"
 	"highwater/internal/ops/logdir"
+	"highwater/internal/ops/savedir"
 	"highwater/viz/i18n"
 )
 
@@ -148,7 +149,7 @@ func parseClean(args []string) (*cleaning, error) {
 	if c.out == "" {
 		return c, nil
 	}
-	if err := newDirectory(c.out); err != nil {
+	if err := plain(savedir.Check(c.out)); err != nil {
 		return nil, err
 	}
 	return c, cmp.Or(outside(c.dir, c.out), outsideRunningBroker(c.out))

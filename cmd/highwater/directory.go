@@ -74,20 +74,6 @@ func readFile(f inspect.File) (data []byte, err error) {
 // noFile says what stands in the place of a file.
 func noFile(m os.FileMode) string { return logdir.NotAFile(m) }
 
-// newDirectory checks that a directory can be made at a path, or is there and empty.
-func newDirectory(dir string) error {
-	entries, err := os.ReadDir(dir)
-	switch {
-	case os.IsNotExist(err):
-		return nil
-	case err != nil:
-		return plain(err)
-	case len(entries) > 0:
-		return fmt.Errorf("%s is not empty; specify a new or empty directory", dir)
-	}
-	return nil
-}
-
 // outside checks that a path to be written does not lie in a directory that is only read.
 func outside(dir, path string) error {
 	dir, path = resolved(dir), resolved(path)

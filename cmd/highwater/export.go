@@ -18,6 +18,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/log"
 	"highwater/core/world"
+	"highwater/internal/ops/savedir"
 )
 
 const exportHelp = `
@@ -90,7 +91,7 @@ func parseExport(args []string) (*exporting, error) {
 		}
 	}
 	e.lesson = rest[0]
-	return e, newDirectory(e.out)
+	return e, plain(savedir.Check(e.out))
 }
 
 // runExport writes a moment of a lesson as the log directory of a broker: a directory for each
@@ -182,6 +183,11 @@ type checkpoints struct{ recovery, start, hw, cleaner []string }
 
 // write writes every partition of the broker.
 func (e *exporting) write(w *world.World, b *broker.Broker, out io.Writer) error {
+	staging, err := savedir.Begin(e.out)
+	if err != nil {
+		return plain(err)
+	}
+	staged := map[string]string{}
 	var points checkpoints
 	for _, r := range b.Replicas {
 		name := w.Topics()[r.Topic].Name
@@ -189,15 +195,24 @@ func (e *exporting) write(w *world.World, b *broker.Broker, out io.Writer) error
 		l.TopicID = e.idOf(name)
 		l.Close()
 		l.Later(e.now - w.Now.MS())
-		dir := filepath.Join(e.out, fmt.Sprintf("%s-%d", name, r.Part))
-		if err := writeDirectory(dir, l.Files()); err != nil {
+		partition := fmt.Sprintf("%s-%d", name, r.Part)
+		staged[partition] = partition
+		dir := filepath.Join(e.out, partition)
+		if err := writeDirectory(filepath.Join(staging, partition), l.Files()); err != nil {
 			return err
 		}
 		points.add(fmt.Sprintf("%s %d ", name, r.Part), l)
 		fmt.Fprintf(out, "%s: %d segments, %d bytes, offsets %d to %d\n", inspect.Visible(dir),
 			len(l.Segments), l.SizeInBytes(), l.LogStart, l.EndOffset)
 	}
-	return writeDirectory(e.out, points.files(e.now))
+	files := points.files(e.now)
+	for _, f := range files {
+		staged[f.Name] = f.Name
+	}
+	if err := writeDirectory(staging, files); err != nil {
+		return err
+	}
+	return plain(savedir.Publish(e.out, staged))
 }
 
 // idOf is the topic id: the one that was given, or one made from the name, so that the same

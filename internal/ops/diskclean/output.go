@@ -10,10 +10,8 @@ import (
 
 	"highwater/core/cleaner"
 	"highwater/core/log"
+	"highwater/internal/ops/savedir"
 )
-
-// stagingName is the subdirectory that holds the output until it is complete.
-const stagingName = "incomplete"
 
 // output writes the compacted partition. The zero value discards it.
 type output struct {
@@ -32,9 +30,8 @@ func (o *output) create(dir string) {
 		}
 		o.undo = append(o.undo, path)
 	}
-	check(os.MkdirAll(dir, 0o755))
-	staging := filepath.Join(dir, stagingName)
-	check(os.Mkdir(staging, 0o755))
+	staging, err := savedir.Begin(dir)
+	check(err)
 	o.dir, o.staging, o.cleaned = dir, staging, map[int64][]string{}
 }
 
@@ -43,7 +40,9 @@ func (o *output) discard() {
 	if o.current != nil {
 		o.current.Close()
 	}
-	os.RemoveAll(o.staging)
+	if o.dir != "" {
+		savedir.Discard(o.dir)
+	}
 	for _, path := range o.undo {
 		os.Remove(path)
 	}
@@ -117,15 +116,6 @@ func (o *output) publish(l *log.Log, plan *cleaner.Plan) {
 		staged[name] = name
 		return o.complete(name, modified, pieces)
 	}))
-	var moved []string
-	for name, from := range staged {
-		path := filepath.Join(o.dir, name)
-		if err := os.Rename(filepath.Join(o.staging, from), path); err != nil {
-			o.undo = append(moved, o.undo...)
-			check(err)
-		}
-		moved = append(moved, path)
-	}
-	o.undo = nil
-	check(os.RemoveAll(o.staging))
+	check(savedir.Publish(o.dir, staged))
+	o.dir, o.undo = "", nil
 }
