@@ -98,7 +98,8 @@ const recordingLarge = 1_000_000
 // Warnings lists what is suspicious in a document that has been played, but prevents no figure.
 func (d *Document) Warnings() []string {
 	list := slices.Concat(d.warnings, d.planWarnings, d.unusedNames(), d.headingWarnings(),
-		d.wayBackWarnings(), d.habrWarnings(), d.diagramWarnings(), d.pageWarnings())
+		d.wayBackWarnings(), d.habrWarnings(), d.diagramWarnings(), d.pageWarnings(),
+		d.secretWarnings())
 	for _, f := range d.Figures {
 		list = append(list, f.warnings...)
 		if f.unrecorded != nil {
