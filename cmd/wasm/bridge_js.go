@@ -8,6 +8,7 @@ import (
 	"syscall/js"
 	"time"
 
+	"highwater/core/lesson"
 	"highwater/core/sweep"
 	"highwater/internal/course/lessonfile"
 	"highwater/internal/ui/vector"
@@ -141,6 +142,7 @@ func (b *bridge) openLesson(_ js.Value, args []js.Value) any {
 	}
 	b.stir()
 	return map[string]any{"id": b.session.History().Lesson.ID,
+		"cleanText": lesson.Normalize([]byte(file.Text)),
 		"isHistory": lessonfile.IsHistory(file.Name, []byte(file.Text))}
 }
 

@@ -3,7 +3,8 @@
 import { enterFile } from "./box.js";
 import { el } from "./dom.js";
 import { droppedFiles } from "./dropped-files.js";
-import { onDrop, openInPlayer } from "./file-drop.js";
+import { onDrop } from "./file-drop.js";
+import { openInPlayer } from "./to-player.js";
 
 const INSPECTING = "#inspector";
 /** A segment, an index or an archive has a zero among this many first bytes. */

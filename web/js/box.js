@@ -4,7 +4,7 @@ import { AnswerView, sceneAddress } from "./answer.js";
 import { askBox } from "./box-worker.js";
 import { DiagnosisView } from "./diagnosis.js";
 import { byID, el, part, rich } from "./dom.js";
-import { goToPlayer, historyFile } from "./file-drop.js";
+import { typedName } from "./file-drop.js";
 import { currentLink, Link } from "./fragment.js";
 import { keptResults } from "./kept-results.js";
 import { failureGrid } from "./layout-table.js";
@@ -13,6 +13,7 @@ import { t } from "./say.js";
 import { isLookup, isUncovered, loadIndex, mayBeComplaint, mayBeMore, resultOf, sectionsFor,
   showResults } from "./search.js";
 import { buttonsOf, suggestionsOf } from "./suggestions.js";
+import { goToPlayer } from "./to-player.js";
 
 /** @typedef {import("./box-worker.js").View} View */
 /** @typedef {import("./box-worker.js").Request} Request */
@@ -117,7 +118,7 @@ function showSurroundings(v) {
 /** @param {View} v */
 async function show(v) {
   if (v.history) {
-    goToPlayer(historyFile(v.history));
+    goToPlayer({ name: typedName, cleanText: v.history });
     return;
   }
   const isTurn = !!current && current.place !== v.place && (v.link || UNLINKED) !== location.hash;

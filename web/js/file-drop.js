@@ -1,6 +1,10 @@
 // Takes a lesson file from the user, and keeps it for this tab so that it survives a reload.
 
 /** @typedef {{name: string, bytes: Uint8Array}} LessonFile */
+/**
+ * A file whose secrets the simulator has removed. Only such a file may be stored.
+ * @typedef {{name: string, cleanText: string}} CleanLesson
+ */
 
 const storageKey = "highwater.lesson-file";
 
@@ -29,8 +33,9 @@ export function onDrop(dropped) {
   }, true);
 }
 
-/** @param {LessonFile} file */
-export function storeLesson({ name, bytes }) {
+/** @param {CleanLesson} file */
+export function storeLesson({ name, cleanText }) {
+  const bytes = new TextEncoder().encode(cleanText);
   try {
     sessionStorage.setItem(storageKey, JSON.stringify({ name, bytes: [...bytes] }));
   } catch {
@@ -53,15 +58,3 @@ export const typedName = "console";
 
 /** @type {(text: string) => LessonFile} */
 export const historyFile = (text) => ({ name: typedName, bytes: new TextEncoder().encode(text) });
-
-/** @param {LessonFile | null} file without one, the player's page asks for a file */
-export function goToPlayer(file) {
-  const { root, lang } = document.documentElement.dataset;
-  if (file) storeLesson(file);
-  location.assign(`${root}${lang}/open/${file ? "?from=tab" : ""}`);
-}
-
-/** @param {File} file */
-export async function openInPlayer(file) {
-  goToPlayer(/\.(lesson|txt)$|^[^.]+$/.test(file.name) && file.size ? await readLesson(file.name, file) : null);
-}

@@ -1,4 +1,5 @@
 // A lesson file dropped on a page without a player opens in the player.
-import { onDrop, openInPlayer } from "./file-drop.js";
+import { onDrop } from "./file-drop.js";
+import { openInPlayer } from "./to-player.js";
 
 onDrop(openInPlayer);

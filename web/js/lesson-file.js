@@ -143,7 +143,7 @@ export function needHistory(search = "?from=tab") {
 /** @param {LessonFile} file @param {string} search */
 function openPlayed(file, search) {
   const simulator = program();
-  const { id, isHistory, errors, draft } = simulator.openLesson(file.name, file.bytes);
+  const { id, isHistory, errors, draft, cleanText } = simulator.openLesson(file.name, file.bytes);
   if (draft && (file.name === typedName || simulator.isHistory(draft.text))) {
     needHistory(search);
     showDraft(draft);
@@ -163,7 +163,7 @@ function openPlayed(file, search) {
     showOpened(file.name === typedName ? new TextDecoder().decode(file.bytes) : undefined);
   } else if (id) {
     openedFiles.set(id, file);
-    if (search === "?from=tab") storeLesson(file);
+    if (search === "?from=tab") storeLesson({ name: file.name, cleanText });
   }
   showErrors(errors ?? "");
 }

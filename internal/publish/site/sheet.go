@@ -63,6 +63,14 @@ func (p sheet) File(name string) (string, error) {
 	return "", fmt.Errorf("file %s does not exist", name)
 }
 
+// Box is the address of the box's worker, or empty on a site that has none.
+func (p sheet) Box() (string, error) {
+	if p.omitsDownload(boxProgram) {
+		return "", nil
+	}
+	return p.File(boxProgram)
+}
+
 // A is the address of a file by its hashed name, seen from this page.
 func (p sheet) A(name string) string { return p.Up + path.Join(assetDir, name) }
 

@@ -38,9 +38,11 @@ func main() {
 func answer(b *box.Box, request js.Value, lang amount.Lang) (view js.Value, err error) {
 	verb, value := text(request, "verb"), text(request, "text")
 	if (verb == "begin" || verb == "enter" || verb == "add") && lesson.IsHistory([]byte(value)) {
-		return js.ValueOf(map[string]any{"history": value}), nil
+		return js.ValueOf(map[string]any{"history": lesson.Normalize([]byte(value))}), nil
 	}
 	switch verb {
+	case "clean":
+		return js.ValueOf(map[string]any{"cleanText": cleanText(request.Get("bytes"))}), nil
 	case "begin":
 		*b = box.Box{}
 		err = b.Paste(value)
@@ -73,6 +75,17 @@ func answer(b *box.Box, request js.Value, lang amount.Lang) (view js.Value, err 
 		view.Set("table", jstable.Object(*v.Table))
 	}
 	return view, nil
+}
+
+// cleanText is a lesson file without its secrets. It is empty if the file is too large, because
+// the page has then read only its beginning.
+func cleanText(bytes js.Value) string {
+	if bytes.Length() > lesson.BytesMax {
+		return ""
+	}
+	file := make([]byte, bytes.Length())
+	js.CopyBytesToGo(file, bytes)
+	return lesson.Normalize(file)
 }
 
 func post(field string, value any) { js.Global().Call("postMessage", map[string]any{field: value}) }
