@@ -63,7 +63,8 @@ func (c *Config) mix(k *key.Key) {
 	k.Two(int64(c.FlushEvery), int64(c.CheckpointEvery))
 	k.Two(int64(c.RefreshEvery), int64(c.SyncGroupsEvery))
 	k.Two(int64(c.RefreshTopicsEvery), int64(c.syncConfigsEvery))
-	k.Two(c.MaxRequestSize, key.Flag(c.syncsConfigs))
+	k.Two(c.MaxRequestSize, key.Flag(c.syncsConfigs)|key.Flag(c.emitsHeartbeats)<<1)
+	c.factors.mix(k)
 }
 
 func (r *round) mix(k *key.Key) {

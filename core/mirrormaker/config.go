@@ -46,6 +46,26 @@ type Config struct {
 	syncConfigsEvery api.Span
 	// identity keeps the names of topics (IdentityReplicationPolicy).
 	identity bool
+	// emitsHeartbeats gives the opposite flow a worker too, although it copies nothing.
+	emitsHeartbeats bool
+	factors         factors
+}
+
+// StartTimeout is how long a starting worker waits for its cluster, and then for the brokers that
+// its topics need: the default.api.timeout.ms of an admin client.
+const StartTimeout = api.Minute
+
+// Workers are the ends at which the process has a Connect worker, in the order of their creation
+// (MirrorMakerConfig.clusterPairs).
+func (c *Config) Workers() []Side {
+	forth, back := c.Source+"->"+c.Target, c.Target+"->"+c.Source
+	switch {
+	case !c.emitsHeartbeats:
+		return []Side{Target}
+	case inHashOrder([]string{forth, back})[0] == back:
+		return []Side{Source, Target}
+	}
+	return []Side{Target, Source}
 }
 
 // NewConfig reads mm2.properties for the flow from one alias to another. A setting of a connector
@@ -83,6 +103,7 @@ func (p *properties) config(source, target string) Config {
 	enabled := func(key, otherwise string) bool { return p.boolean(key, connector(key, otherwise)) }
 	isolation := source + ".consumer.isolation.level"
 	exactlyOnce := target + ".exactly.once.source.support"
+	const heartbeats = "emit.heartbeats.enabled"
 	// A negative interval turns the round off (Scheduler.scheduleRepeating).
 	const syncInterval = "sync.topic.configs.interval.seconds"
 	var syncConfigsEvery api.Span
@@ -91,9 +112,9 @@ func (p *properties) config(source, target string) Config {
 	}
 	return Config{Source: source, Target: target,
 		Topics: p.filter(connector("topics", ".*"),
-			connector("topics.exclude", `mm2.*\.internal, .*\.replica, __.*`)),
+			connector("topics.exclude", `mm2.*\.internal,.*\.replica,__.*`)),
 		Groups: p.filter(connector("groups", ".*"),
-			connector("groups.exclude", "console-consumer-.*, connect-.*, __.*")),
+			connector("groups.exclude", "console-consumer-.*,connect-.*,__.*")),
 		ReadCommitted: p.isChosen(isolation, p.get(isolation, "read_uncommitted"),
 			"read_committed", "read_uncommitted"),
 		ExactlyOnce: p.isChosen(exactlyOnce, strings.ToLower(p.get(exactlyOnce, "disabled")),
@@ -107,6 +128,9 @@ func (p *properties) config(source, target string) Config {
 		Compression:        p.codec(target + ".producer.compression.type"),
 		MaxRequestSize: p.size("max.request.size", p.get(flow+"producer.override.max.request.size",
 			p.get(target+".producer.max.request.size", "1048576"))),
+		emitsHeartbeats: p.boolean(heartbeats,
+			p.get(target+"->"+source+"."+heartbeats, p.get(heartbeats, "true"))),
+		factors:          p.factors(source, target),
 		syncsConfigs:     enabled("sync.topic.configs.enabled", "true") && syncConfigsEvery > 0,
 		syncConfigsEvery: syncConfigsEvery,
 		identity:         p.isIdentity(connector(keyPolicy, defaultPolicy)),

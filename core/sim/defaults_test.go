@@ -1,6 +1,7 @@
 package sim_test
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"highwater/core/internal/consumer"
 	"highwater/core/log"
 	"highwater/core/metadata"
+	"highwater/core/mirrormaker"
 	"highwater/core/producer"
 )
 
@@ -30,6 +32,32 @@ func inEffect(c consumer.Config) []any {
 		c.MetadataMaxAge(), c.BatchLimit()}
 }
 
+// makerHasDefault is hasDefault for a line of mm2.properties. A replication factor that is set
+// differs from its default in a small cluster, so it is compared in a large one.
+func makerHasDefault(t *testing.T, key, value string) (isModelled, isSame bool) {
+	lines := []mirrormaker.Property{{Key: key, Value: value}}
+	if ignored, _ := mirrormaker.Ignored("A", "B", lines); ignored != nil {
+		return false, false
+	}
+	set, err := mirrormaker.NewConfig("A", "B", lines)
+	require.NoError(t, err)
+	unset, err := mirrormaker.NewConfig("A", "B", nil)
+	require.NoError(t, err)
+	if strings.HasSuffix(key, "replication.factor") {
+		return true, slices.Equal(replicasOf(&set), replicasOf(&unset))
+	}
+	return true, assert.ObjectsAreEqual(set, unset)
+}
+
+func replicasOf(c *mirrormaker.Config) (replicas []int32) {
+	for _, factor := range append(c.StorageFactors(mirrormaker.Target),
+		c.FactorOf(mirrormaker.Source, c.SyncsTopic()), c.FactorOf(mirrormaker.Target, "A.orders"),
+		c.FactorOf(mirrormaker.Target, c.CheckpointsTopic())) {
+		replicas = append(replicas, factor.In(7, 1))
+	}
+	return replicas
+}
+
 // hasDefault reports whether the simulator models a setting, and then whether it has a value.
 func hasDefault(t *testing.T, owner, name, value string) (isModelled, isSame bool) {
 	broker := metadata.DefaultConfig()
@@ -40,6 +68,12 @@ func hasDefault(t *testing.T, owner, name, value string) (isModelled, isSame boo
 	case "topic":
 		ours, isModelled := broker.Log.Get(name)
 		return isModelled, sameValue(value, ours)
+	case "admin":
+		return name == "default.api.timeout.ms", value == fmt.Sprint(mirrormaker.StartTimeout.MS())
+	case "connector":
+		return makerHasDefault(t, name, value)
+	case "worker":
+		return makerHasDefault(t, "B."+name, value)
 	case "consumer":
 		set := consumer.DefaultConfig()
 		if !consumer.Models(name) {
@@ -73,7 +107,9 @@ func TestEveryModelledSettingHasKafkasDefault(t *testing.T) {
 			assert.True(t, isSame, text)
 		}
 	}
-	for _, owner := range []string{"broker", "topic", "producer", "consumer"} {
+	for _, owner := range []string{"broker", "topic", "producer", "consumer", "connector"} {
 		assert.GreaterOrEqual(t, modelled[owner], 10, owner)
 	}
+	assert.Equal(t, 5, modelled["worker"])
+	assert.Equal(t, 1, modelled["admin"])
 }

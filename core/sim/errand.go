@@ -48,7 +48,13 @@ func (s *step) makerWakes(id api.NodeID) api.Time {
 	if !m.Up {
 		return api.Never
 	}
+	if m.IsStarting() {
+		return m.Startup.At
+	}
 	at := m.Worker.Wake()
+	if m.Startup.IsPending() {
+		at = min(at, m.Startup.At)
+	}
 	for i := range m.Errands {
 		at = min(at, m.Errands[i].At)
 	}
@@ -58,6 +64,12 @@ func (s *step) makerWakes(id api.NodeID) api.Time {
 // makerActs lets a MirrorMaker do what is due: its own, and what has arrived.
 func (s *step) makerActs(id api.NodeID) {
 	i := s.w.MakerIndex(id)
+	if u := &s.w.Makers[i].Startup; u.IsPending() && u.At <= s.w.Now {
+		s.continueStartup(i)
+	}
+	if m := s.w.Makers[i]; !m.Up || m.IsStarting() {
+		return
+	}
 	if s.w.Makers[i].Worker.Wake() <= s.w.Now {
 		s.ask(i, s.w.EditMaker(i).Worker.Tick(s.w.Now))
 	}
@@ -80,7 +92,7 @@ func (s *step) makerActs(id api.NodeID) {
 			s.ask(i, m.Worker.Answer(s.w.Now, done.ID, done.Answer))
 			s.resumeErrands(i, isAbandoned)
 		case !s.ready(m, e):
-			e.At = api.Never
+			s.park(m, e)
 		default:
 			s.carry(m, e)
 		}
@@ -91,9 +103,11 @@ func (s *step) makerActs(id api.NodeID) {
 // stirMakers lets MirrorMakers know of what has changed in a cluster: what waited there may go on,
 // groups may have committed offsets, and there may be more to copy.
 func (s *step) stirMakers(cluster int) {
-	for i, m := range s.w.Makers {
+	for i := range s.w.Makers {
+		s.stirStartup(i)
+		m := s.w.Makers[i]
 		for side, at := range m.Ends {
-			if !m.Up || at != cluster {
+			if !m.Up || m.IsStarting() || at != cluster {
 				continue
 			}
 			if end := s.ledgerEnd(at); end != m.Ledgers[side] {
@@ -104,7 +118,7 @@ func (s *step) stirMakers(cluster int) {
 			}
 			s.stirConnector(i)
 			s.resumeErrands(i, func(m *world.MirrorMaker, e *world.Errand) bool {
-				return int(e.Side) == side && s.ready(m, e)
+				return int(e.Side) == side && (s.ready(m, e) || s.creatableFor(m, e) != nil)
 			})
 			m = s.w.Makers[i]
 		}
@@ -325,7 +339,7 @@ func (s *step) carry(m *world.MirrorMaker, e *world.Errand) {
 	case *mirrormaker.ListTopics:
 		e.Answer = listTopics(s.home())
 	case *mirrormaker.CreateTopic:
-		s.createFor(m, b)
+		s.createFor(m, e.Side, b)
 		s.noteMakerTopic(m, &b.Topic)
 		s.startCopyReaders()
 	case *mirrormaker.AlterTopic:
@@ -409,11 +423,9 @@ func listTopics(c *world.Cluster) *mirrormaker.Topics {
 	return got
 }
 
-// makerFactor is the replication.factor of what MirrorMaker makes.
-const makerFactor = 2
-
-// createFor makes a topic, or adds the partitions that one of that name lacks.
-func (s *step) createFor(m *world.MirrorMaker, t *mirrormaker.CreateTopic) {
+// createFor makes a topic, or adds the partitions that one of that name lacks. A connector only
+// logs a refusal (MirrorSourceConnector.createNewTopics, Scheduler.run).
+func (s *step) createFor(m *world.MirrorMaker, side mirrormaker.Side, t *mirrormaker.CreateTopic) {
 	if s.noQuorum(s.at) {
 		return
 	}
@@ -423,13 +435,19 @@ func (s *step) createFor(m *world.MirrorMaker, t *mirrormaker.CreateTopic) {
 		}
 		return
 	}
+	factor := m.Worker.Config.FactorOf(side, t.Name)
+	replicas, fits := s.replicasIn(s.at, factor)
+	if !fits {
+		s.warn(factor.Setting, why.ConfigMakerNeedsBrokers)
+		return
+	}
 	index := s.home().Image().Place(t.Name)
 	if m.Worker.Config.Remote(t.Name) == t.Name { // it shares only its name, not its ID or offsets
 		index = int32(len(s.topics()))
 	}
 	// A history that has too many topics has one less here, and its records wait.
 	_ = s.makeTopicAt(&world.Command{Topic: t.Name, Parts: t.Partitions, Settings: t.Settings,
-		Factor: int32(min(makerFactor, len(s.home().InService())))}, index)
+		Factor: replicas}, index)
 }
 
 // groups are the consumer groups of the cluster with what they have committed.

@@ -5,9 +5,11 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/line"
 	"highwater/core/mirrormaker"
+	"highwater/core/network"
 	"highwater/core/why"
 	"highwater/core/world"
 )
@@ -48,8 +50,20 @@ func (s *step) makeMaker(c *world.Command) error {
 	m.Ends[mirrormaker.Source], m.Ends[mirrormaker.Target] = from, s.at
 	m.Worker.Config = config
 	s.w.Makers = append(s.w.Makers, m)
+	s.inheritCuts(m)
 	s.startMaker(len(s.w.Makers) - 1)
 	return nil
+}
+
+// inheritCuts keeps a new MirrorMaker from the source's brokers that its own site cannot reach.
+func (s *step) inheritCuts(m *world.MirrorMaker) {
+	site := s.w.Clusters[m.Ends[mirrormaker.Target]].InService()
+	for _, far := range s.w.Clusters[m.Ends[mirrormaker.Source]].InService() {
+		isLinked := func(near *broker.Broker) bool { return !s.w.Net.IsCut(near.ID, far.ID) }
+		if !slices.ContainsFunc(site, isLinked) {
+			s.w.Net.Sever(network.NewCut(m.ID, far.ID))
+		}
+	}
 }
 
 // makerConfig reads mm2.properties. Clusters are called A, B, C unless clusters= says otherwise.
@@ -74,25 +88,6 @@ func (s *step) makerConfig(c *world.Command, from, to int) (mirrormaker.Config, 
 	return config, s.checkMakerSettings(source, target, list)
 }
 
-// startMaker begins a process that knows nothing but its settings. Its first act is to ask the
-// target for its cluster ID (WorkerConfig.lookupKafkaClusterId), and it exits without an answer.
-func (s *step) startMaker(i int) {
-	m := s.w.EditMaker(i)
-	if s.w.IsDark(m.Ends[mirrormaker.Target]) {
-		exit := plain(event.ClientGone, m.ID)
-		exit.Why = why.MakerNoTarget
-		s.emit(exit)
-		return
-	}
-	worker, asked := mirrormaker.Start(s.w.Now, m.Worker.Config)
-	m.Worker, m.Up = worker, true
-	m.Partitions = s.partitions(m.Ends[mirrormaker.Source])
-	m.TopicRevision = -1
-	s.stirConnector(i)
-	s.emit(plain(event.ClientMade, m.ID))
-	s.ask(i, asked)
-}
-
 // crashMaker ends a MirrorMaker at once, or starts it anew.
 func (s *step) crashMaker(c *world.Command) error {
 	i := s.w.MakerIndex(s.w.Maker(c.Who).ID)
@@ -104,7 +99,7 @@ func (s *step) crashMaker(c *world.Command) error {
 	}
 	s.rearm()
 	if s.w.Makers[i].Up {
-		s.endMaker(i, event.ClientGone)
+		s.endMaker(i, event.ClientGone, why.None)
 	}
 	if c.Verb == world.RestartClient {
 		s.startMaker(i)
@@ -113,10 +108,12 @@ func (s *step) crashMaker(c *world.Command) error {
 }
 
 // endMaker is the end of the process: nobody takes the answers to what it has asked for.
-func (s *step) endMaker(i int, how event.Kind) {
+func (s *step) endMaker(i int, how event.Kind, reason why.Why) {
 	m := s.w.EditMaker(i)
 	m.Up, m.Errands, m.Worker = false, nil, mirrormaker.Worker{Config: m.Worker.Config}
+	m.Startup = world.Startup{}
 	e := plain(how, m.ID)
+	e.Why = reason
 	for j := range m.Clients {
 		if id := m.Clients[j].ID; !m.Clients[j].Client.Closed {
 			e.A += s.end(id)
@@ -144,6 +141,10 @@ func (s *step) closeMaker(c *world.Command) error {
 	}
 	s.rearm()
 	i := s.w.MakerIndex(m.ID)
+	if m.IsStarting() {
+		s.endMaker(i, event.ClientClosed, why.None)
+		return nil
+	}
 	s.ask(i, s.w.EditMaker(i).Worker.Stop(s.w.Now))
 	limit := s.w.Now.Add(closeLimit)
 	for s.fell < fallsMax && !s.w.Makers[i].Worker.Stopped() {
@@ -153,7 +154,7 @@ func (s *step) closeMaker(c *world.Command) error {
 		}
 		s.runUntil(at)
 	}
-	s.endMaker(i, event.ClientClosed)
+	s.endMaker(i, event.ClientClosed, why.None)
 	return nil
 }
 
@@ -164,6 +165,7 @@ func (s *step) awaitsCopy(name string) bool {
 		original := config.Original(name)
 		isCopy := config.Remote(original) == name && config.Mirrors(original)
 		return m.Up && m.Ends[mirrormaker.Target] == s.at && isCopy &&
+			!s.isRefused(m, mirrormaker.Target, name) &&
 			s.w.Clusters[m.Ends[mirrormaker.Source]].Image().TopicIndex(original) >= 0
 	})
 }

@@ -39,6 +39,9 @@ func copyAndTask(w *world.World) string {
 	if exception := w.Maker("mm").Worker.Failure(); exception != "" {
 		state = "FAILED " + exception
 	}
+	if !w.Maker("mm").Up {
+		state = "EXITED"
+	}
 	records := append(committedIn(w, 1, "A.orders"), committedIn(w, 1, "A.refunds")...)
 	return strings.Join(records, " ") + "; " + state
 }
@@ -48,17 +51,26 @@ func TestFailuresMatchRealMirrorMaker(t *testing.T) {
 	files, err := filepath.Glob("testdata/mirrormaker/recorded/*.history")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
-	for _, file := range files {
+	alone, err := filepath.Glob("testdata/mirrormaker/recorded/alone/*.history")
+	require.NoError(t, err)
+	require.NotEmpty(t, alone)
+	for _, file := range append(files, alone...) {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			run := sim.NewRun()
 			var got []string
 			for _, command := range drillLines(t, file) {
-				if strings.HasPrefix(command, "cluster ") {
+				if strings.HasPrefix(command, "cluster ") && !strings.Contains(command, "auto.") {
 					command += noAutoCreation // as in the recorder
 				}
 				w := scenario.Play(t, run, command)
 				if strings.HasPrefix(command, "consume ") {
 					got = append(got, copyAndTask(w))
+				}
+			}
+			if got == nil { // the recorder then looks at the end, when the copy may be missing
+				got = []string{copyAndTask(run.W)}
+				if run.W.Clusters[1].Image().TopicIndex("A.orders") < 0 {
+					got[0] = "no copy" + got[0]
 				}
 			}
 			assert.Equal(t, drillLines(t, strings.TrimSuffix(file, "history")+"recorded"), got)

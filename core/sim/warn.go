@@ -29,6 +29,8 @@ var warningTexts = map[why.Why]string{
 	why.ConfigNoGroup: "MirrorMaker 2 keeps its own position, in no consumer group.",
 	why.ConfigNeedsBrokers: "The cluster has fewer brokers, so Kafka cannot create that internal " +
 		"topic, and the client finds no coordinator.",
+	why.ConfigMakerNeedsBrokers: "The cluster has fewer brokers, so MirrorMaker 2 cannot create " +
+		"that topic.",
 }
 
 var (

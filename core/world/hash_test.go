@@ -68,7 +68,8 @@ func TestEveryFieldOfAMirrorMakerShowsInTheKey(t *testing.T) {
 		Interface: func() any { return &mirrormaker.Produced{} },
 		IDs:       map[string]string{"Errands.ID": "call"},
 		Micros: []string{"Errands.At", "Clients.Sends.List.TakenAt",
-			"Clients.Sends.List.AckedAt", "Clients.Sends.List.RetryAt"},
+			"Clients.Sends.List.AckedAt", "Clients.Sends.List.RetryAt", "Startup.At",
+			"Startup.Deadline"},
 		Millis: []string{"Clients.Sends.List.Timestamp"},
 		Except: map[string]string{
 			"Worker":         "is held to its struct in mirrormaker",

@@ -15,9 +15,13 @@ type MirrorMaker struct {
 	Name string
 	// Ends are its clusters, by mirrormaker.Side.
 	Ends [2]int
-	// Up says that the process runs. Of one that does not, only Worker.Config counts.
-	Up     bool
-	Worker mirrormaker.Worker
+	// Up says that the process runs. Of one that does not, or is starting, only Worker.Config
+	// counts.
+	Up      bool
+	Startup Startup
+	Worker  mirrormaker.Worker
+	// HasStorage marks the ends at which any of its lives has created the topics of a worker.
+	HasStorage [2]bool
 	// Clients are its producers, Errands what it has asked for besides.
 	Clients []Producer
 	Errands []Errand
@@ -30,6 +34,36 @@ type MirrorMaker struct {
 	TopicRevision int
 
 	kept key.Kept
+}
+
+// Startup is what a MirrorMaker still waits for before all its workers run. Unlike an Errand, it
+// has a deadline, at which the process exits.
+type Startup struct {
+	// Unanswered are the ends that it has yet to reach.
+	Unanswered []mirrormaker.Side
+	// LacksStorage marks the ends whose worker cannot create its own topics.
+	LacksStorage [2]bool
+	// At is its next attempt.
+	At, Deadline api.Time
+}
+
+// IsPending reports whether anything is still waited for.
+func (u *Startup) IsPending() bool { return len(u.Unanswered) > 0 || u.LacksStorage != [2]bool{} }
+
+func (u *Startup) mix(k *key.Key) {
+	k.Two(int64(len(u.Unanswered)), key.Flag(u.LacksStorage[0])|key.Flag(u.LacksStorage[1])<<1)
+	for _, side := range u.Unanswered {
+		k.Int(int64(side))
+	}
+	if u.IsPending() {
+		k.Time(int64(u.At))
+		k.Time(int64(u.Deadline))
+	}
+}
+
+// IsStarting reports whether the process runs, but not yet the worker that copies.
+func (m *MirrorMaker) IsStarting() bool {
+	return len(m.Startup.Unanswered) > 0 || m.Startup.LacksStorage[mirrormaker.Target]
 }
 
 // Errand is a request of a MirrorMaker that is being carried out.
@@ -58,6 +92,7 @@ func (w *World) EditMaker(i int) *MirrorMaker {
 	if w.owned.makers&(1<<i) == 0 {
 		m := *w.Makers[i]
 		m.Worker = m.Worker.Clone()
+		m.Startup.Unanswered = slices.Clone(m.Startup.Unanswered)
 		m.Clients = slices.Clone(m.Clients)
 		for j := range m.Clients {
 			m.Clients[j].Client = m.Clients[j].Client.Clone()
@@ -149,6 +184,8 @@ func (m *MirrorMaker) Mix(k *key.Key) {
 	k.Two(int64(m.ID)<<1|key.Flag(m.Up), int64(m.Ends[0])<<8|int64(m.Ends[1]))
 	k.Two(m.Ledgers[0], m.Ledgers[1])
 	k.Two(int64(m.Partitions), int64(m.TopicRevision))
+	m.Startup.mix(k)
+	k.Int(key.Flag(m.HasStorage[0]) | key.Flag(m.HasStorage[1])<<1)
 	m.Worker.Mix(k, m.ID.Number())
 	k.Two(int64(len(m.Clients)), int64(len(m.Errands)))
 	for i := range m.Clients {

@@ -1,6 +1,7 @@
 package migrate
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -10,6 +11,7 @@ import (
 	"highwater/core/trace"
 	"highwater/internal/base/link"
 	"highwater/internal/base/packed"
+	"highwater/internal/gameplay"
 )
 
 const formerCluster = " auto.create.topics.enable=false auto.leader.rebalance.enable=false"
@@ -57,5 +59,45 @@ func TestACommandTypedIntoAnOldGameKeepsItsProtocol(t *testing.T) {
 		l, err := Link(link.To("own").With("v", version).With("moves", moves), noLesson)
 		require.NoError(t, err)
 		assert.Equal(t, want, l.Get("moves"))
+	}
+}
+
+const (
+	noHeartbeats = " emit.heartbeats.enabled=false"
+	twoInSource  = " offset-syncs.topic.replication.factor=2"
+	twoInTarget  = " checkpoints.topic.replication.factor=2 B.offset.storage.replication.factor=2"
+	maker        = "mirrormaker mm from=1 on=2"
+)
+
+func TestAStoredMirrorMakerKeepsTwoReplicasWhereItHadThem(t *testing.T) {
+	const one, three = "cluster\n", "cluster brokers=3\n"
+	for old, added := range map[string]string{
+		one + one + maker:                       "",
+		three + one + maker:                     twoInSource,
+		one + three + maker:                     twoInTarget,
+		three + three + maker:                   twoInSource + twoInTarget,
+		one + one + "add-broker on=2\n" + maker: twoInTarget,
+		three + "cluster brokers=2\nremove-broker 2b2\n" + maker:         twoInSource,
+		three + one + "mirrormaker mm from=2 on=1":                       strings.Replace(twoInTarget, "B.", "A.", 1),
+		one + three + maker + " clusters=(x, y)":                         strings.Replace(twoInTarget, "B.", "y.", 1),
+		three + one + maker + " offset-syncs.topic.replication.factor=3": "",
+	} {
+		now := History(old)
+		last := func(text string) string { return text[strings.LastIndex(text, "\n"):] }
+		assert.Equal(t, last(old)+noHeartbeats+added, last(now))
+		assert.Equal(t, now, History(now), "a second time")
+	}
+}
+
+func TestAMirrorMakerInAnOldGameCountsTheBrokersOfItsLesson(t *testing.T) {
+	for brokers, added := range map[string]string{"1": "", "3": twoInSource + twoInTarget} {
+		base := &lesson.Lesson{ID: "own", Blocks: []lesson.Block{
+			{Text: "cluster brokers=3"}, {Text: "cluster brokers=" + brokers}}}
+		typed := gameplay.Typed + " " + maker
+		old := link.To("own").With("v", "15").With("moves", gameplay.PackItems([]string{typed}))
+		l, err := Link(old, func(string) *lesson.Lesson { return base })
+		require.NoError(t, err)
+		assert.Equal(t, []string{typed + noHeartbeats + added},
+			gameplay.UnpackItems(l.Get("moves")))
 	}
 }

@@ -23,15 +23,16 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 		return l, err
 	}
 	version, err := versionOf(l)
+	base := cmp.Or(find(l.Get("lesson")), find(Successor(l.Get("lesson"))))
 	if journal, isFormer := repacked(l.Get("j")); isFormer {
 		l = l.With("j", journal)
 		if err == nil && version < firstWithPlainJournal {
 			l, err = withJournal(l, version)
 		}
-		l, err = withFormerDefaults(l, err)
+		l, err = withFormerDefaults(l, base, err)
 	}
 	if version < firstWithKafkasDefaults {
-		l = withFormerMoves(l)
+		l = withFormerMoves(l, base)
 	}
 	l = withFormerHistory(l)
 	step, _ := strconv.Atoi(l.Get("at"))

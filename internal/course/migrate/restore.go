@@ -25,8 +25,9 @@ func Restoring(text string, holds func(text string) bool) proofread.Text {
 		}
 	}
 	var english, russian []string
+	reader := formerReader{history: text, defaults: needed}
 	for _, command := range lesson.Commands([]byte(text)) {
-		if arguments := missingIn(command.Text, text, needed); arguments != "" {
+		if arguments := reader.missingIn(command.Text); arguments != "" {
 			english = append(english, fmt.Sprintf("`%s` to line %d", arguments[1:], command.At))
 			russian = append(russian, fmt.Sprintf("`%s` в строку %d", arguments[1:], command.At))
 		}

@@ -12,7 +12,9 @@ type Conflict struct {
 	Giving *Log
 	// Aborting is nil if the Giving log has missed their tombstones.
 	Aborting *Log
-	Rows     []*Row
+	// Loss is set if those tombstones cannot come any more.
+	Loss Loss
+	Rows []*Row
 }
 
 func (l *Log) aborts(row *Row) bool {
@@ -43,11 +45,13 @@ func (l *Log) gives(row *Row) *Cell {
 // Conflicts lists the records on which a section's logs disagree. It leaves out the keys that the
 // audit has counted as resurrected.
 func (s *Section) Conflicts() (list []Conflict) {
-	add := func(giving, aborting *Log, row *Row) {
-		i := slices.IndexFunc(list,
-			func(c Conflict) bool { return c.Giving == giving && c.Aborting == aborting })
+	add := func(giving, aborting *Log, loss Loss, row *Row) {
+		i := slices.IndexFunc(list, func(c Conflict) bool {
+			return c.Giving == giving && c.Aborting == aborting && c.Loss == loss
+		})
 		if i < 0 {
-			i, list = len(list), append(list, Conflict{Giving: giving, Aborting: aborting})
+			i = len(list)
+			list = append(list, Conflict{Giving: giving, Aborting: aborting, Loss: loss})
 		}
 		list[i].Rows = append(list[i].Rows, row)
 	}
@@ -61,9 +65,9 @@ func (s *Section) Conflicts() (list []Conflict) {
 			switch c := s.Logs[i].gives(row); {
 			case c == nil:
 			case aborting >= 0:
-				add(&s.Logs[i], &s.Logs[aborting], row)
+				add(&s.Logs[i], &s.Logs[aborting], Loss{}, row)
 			case c.Missed != nil && !slices.Contains(row.Harms, resurrectedHarm):
-				add(&s.Logs[i], nil, row)
+				add(&s.Logs[i], nil, c.Loss, row)
 			}
 		}
 	}

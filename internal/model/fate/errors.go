@@ -51,12 +51,14 @@ type requestPart struct {
 	api.TP
 }
 
-// IsError reports whether an event is an error that an application, a task of MirrorMaker 2 or an
+// IsError reports whether an event is an error that an application, MirrorMaker 2 or an
 // operator's command gets.
 func IsError(e *event.Event) bool {
 	switch e.Kind {
 	case event.SendDone, event.TxnCallDone, event.OffsetCommitted:
 		return e.Node.IsClient() && e.Code != errcode.None
+	case event.ClientGone: // one that has exited by itself
+		return e.Node.IsMaker() && e.Why != why.None
 	case event.Refused:
 		return refusesCall(e) && !isRetriedSilently(e)
 	}
@@ -88,7 +90,7 @@ func (l *Ledger) noteError(h *trace.Happening, w *world.World, e *event.Event) {
 		if rejection.Code == e.Code {
 			next.Cause = rejection
 		}
-	case e.Node.IsClient():
+	case e.Node.IsClient(), e.Kind == event.ClientGone:
 	case h.Cause.Kind != event.CauseLine: // a broker's own work, of which nobody is told
 		return
 	default:

@@ -147,3 +147,31 @@ func TestAnAtSignIsAnOffsetOrAPartOfTheKey(t *testing.T) {
 	assert.Same(t, table.Rows[1], table.Find("@1", nil))
 	assert.Nil(t, table.Find("@-5", nil))
 }
+
+func TestAMissedTombstoneIsLostOnceItsSourceHasRemovedIt(t *testing.T) {
+	const deleted = "cluster; cluster; topic t cleanup.policy=compact segment.ms=1000 " +
+		"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; " +
+		"mirrormaker m from=1 on=2 topics=(t); produce p t records=(a=1); wait 1m; close m; " +
+		"produce p t records=(a); wait 2s; produce p t records=(b=1); wait 30s"
+	for ending, want := range map[string]fate.Loss{
+		"": {},
+		"; wait 2m; produce p t records=(c=1); wait 2m": {Removal: "tombstone-expired",
+			Obstacle: "maker-down", ByCleaner: true},
+	} {
+		_, table := play(t, deleted+ending)
+		conflicts := table.Sections(nil)[0].Conflicts()
+		require.Len(t, conflicts, 1)
+		assert.Equal(t, want, conflicts[0].Loss)
+		assert.Empty(t, table.Gaps)
+	}
+}
+
+func TestAMirrorMakerThatExitsByItselfIsAnError(t *testing.T) {
+	const started = "cluster; cluster; topic t; outage begin on=2; mirrormaker m from=1 on=2; "
+	_, table := play(t, started+"wait 61s")
+	require.Len(t, table.Errors, 1)
+	assert.Equal(t, "maker-no-target", table.Errors[0].Event.Why.Key())
+
+	_, table = play(t, started+"crash m; wait 61s")
+	assert.Empty(t, table.Errors)
+}

@@ -91,7 +91,7 @@ func (c *Cell) Reason() string {
 // isLike compares two fates, apart from their offsets, times and successors.
 func (c *Cell) isLike(o *Cell) bool {
 	return c.State == o.State && c.IsRemote == o.IsRemote && c.Reason() == o.Reason() &&
-		(c.Missed == nil) == (o.Missed == nil)
+		(c.Missed == nil) == (o.Missed == nil) && c.Loss == o.Loss
 }
 
 // Sections arranges the rows that a test accepts. The test may be nil.

@@ -1,6 +1,7 @@
 import java.nio.file.*;
 import java.time.Duration;
 import java.util.*;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.*;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
@@ -8,6 +9,8 @@ import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.*;
+import org.apache.kafka.common.utils.Exit;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.NotFoundException;
 import org.apache.kafka.connect.mirror.*;
 
@@ -16,19 +19,21 @@ import org.apache.kafka.connect.mirror.*;
  * Histories EMPTY_DIRECTORY FIRST_PORT NAME.history...
  *
  * <p>Each has its own MirrorMaker in this process, and its number after its aliases and topics. The
- * clusters are those of the first history.
+ * clusters are those of the first history, so one with an outage is played alone.
  */
 public class Histories {
   static final Pattern WORD = Pattern.compile("[^ (]+(\\([^)]*\\))?");
   static final Pattern EXCEPTION = Pattern.compile("(?m)^(?:Caused by: )?[a-z.]+\\.(\\w+Exception)");
   static final List<Site> sites = new ArrayList<>();
+  static final List<Histories> histories = new CopyOnWriteArrayList<>();
 
   final int number;
   final SourceAndTarget flow;
   final Map<String, String> properties = new TreeMap<>();
   final List<String> recorded = new ArrayList<>();
   KafkaProducer<String, String> producer;
-  MirrorMaker maker;
+  volatile MirrorMaker maker;
+  volatile boolean hasExited;
 
   Histories(int number) {
     this.number = number;
@@ -45,9 +50,11 @@ public class Histories {
             Arrays.stream(line.split(" ")).skip(2).toArray(String[]::new)));
       }
     }
+    Exit.setExitProcedure((status, message) -> exit());
     var threads = new ArrayList<Thread>();
     for (int i = 2; i < args.length; i++) {
       var history = new Histories(i);
+      histories.add(history);
       String file = args[i];
       threads.add(Drill.background(() -> history.play(file)));
     }
@@ -57,10 +64,23 @@ public class Histories {
     System.exit(0);
   }
 
+  /** Ends only the herder that calls it. Its thread is named after its flow. */
+  static void exit() {
+    String thread = Thread.currentThread().getName();
+    for (Histories history : histories) {
+      history.hasExited |= thread.contains("-" + history.flow.source() + "-")
+          || thread.contains(">" + history.flow.source() + "-");
+    }
+    throw new IllegalStateException(thread + " exits");
+  }
+
   void play(String file) throws Exception {
     for (String line : Files.readAllLines(Path.of(file))) {
       System.err.println(java.time.LocalTime.now() + " " + flow + " " + line);
       run(WORD.matcher(line).results().map(MatchResult::group).toList());
+    }
+    if (recorded.isEmpty()) {
+      recorded.add(read(sites.get(1), own("A.orders")) + "; " + task());
     }
     Files.write(Path.of(file.replace(".history", ".recorded")), recorded);
     stop();
@@ -98,6 +118,13 @@ public class Histories {
         configure(options.get("topics"), settings);
         start();
       }
+      case "outage" -> {
+        if (words.get(1).equals("begin")) {
+          site.kill();
+        } else {
+          site.start();
+        }
+      }
       case "close" -> stop();
       case "restart" -> start();
       case "wait" -> Thread.sleep(Drill.millis(words.get(1)));
@@ -129,11 +156,16 @@ public class Histories {
     var all = new TreeMap<>(Map.of(
         "A.bootstrap.servers", sites.get(0).address, "B.bootstrap.servers", sites.get(1).address,
         "A->B.enabled", "true", "replication.factor", "1", "emit.heartbeats.enabled", "false",
-        "B.plugin.discovery", "service_load", "B.scheduled.rebalance.max.delay.ms", "0",
         "offset.storage.partitions", "1", "status.storage.partitions", "1"));
-    for (String topic : List.of("checkpoints.topic", "heartbeats.topic", "offset-syncs.topic",
-        "offset.storage", "status.storage", "config.storage")) {
-      all.put(topic + ".replication.factor", "1");
+    for (String topic : List.of("checkpoints", "heartbeats", "offset-syncs")) {
+      all.put(topic + ".topic.replication.factor", "1");
+    }
+    for (String worker : List.of("A.", "B.")) {
+      all.put(worker + "plugin.discovery", "service_load");
+      all.put(worker + "scheduled.rebalance.max.delay.ms", "0");
+      for (String topic : List.of("offset", "status", "config")) {
+        all.put(worker + topic + ".storage.replication.factor", "1");
+      }
     }
     all.putAll(settings);
     all.forEach((key, value) -> properties.put(aliased(key), value));
@@ -141,11 +173,18 @@ public class Histories {
     properties.put("topics", own(topics));
   }
 
-  /** Returns once the source task has a state. After a restart, that can be its last one. */
+  /**
+   * Returns once the source task has a state. After a restart, that can be its last one. During an
+   * outage it returns at once.
+   */
   void start() throws Exception {
-    maker = new MirrorMaker(properties, List.of(flow.target()));
-    maker.start();
-    for (int tries = 0; !task().matches("RUNNING|FAILED.*"); tries++) {
+    maker = null;
+    hasExited = false;
+    Drill.background(this::launch);
+    if (sites.stream().anyMatch(site -> !site.process.isAlive())) {
+      return;
+    }
+    for (int tries = 0; !task().matches("RUNNING|FAILED.*|EXITED"); tries++) {
       if (tries == 300) {
         throw new IllegalStateException("no task in " + flow);
       }
@@ -153,13 +192,30 @@ public class Histories {
     }
   }
 
+  /** Does what MirrorMaker.main does without --clusters. */
+  void launch() {
+    try {
+      var launched = new MirrorMaker(properties);
+      launched.start();
+      maker = launched;
+    } catch (ConnectException fatal) {
+      System.err.println(java.time.LocalTime.now() + " " + flow + " " + fatal);
+      hasExited = true;
+    }
+  }
+
   void stop() {
-    maker.stop();
-    maker.awaitStop();
+    if (!hasExited) {
+      maker.stop();
+      maker.awaitStop();
+    }
   }
 
   /** The state of the source task, with the innermost exception of a failed one. */
   String task() {
+    if (hasExited || maker == null) {
+      return hasExited ? "EXITED" : "UNASSIGNED";
+    }
     try {
       for (var task : maker.connectorStatus(flow, "MirrorSourceConnector").tasks()) {
         return task.state() + EXCEPTION.matcher(Objects.toString(task.trace(), "")).results()
@@ -171,7 +227,10 @@ public class Histories {
     return "UNASSIGNED";
   }
 
-  static String read(Site site, String topic) {
+  static String read(Site site, String topic) throws Exception {
+    if (!site.admin.listTopics().names().get().contains(topic)) {
+      return "no copy";
+    }
     var records = new StringJoiner(" ");
     var partition = new TopicPartition(topic, 0);
     try (var consumer = new KafkaConsumer<>(

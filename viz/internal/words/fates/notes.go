@@ -1,6 +1,7 @@
 package fates
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -37,7 +38,8 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
 			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,
-				Detail: w.dirtyCopier(c)})
+				Detail: cmp.Or(w.removalOfUncopied(c.Loss.Removal, c.Loss.Obstacle),
+					w.dirtyCopier(c))})
 		}
 	}
 	notes = slices.Concat(notes, w.staleTables(), w.abortedInputs(), w.abandoned(sections))
@@ -117,12 +119,18 @@ func (w Words) earlyStops() (notes []fateview.Note) {
 	return notes
 }
 
+// removalOfUncopied says what has removed records from a source, and why they were not copied first.
+func (w Words) removalOfUncopied(removal, obstacle string) string {
+	detail := w.copyObstacle(obstacle)
+	if key := "fate.by-" + removal; w.Texts.Has(key) {
+		detail = strings.TrimSpace(w.say("fate.gap-removal", "by", w.say(key)) + " " + detail)
+	}
+	return detail
+}
+
 func (w Words) gaps() (notes []fateview.Note) {
 	for _, gap := range w.Gaps {
-		detail := w.copyObstacle(gap.Obstacle)
-		if key := "fate.by-" + gap.Removal; w.Texts.Has(key) {
-			detail = strings.TrimSpace(w.say("fate.gap-removal", "by", w.say(key)) + " " + detail)
-		}
+		detail := w.removalOfUncopied(gap.Removal, gap.Obstacle)
 		notes = append(notes, fateview.Note{Tone: fateview.Bad, Detail: detail,
 			Text: w.say("fate.gap", "records", w.named(gap.Rows), "part", w.place(gap.Source),
 				"target", cluster.Letter(gap.Target), "n", min(len(gap.Rows), 2))})
@@ -331,6 +339,14 @@ func StaleTables(texts *i18n.Texts, lang i18n.Lang, w *world.World) (sentences [
 
 func (w Words) conflict(c fate.Conflict) string {
 	records := w.named(c.Rows)
+	if c.Loss != (fate.Loss{}) {
+		key := "fate.conflict-deleted"
+		if c.Loss.ByCleaner {
+			key = "fate.conflict-cleaned"
+		}
+		return events.Capital(w.say(key, "records", records, "log", w.LogName(c.Giving),
+			"n", w.Number(c.Giving), "part", w.place(c.Loss.Source)))
+	}
 	if c.Aborting == nil {
 		return events.Capital(w.say("fate.conflict-missed", "records", records,
 			"log", w.LogName(c.Giving), "n", w.Number(c.Giving)))

@@ -15,12 +15,14 @@ import (
 
 // Differences says which settings Kafka would take otherwise.
 func (w Words) Differences() []fateview.Note {
-	return w.warnings(func(reason why.Why) bool { return reason != why.ConfigNeedsBrokers })
+	return w.warnings(func(reason why.Why) bool { return !needsBrokers(reason) })
 }
 
-// uncreated names the settings that keep Kafka from creating an internal topic.
-func (w Words) uncreated() []fateview.Note {
-	return w.warnings(func(reason why.Why) bool { return reason == why.ConfigNeedsBrokers })
+// uncreated names the settings that keep Kafka from creating a topic.
+func (w Words) uncreated() []fateview.Note { return w.warnings(needsBrokers) }
+
+func needsBrokers(reason why.Why) bool {
+	return reason == why.ConfigNeedsBrokers || reason == why.ConfigMakerNeedsBrokers
 }
 
 func (w Words) warnings(isWanted func(why.Why) bool) (notes []fateview.Note) {

@@ -309,6 +309,23 @@ var tables = []struct{ rule, commands, says, never string }{
 			"produce p t records=(b=1); wait 20min; restart m; wait 1min",
 		says:  "Cluster B never got b=1, which|by retention.ms|MirrorMaker 2 was not running",
 		never: "got a=1"},
+	{rule: "the cleaner can remove a tombstone before it is copied",
+		commands: "cluster; cluster; topic t cleanup.policy=compact segment.ms=1000 " +
+			"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; " +
+			"mirrormaker m from=1 on=2 topics=(t); produce p t records=(a=1); wait 1m; close m; " +
+			"produce p t records=(a, b=1, c=1) every=2m; wait 2m; restart m; wait 1m",
+		says: "still has a=1|the cleaner removed it from t-0 in cluster A|" +
+			"after delete.retention.ms|MirrorMaker 2 was not running",
+		never: "has not come"},
+	{rule: "MirrorMaker 2 says why it has exited",
+		commands: "cluster; cluster; topic t; producer p; produce p t records=(a=1); " +
+			"outage begin on=2; mirrormaker m from=1 on=2; wait 2m; outage end on=2; wait 1m",
+		says: "did not respond for a minute|default.api.timeout.ms", never: "source cluster"},
+	{rule: "and which replication factor is too high",
+		commands: "cluster; cluster; topic t; producer p; produce p t records=(a=1); " +
+			"mirrormaker m from=1 on=2 B.offset.storage.replication.factor=3; wait 2m",
+		says:  "B.offset.storage.replication.factor: The cluster has fewer brokers|exited",
+		never: "no effect"},
 	{rule: "a failover names the pause before it",
 		commands: twoMirror + "wait 5s; mirror m pause topics=(t); wait 5s; " +
 			"produce p t records=(a=1); mirror m stop topics=(t); wait 5s",

@@ -191,7 +191,11 @@ func mirror(a *action) string {
 
 func startMirrorMaker(a *action) string {
 	maker, key := a.after.Maker(a.command.Who), "acted.mirrormaker"
-	if !maker.Up {
+	if awaited := maker.Startup.Unanswered; len(awaited) > 0 {
+		letter := cluster.Letter(maker.Ends[awaited[0]])
+		return a.format("acted.mirrormaker-waits", "cluster", letter)
+	}
+	if maker.IsStarting() {
 		key = "acted.mirrormaker-failed"
 	}
 	return a.format(key, "source", cluster.Letter(maker.Ends[0]),

@@ -110,7 +110,7 @@ func transaction(a *action) string {
 
 // restart names the configs that differ from before, since a producer's command repeats the others.
 func restart(a *action) string {
-	if maker := a.after.Maker(a.command.Who); maker != nil && !maker.Up {
+	if maker := a.after.Maker(a.command.Who); maker != nil && maker.IsStarting() {
 		return startMirrorMaker(a)
 	}
 	given := a.command.Settings
