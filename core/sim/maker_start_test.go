@@ -2,11 +2,14 @@ package sim_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 
+	"highwater/core/event"
 	"highwater/core/sim"
+	"highwater/core/why"
 	"highwater/core/world"
 	"highwater/internal/testutil/scenario"
 )
@@ -105,4 +108,22 @@ func TestMirrorMakerWaitsAMinuteForItsClusters(t *testing.T) {
 			"network cut 1 2; " + maker + "; wait 61s; network heal 1 2; wait 5s", exited},
 		{"a running one waits for ever", runs + outage("1", "wait 1s", "10min"), copied},
 	})
+}
+
+func TestMirrorMakerTellsWhyItExits(t *testing.T) {
+	for start, want := range map[string][]why.Why{
+		"outage begin on=1; " + maker: {why.MakerNoSource},
+		"outage begin on=2; " + maker: {why.MakerNoTarget},
+		maker + "status.storage.replication.factor=2 emit.heartbeats.enabled=false": {
+			why.ConfigMakerNeedsBrokers, why.MakerNoStorage},
+	} {
+		commands := strings.Split("cluster; cluster; "+start+"; wait 61s", "; ")
+		var got []why.Why
+		for _, e := range mustRun(t, sim.NewRun(), commands...) {
+			if e.Kind == event.ConfigWarning || e.Kind == event.ClientGone {
+				got = append(got, e.Why)
+			}
+		}
+		assert.Equal(t, want, got, start)
+	}
 }

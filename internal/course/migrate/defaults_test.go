@@ -71,6 +71,7 @@ const (
 
 func TestAStoredMirrorMakerKeepsTwoReplicasWhereItHadThem(t *testing.T) {
 	const one, three = "cluster\n", "cluster brokers=3\n"
+	under := func(alias string) string { return strings.Replace(twoInTarget, "B.", alias, 1) }
 	for old, added := range map[string]string{
 		one + one + maker:                       "",
 		three + one + maker:                     twoInSource,
@@ -78,8 +79,8 @@ func TestAStoredMirrorMakerKeepsTwoReplicasWhereItHadThem(t *testing.T) {
 		three + three + maker:                   twoInSource + twoInTarget,
 		one + one + "add-broker on=2\n" + maker: twoInTarget,
 		three + "cluster brokers=2\nremove-broker 2b2\n" + maker:         twoInSource,
-		three + one + "mirrormaker mm from=2 on=1":                       strings.Replace(twoInTarget, "B.", "A.", 1),
-		one + three + maker + " clusters=(x, y)":                         strings.Replace(twoInTarget, "B.", "y.", 1),
+		three + one + "mirrormaker mm from=2 on=1":                       under("A."),
+		one + three + maker + " clusters=(x, y)":                         under("y."),
 		three + one + maker + " offset-syncs.topic.replication.factor=3": "",
 	} {
 		now := History(old)

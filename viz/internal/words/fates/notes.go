@@ -119,7 +119,7 @@ func (w Words) earlyStops() (notes []fateview.Note) {
 	return notes
 }
 
-// removalOfUncopied says what has removed records from a source, and why they were not copied first.
+// removalOfUncopied says what has removed records from a source, and what kept them uncopied.
 func (w Words) removalOfUncopied(removal, obstacle string) string {
 	detail := w.copyObstacle(obstacle)
 	if key := "fate.by-" + removal; w.Texts.Has(key) {
