@@ -129,7 +129,7 @@ func (c *Cluster) lastMirrored(tp api.TP) mirror.Position {
 // NextGroupSync is when groups' offsets are next due in the target, or api.Never if they are not.
 func (w *World) NextGroupSync(m *Mirroring) api.Time {
 	if m.MirrorMaker {
-		if maker := w.Maker(m.Name); maker.Up {
+		if maker := w.Maker(m.Name); maker.Up && !maker.IsStarting() {
 			return maker.Worker.NextGroupSync(w.Now)
 		}
 		return api.Never

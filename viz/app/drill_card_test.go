@@ -79,12 +79,14 @@ func TestStrandedRecordsAreExplainedBeforeFewerSkippedOnes(t *testing.T) {
 
 func TestTheDrillAdvisesItsOwnNextButton(t *testing.T) {
 	for ids, want := range map[string]string{
-		"producer wait":                      "Move billing to B",
-		"site":                               "Move billing to B",
-		"site consumer":                      "Move shop to B",
-		"link":                               "Restore the link",
-		"site consumer producer b-to-a":      "Bring A back",
-		"site consumer producer b-to-a site": "Copy B → A",
+		"producer wait":                 "Move billing to B",
+		"site":                          "Move billing to B",
+		"site consumer":                 "Move shop to B",
+		"link":                          "Restore the link",
+		"site consumer producer b-to-a": "Bring A back",
+		// MirrorMaker 2 waits a minute for A, and then exits.
+		"site consumer producer b-to-a site":           "Move billing to A",
+		"site consumer producer b-to-a wait wait site": "Copy B → A",
 	} {
 		s := drilled(t, "rate=1000", ids)
 		perform(t, s, "wait 20s; pause")
