@@ -58,6 +58,8 @@ type Call struct {
 	Record    record.Record
 	StartedAt api.Time // when the call began to execute; Never while it stands behind another
 	Blocked   why.Why
+
+	hasHadTurn bool // the round-robin partitioner has chosen TP, and not the application
 }
 
 // Partition is everything the client keeps for one partition.

@@ -62,7 +62,7 @@ func (m *mixing) client(c *Client) {
 		call.TP.Mix(m.Key)
 		call.Record.Mix(m.Key)
 		m.Time(int64(call.StartedAt))
-		m.Int(int64(call.Blocked))
+		m.Int(int64(call.Blocked) | key.Flag(call.hasHadTurn)<<16)
 	}
 	m.Two(c.BufferUsed, int64(c.InitNode)<<32|int64(uint16(c.Fatal)))
 	m.ID(m.requests, int64(c.InitRequest))

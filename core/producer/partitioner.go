@@ -21,14 +21,17 @@ func (c *Config) HasOwnPartitioner() bool {
 // the hash of the key, else BuiltInPartitioner.
 func (c *Client) choosePartition(call *Call, e *Effects) (api.TP, why.Why) {
 	tp := call.TP
+	if call.hasHadTurn { // it keeps that partition while it waits for memory
+		return tp, why.PartitionRoundRobin
+	}
 	if tp.Partition != api.AnyPartition {
 		return tp, why.PartitionGiven
 	}
 	t := c.topic(tp.Topic)
 	if c.Config.Partitioner == RoundRobin {
-		call.TP.Partition = c.evenly(t, t.turn) // once, even if the call then waits for memory
+		call.TP.Partition, call.hasHadTurn = c.evenly(t, t.turn), true
 		t.turn++
-		return call.TP, why.PartitionGiven
+		return call.TP, why.PartitionRoundRobin
 	}
 	if call.Record.Key != nil && !c.Config.IgnoreKeys {
 		tp.Partition = PartitionForKey(call.Record.Key, t.Partitions)

@@ -102,6 +102,18 @@ func TestNamedPartitionAndKeyGoFirst(t *testing.T) {
 	require.Equal(t, why.PartitionSticky, e.Notes[len(e.Notes)-1].Why)
 }
 
+func TestRoundRobinGivesItsOwnReason(t *testing.T) {
+	r := newRig(t, 3, "partitioner.class="+RoundRobin)
+	call := Call{TP: api.TP{Partition: api.AnyPartition}}
+	for _, attempt := range []string{"at first", "after a wait for memory"} {
+		tp, reason := r.c.choosePartition(&call, &Effects{})
+		require.Zero(t, tp.Partition, attempt)
+		require.Equal(t, why.PartitionRoundRobin, reason, attempt)
+	}
+	_, reason := r.c.choosePartition(&Call{TP: api.TP{Partition: 2}}, &Effects{})
+	require.Equal(t, why.PartitionGiven, reason)
+}
+
 // TestAdaptiveWeights: queues of 0, 3 and 1 batches weigh 4, 1 and 3.
 func TestAdaptiveWeights(t *testing.T) {
 	r := newRig(t, 3, "enable.idempotence=false")

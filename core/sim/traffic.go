@@ -38,13 +38,14 @@ func (s *step) setTraffic(c *world.Command) error {
 		return nil
 	}
 	topic, err := s.applicationTopic(c.Topic, c.Part, c.How != "stop")
+	unmodelled := s.checkPartitioner(p, c)
 	switch {
 	case err != nil:
 		return err
 	case c.How == "stop":
 		return &line.Error{Key: line.ErrAlready}
-	case s.checkPartitioner(p, c) != nil:
-		return s.checkPartitioner(p, c)
+	case unmodelled != nil:
+		return unmodelled
 	case c.Span < trafficIntervalMin:
 		return &line.Error{Key: line.ErrRange, Got: c.Span.String(),
 			Want: "every >= " + trafficIntervalMin.String()}

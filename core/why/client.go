@@ -147,6 +147,8 @@ const (
 	// FailSeveralInvalid fails one of several records that the broker has named. The client cannot
 	// tell which of them the response's code is about, and calls them all invalid.
 	FailSeveralInvalid
+	// PartitionRoundRobin is the next partition in turn, as RoundRobinPartitioner chooses it.
+	PartitionRoundRobin
 )
 
 var clientKeys = [...]string{
@@ -222,4 +224,5 @@ var clientKeys = [...]string{
 	"metadata-older",
 	"fail-beside-invalid",
 	"fail-several-invalid",
+	"partition-round-robin",
 }

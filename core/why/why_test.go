@@ -24,7 +24,7 @@ func TestKeysAreUniqueKebabCase(t *testing.T) {
 func TestEveryConstantHasItsKey(t *testing.T) {
 	require.Len(t, logKeys, int(FileDeleteDelay-logBase)+1)
 	require.Len(t, producerKeys, int(SequenceVerifyLow-producerBase)+1)
-	require.Len(t, clientKeys, int(FailSeveralInvalid-clientBase)+1)
+	require.Len(t, clientKeys, int(PartitionRoundRobin-clientBase)+1)
 	require.Len(t, cleanerKeys, int(GroupApart-cleanerBase)+1)
 	require.Len(t, replicationKeys, int(HeldByMinISR-replicationBase)+1)
 	require.Len(t, coordinateKeys, int(AddedAgain-coordinateBase)+1)
