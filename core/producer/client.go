@@ -209,7 +209,8 @@ type Metadata struct {
 	Request   api.RequestID // 0 when none is out
 	Node      int32         // where that request is
 
-	bootstrapping bool // the client knows only bootstrap.servers
+	bootstrapping bool     // the client knows only bootstrap.servers
+	rebootstrapAt api.Time // when it rebootstraps unless metadata comes; 0 when it awaits none
 }
 
 // Clone is a deep copy: nothing done to one is seen in the other.

@@ -26,7 +26,7 @@ func (c *Client) Warm(now api.Time, topics []api.TopicMeta, leaders []api.Leader
 	}
 	c.learn(topics, leaders)
 	c.Meta.UpdatedAt, c.Meta.TriedAt, c.Meta.Wanted = now, now, false
-	c.Meta.bootstrapping = false
+	c.Meta.bootstrapping, c.Meta.rebootstrapAt = false, 0
 }
 
 // mayAsk tells whether a node is one to ask for metadata. A client with metadata uses an address of
@@ -38,36 +38,6 @@ func (c *Client) mayAsk(n *Node) bool {
 	}
 	_, known := c.Node(broker)
 	return c.Meta.bootstrapping || !known
-}
-
-// rebootstrap is Metadata.rebootstrap (KIP-899): the client forgets all topics and leaders, so that
-// a send blocks, and turns to bootstrap.servers again. That lists every broker.
-func (c *Client) rebootstrap() {
-	var brokers []int32
-	for i := range c.Nodes {
-		broker, _ := api.Address(c.Nodes[i].ID)
-		brokers = append(brokers, broker)
-	}
-	c.Bootstrap(brokers)
-	for i := range c.Topics {
-		c.Topics[i].Known = false
-	}
-	c.Meta.Leaders = nil
-}
-
-// cutOff tells whether to rebootstrap. Kafka does when every node is in its reconnect backoff; here
-// an attempt to connect to each must have failed first. Kafka also draws its jitter anew at every
-// look, and so in time tries all nodes in a row: with jitter, it is enough that each has refused.
-func (c *Client) cutOff(now api.Time) bool {
-	for i := range c.Nodes {
-		n := &c.Nodes[i]
-		backsOff := n.Link == Disconnected && now < n.RetryAt && n.SetupFailures > 0
-		refuses := c.Config.Jitter && n.refused
-		if c.mayAsk(n) && !backsOff && !refuses {
-			return false
-		}
-	}
-	return true
 }
 
 // learn is Metadata.update. A partition that is not named has no leader any more: its topic was
@@ -123,11 +93,16 @@ func (c *Client) metadataDue(now api.Time) bool {
 
 // updateMetadata is DefaultMetadataUpdater.maybeUpdate.
 func (c *Client) updateMetadata(now api.Time, e *Effects) {
-	if !c.metadataDue(now) {
-		return
+	isDue := c.metadataDue(now)
+	if isDue {
+		c.planRebootstrap(now)
 	}
-	if c.cutOff(now) {
+	// The time of an idle client may be out of date: see EndIdling.
+	if c.isRebootstrapDue(now) && !c.Idle() || isDue && c.allBackOff(now) {
 		c.rebootstrap()
+	}
+	if !isDue {
+		return
 	}
 	id := c.leastLoaded(now)
 	n, known := c.Node(id)
@@ -170,7 +145,7 @@ func (c *Client) onMetadata(now api.Time, r api.Response, e *Effects) {
 	changed := c.learn(r.Topics, r.Leaders)
 	m := &c.Meta
 	m.Request, m.Node, m.Attempts = 0, api.NoNode, 0
-	m.UpdatedAt, m.TriedAt, m.bootstrapping = now, now, false
+	m.UpdatedAt, m.TriedAt, m.bootstrapping, m.rebootstrapAt = now, now, false, 0
 	m.Wanted = slices.ContainsFunc(r.Leaders, func(l api.Leader) bool {
 		t, known := c.Topic(l.TP.Topic)
 		return l.Node == api.NoNode && known && t.usedAt != 0 // LEADER_NOT_AVAILABLE

@@ -109,7 +109,7 @@ func (m *mixing) metadata(d *Metadata) {
 		d.Leaders[i].Mix(m.Key)
 	}
 	m.Times(int64(d.UpdatedAt), int64(d.TriedAt))
-	m.Time(int64(d.AllowedAt))
+	m.Times(int64(d.AllowedAt), int64(d.rebootstrapAt))
 	m.Two(int64(d.Attempts)<<32|int64(uint32(d.Same)),
 		int64(d.Node)<<32|key.Flag(d.Wanted)|key.Flag(d.bootstrapping)<<2)
 	m.ID(m.requests, int64(d.Request))

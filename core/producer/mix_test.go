@@ -35,7 +35,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 		Micros: []string{"Calls.StartedAt", "InitAfter", "Topics.staleUntil", "Batches.CreatedAt",
 			"Batches.LastAttemptAt", "Batches.DrainedAt", "Nodes.InFlight.SentAt",
 			"Nodes.TriedAt", "Nodes.RetryAt", "Nodes.SetupBy", "Nodes.ReadyAt", "Nodes.DrainedAt",
-			"Meta.UpdatedAt", "Meta.TriedAt", "Meta.AllowedAt",
+			"Meta.UpdatedAt", "Meta.TriedAt", "Meta.AllowedAt", "Meta.rebootstrapAt",
 			"wait.readyBy", "Txn.SleepUntil", "Txn.Call.StartedAt"},
 		Except: map[string]string{
 			"NextSend":                      "the next id is a new one, whatever its number",

@@ -15,73 +15,108 @@ import (
 	"highwater/core/api"
 )
 
-// outage is a cluster whose first brokers go down, among them the leader.
-type outage struct{ brokers, down int32 }
+// outage is a scenario of tests/record/producer/Outages.java. The first brokers go down, or fall
+// silent, and the application then sends a record to each of the first leaders.
+type outage struct {
+	brokers, down, leaders int32
+	failure                string
+}
 
 // never is the time of a rebootstrap that did not happen.
 const never = math.MaxInt64
 
-// With jitter, the time of a rebootstrap is random, so the model is compared with the range of
-// Kafka 4.2's times. In a larger cluster it is earlier than Kafka: see
-// docs/reference/differences.md.
-func TestRebootstrapWithJitterStaysInKafkasRange(t *testing.T) {
-	const smallCluster = 3
+// Kafka 4.2 rebootstraps at a random time. The model's median must lie in the middle fifth of
+// Kafka's times, give or take a backoff's jitter.
+func TestRebootstrapComesAtKafkasUsualTime(t *testing.T) {
+	const seeds = 21
 	for o, kafka := range readOutages(t) {
 		var model []int64
-		for seed := range kafka {
-			model = append(model, o.rebootstrapMS(t, uint64(seed+1)))
+		for seed := range uint64(seeds) {
+			model = append(model, o.rebootstrapMS(t, seed+1))
 		}
-		slices.Sort(kafka)
 		slices.Sort(model)
-		last := len(kafka) - 1
-		assert.LessOrEqual(t, model[last], kafka[last], "%+v: the latest", o)
-		if o.brokers <= smallCluster {
-			assert.GreaterOrEqual(t, model[last/2], kafka[0], "%+v: the median", o)
+		low, middle, high := kafka[len(kafka)*2/5], kafka[len(kafka)/2], kafka[len(kafka)*3/5]
+		median, slack := model[seeds/2], min(middle/5, DefaultConfig().RetryBackoffMaxMS)
+		t.Logf("%+v: Kafka %d, %d to %d; model %d, %d to %d", o, middle, low, high, median,
+			model[0], model[seeds-1])
+		if o.brokers == 1 && o.failure == "SILENT" {
+			// A known difference: Kafka does not wait for an attempt to connect to fail.
+			assert.Greater(t, median, high, "%+v", o)
+			continue
 		}
-		assert.Equal(t, kafka[0] == never, model[0] == never, "%+v: whether it ever does", o)
+		assert.GreaterOrEqual(t, median, low-slack, "%+v", o)
+		assert.LessOrEqual(t, median-slack, high, "%+v", o)
+		assert.Equal(t, middle == never, median == never, "%+v", o)
 	}
 }
 
-// readOutages returns the recorded times of Kafka's rebootstraps.
+// readOutages returns the recorded times of Kafka's rebootstraps, in ascending order.
 func readOutages(t *testing.T) map[outage][]int64 {
 	text, err := os.ReadFile("testdata/outages.txt")
 	require.NoError(t, err)
 	times := map[outage][]int64{}
 	for row := range strings.Lines(string(text)) {
 		var o outage
-		var result string
-		_, err := fmt.Sscanf(row, "outage %d brokers=%d down=%d | %s",
-			new(int), &o.brokers, &o.down, &result)
+		scenario, results, _ := strings.Cut(row, " | ")
+		_, err := fmt.Sscanf(scenario, "brokers=%d down=%d failure=%s leaders=%d",
+			&o.brokers, &o.down, &o.failure, &o.leaders)
 		require.NoError(t, err, row)
-		ms := int64(never)
-		if result != "never" {
-			ms, err = strconv.ParseInt(result, 10, 64)
-			require.NoError(t, err, row)
+		for result := range strings.FieldsSeq(results) {
+			ms := int64(never)
+			if result != "never" {
+				ms, err = strconv.ParseInt(result, 10, 64)
+				require.NoError(t, err, row)
+			}
+			times[o] = append(times[o], ms)
 		}
-		times[o] = append(times[o], ms)
+		require.True(t, slices.IsSorted(times[o]), row)
 	}
 	require.NotEmpty(t, times)
 	return times
 }
 
-// rebootstrapMS plays the scenario of tests/record/producer/Outages.java.
+// rebootstrapMS plays the scenario, and returns how long the client keeps its metadata.
 func (o outage) rebootstrapMS(t *testing.T, seed uint64) int64 {
-	const healthy, length = 2000 * millisecond, 100_000 * millisecond
+	const healthy, length = 2000 * millisecond, 400_000 * millisecond
 	r := &replay{t: t, now: 1_000_000 * millisecond}
 	r.Client = New("p", with(t, "enable.idempotence=false", "linger.ms=5",
 		"highwater.jitter=true"), seed)
 	r.Bootstrap([]int32{1, 2, 3, 4, 5}[:o.brokers])
 	start := r.now + healthy
-	r.step("send 1 p0 1")
+	sendToLeaders(r, max(o.leaders, 1))
 	for r.now < start {
 		outage{brokers: o.brokers}.advance(r, start)
 	}
 	require.Zero(t, r.Pending())
-	r.step("send 2 p0 1")
+	if o.leaders == 0 {
+		return idleRebootstrapMS(r, start+length)
+	}
+	sendToLeaders(r, o.leaders)
 	for r.now < start+length {
 		o.advance(r, start+length)
+		if r.Idle() && o.down == o.brokers {
+			r.EndIdling(r.now, true)
+		}
 		if r.Meta.bootstrapping {
 			return (r.now - start).MS()
+		}
+	}
+	return never
+}
+
+func sendToLeaders(r *replay, leaders int32) {
+	for partition := range leaders {
+		r.step(fmt.Sprintf("send %d p%d 1", r.NextSend, partition))
+	}
+}
+
+// idleRebootstrapMS is the shortest outage after which an idle client has no metadata.
+func idleRebootstrapMS(r *replay, end api.Time) int64 {
+	r.LoseCluster(r.now)
+	for at := r.now; at < end; at += 50 * millisecond {
+		r.EndIdling(at, true)
+		if r.Meta.bootstrapping {
+			return (at - r.now).MS()
 		}
 	}
 	return never
@@ -92,7 +127,7 @@ func (o outage) advance(r *replay, end api.Time) {
 	var steps []string
 	for _, n := range r.Nodes {
 		switch broker, _ := api.Address(n.ID); {
-		case n.Link == Disconnected:
+		case n.Link == Disconnected, broker <= o.down && o.failure == "SILENT":
 		case broker <= o.down:
 			steps = append(steps, "drop "+nodeName(n.ID))
 		case n.Link == Connecting:
@@ -112,11 +147,12 @@ func (o outage) advance(r *replay, end api.Time) {
 	}
 }
 
-// response is that of a cluster whose first live broker leads.
+// response is that of a cluster in which broker 1 leads partition 0, broker 2 partition 1, and so
+// on. It still names the brokers that are down.
 func (o outage) response(q api.Request) string {
 	if q.Kind == api.Produce {
 		return "@0"
 	}
 	brokers := []string{"1", "2", "3", "4", "5"}[:o.brokers]
-	return fmt.Sprintf("%s %d/%d", strings.Join(brokers, ","), o.down+1, o.down)
+	return strings.Join(brokers, ",") + " " + strings.Join(brokers, "/0 ") + "/0"
 }

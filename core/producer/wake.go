@@ -49,6 +49,7 @@ func (c *Client) wakeNodes(busy bool, consider func(api.Time)) {
 	if busy = busy || c.Meta.Wanted; busy && c.Meta.Request == 0 {
 		consider(c.metadataAt())
 	}
+	consider(c.Meta.rebootstrapAt)
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		if len(n.InFlight) > 0 {

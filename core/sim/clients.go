@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/network"
 	"highwater/core/producer"
@@ -210,6 +211,7 @@ func (s *step) warm(id api.NodeID, topic int32) {
 	p := s.client(id)
 	isNew := len(p.Client.Nodes) == 0
 	bootstrapping := !isNew && p.Client.Meta.UpdatedAt == 0
+	s.endIdling(p)
 	s.followRecreated(p, topic)
 	s.refreshIdle(p, topic)
 	// A topic with partitions that is not known was forgotten in a rebootstrap.
@@ -244,6 +246,35 @@ func (s *step) warm(id api.NodeID, topic int32) {
 		c.NextProducerID++
 		s.apply(id, e)
 	}
+}
+
+// loseCluster tells the applications' idle producers when the last broker of a cluster is down.
+func (s *step) loseCluster(cluster int) {
+	if !s.w.IsDark(cluster) {
+		return
+	}
+	for i, p := range s.w.Producers {
+		if p.Cluster == cluster && !p.Client.Closed && idle(&p.Client) {
+			s.w.EditProducer(i).Client.LoseCluster(s.w.Now)
+		}
+	}
+}
+
+// endIdling comes before each use of a producer, which may have sat idle through an outage.
+func (s *step) endIdling(p *world.Producer) {
+	if idle(&p.Client) {
+		p.Client.EndIdling(s.w.Now, p.ID.IsClient() && s.hasLostCluster(p))
+	}
+}
+
+// hasLostCluster reports whether all brokers are down, or a producer whose attempts to connect have
+// timed out still reaches none.
+func (s *step) hasLostCluster(p *world.Producer) bool {
+	answers := func(b *broker.Broker) bool {
+		return b.Up && !b.Paused && !s.w.Net.IsCut(p.ID, b.ID)
+	}
+	return !slices.ContainsFunc(s.w.Clusters[p.Cluster].Brokers, answers) &&
+		(s.w.IsDark(p.Cluster) || p.Client.HasSetupTimedOut())
 }
 
 // followRecreated lets a producer's unfinished sends go to a topic that has their topic's name now.

@@ -121,6 +121,7 @@ func (s *step) call(id api.NodeID, tp api.TP, r record.Record) {
 // hand is one call of KafkaProducer.send with the turns of the sender thread that follow at once.
 func (s *step) hand(id api.NodeID, tp api.TP, r record.Record) {
 	p := s.client(id)
+	s.endIdling(p)
 	s.work += 4 + int64(len(r.Value))/1000
 	send, e := p.Client.Send(s.w.Now, tp, r)
 	s.observeSend(id, int64(send), tp, &r)

@@ -262,4 +262,5 @@ func (s *step) goDown(id api.NodeID, clean bool, losing int64) {
 			s.refused(c.Client, id, c.Channel)
 		}
 	}
+	s.loseCluster(id.Cluster())
 }

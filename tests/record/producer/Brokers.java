@@ -75,9 +75,9 @@ final class Brokers {
         return health.keySet().stream().map(id -> HOST + ":" + port(id)).toList();
     }
 
-    /** Gives all partitions their first leader. */
-    void lead(int broker) {
-        partitions.forEach(partition -> partition.leader = broker);
+    /** Makes broker 1 the leader of partition 0, broker 2 of partition 1, and so on. */
+    void leadOneEach() {
+        IntStream.range(0, partitions.size()).forEach(i -> partitions.get(i).leader = i + 1);
     }
 
     /** Moves one partition at random if asked to, and those whose leader is gone. */

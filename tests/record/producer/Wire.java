@@ -82,6 +82,7 @@ final class Wire implements Selectable {
     public void close(String id) {
         Connection connection = connections.remove(id);
         if (connection != null) {
+            idleMillis = 0; // a timeout ends the poll, after its sleep
             report.accept(connection.name() + " close");
         }
     }
