@@ -256,10 +256,10 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: "cluster; topic t; producer p enable.idempotence=false; producer q; " +
 			lostResponse + "produce q t records=(k=2); wait 1min",
 		says: "1 duplicate|k=1 at offset 2 follows k=2"},
-	{rule: "a producer finds a cluster that was down too soon",
+	{rule: "a real producer drops its metadata at a random moment",
 		commands: threeWritten + "kill b1; kill b2; kill b3; send p t count=1; wait 30s; " +
 			"start b1; start b2; start b3; wait 1min",
-		says: "After all brokers have been down"},
+		says: "drops its metadata at a random moment"},
 	{rule: "suspended brokers are not down",
 		commands: threeWritten + "suspend b1; suspend b2; suspend b3; send p t count=1; " +
 			"wait 30s; resume b1; resume b2; resume b3; wait 1min",
