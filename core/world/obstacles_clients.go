@@ -31,15 +31,22 @@ func (w *World) sampleBlockedSend(p *Producer, sampled Period, batched []api.TP)
 	}
 	call := &calls[0]
 	o := Obstacle{Reason: "no-metadata", Config: "max.block.ms", Value: p.Client.Config.MaxBlockMS}
-	if p.HasDroppedMetadata(call.TP.Topic) {
+	hasDropped := p.HasDroppedMetadata(call.TP.Topic)
+	if hasDropped {
 		o.Reason = "dropped-metadata"
 	}
+	span := api.Span(sampled.To - sampled.From)
 	sampled.From = max(sampled.From, call.StartedAt)
 	for n := range w.partitionsOf(clusterTopic{cluster: p.Cluster, topic: call.TP.Topic}) {
 		tp := api.TP{Topic: call.TP.Topic, Partition: n}
 		isPossible := call.TP.Partition == n || call.TP.Partition == api.AnyPartition
-		if isPossible && !slices.Contains(batched, tp) {
-			w.EditAudit().Held(audit.Flow{Client: p.Client.Name, TP: tp}, sampled, o)
+		if !isPossible || slices.Contains(batched, tp) {
+			continue
+		}
+		flow := audit.Flow{Client: p.Client.Name, TP: tp}
+		w.EditAudit().Held(flow, sampled, o)
+		if hasDropped { // the outage stalls its writes, as it would stall a batch
+			w.EditAudit().Waiting(flow, call.StartedAt, sampled.To, span, w.writeObstacle(p, tp))
 		}
 	}
 }

@@ -231,3 +231,16 @@ func TestNobodyWaitsForFencingInASiteThatIsDown(t *testing.T) {
 		{"all of them", "outage begin; send shop orders; wait 6s", "no-broker"},
 	})
 }
+
+func TestASendThatBlocksAfterARebootstrapStallsUntilTheClusterIsBack(t *testing.T) {
+	describe := func(w *world.World) string {
+		s := w.Outcome().Writes
+		return fmt.Sprint(seconds(s.Length), " open=", s.Open)
+	}
+	scenario.Check(t, "cluster; topic t partitions=3; producer p; produce p t; outage begin; "+
+		"wait 5s; send p t; wait 10s", describe, []scenario.Row{
+		{Rule: "it goes on during the outage", Want: "10s open=true"},
+		{Rule: "it ends in every partition", Commands: "wait 5s; outage end; wait 2m",
+			Want: "16s open=false"},
+	})
+}
