@@ -88,14 +88,14 @@ func (t *Table) closeShortcuts(end *world.World) {
 	if t.spansRecreatedTopic(end) {
 		t.take(RecreatedInTxn)
 	}
-	const brokersOfSlowRebootstrap = 3
+	const brokersOfSlowRebootstrap = 2
 	for _, wait := range end.Waits() {
 		switch reason := wait.Obstacle.Reason; {
 		case reason == "unclean-due":
 			t.take(WholeInterval)
 		case reason == "unstable-offset" && api.Span(wait.To-wait.From) >= apiTimeout:
 			t.take(patientPoll)
-		case reason == "no-broker" && !wait.Reads:
+		case reason == "no-broker" && !wait.Reads, reason == "dropped-metadata":
 			brokers := len(end.Clusters[clusterOfProducer(end, wait.Client)].Brokers)
 			if t.wasDark && brokers >= brokersOfSlowRebootstrap &&
 				end.Now > wait.To.Add(api.Second) {
