@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"highwater/assets"
+	"highwater/book/accident"
 	"highwater/core/lesson"
 	"highwater/core/search"
 	"highwater/viz/i18n"
@@ -209,12 +210,11 @@ func (k *finder) run(out io.Writer, line string) (int, error) {
 	if p.End != search.Found {
 		return exitFailed, nil
 	}
-	told, err := foundWords(k.search.Broken())
+	told, err := foundWords(k.search.Schedule().Invariant)
 	if err != nil {
 		return exitUsage, err
 	}
-	text, _ := k.search.Lesson(told)
-	fmt.Fprint(out, text)
+	fmt.Fprint(out, accident.Lesson(k.search.Schedule(), told))
 	return exitOK, nil
 }
 
@@ -297,17 +297,17 @@ func (k *finder) covered(p *search.Progress) string {
 }
 
 // foundWords are what a lesson that was found says, in both languages.
-func foundWords(invariant string) (search.Words, error) {
+func foundWords(invariant string) (accident.Words, error) {
 	texts, err := i18n.Parse(assets.Texts)
 	if err != nil {
-		return search.Words{}, err
+		return accident.Words{}, err
 	}
 	say := func(key string, args ...any) lesson.Say {
 		return lesson.Say{RU: texts.Say(i18n.RU, key, args...),
 			EN: texts.Say(i18n.EN, key, args...)}
 	}
 	rule := say("invariant." + invariant)
-	return search.Words{
+	return accident.Words{
 		Title: say("found.title", "name", invariant),
 		Fault: say("found.fault"),
 		Broken: lesson.Say{RU: texts.Say(i18n.RU, "found.broken", "rule", rule.RU),

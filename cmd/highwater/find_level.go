@@ -7,6 +7,7 @@ import (
 	"io"
 	"strings"
 
+	"highwater/book/accident"
 	"highwater/core/lesson"
 	"highwater/core/search"
 	"highwater/internal/gameplay"
@@ -111,11 +112,12 @@ func (j *levelJudge) judgeDesign(run *lesson.Run) (holds bool, err error) {
 	holds = true
 	for i := range round.Promises {
 		promise := &round.Promises[i]
-		j.search = search.Against(run, promise, j.options)
+		attacks := accident.Against(run, promise, j.options)
+		j.search = attacks.Search
 		progress := j.work(attacksPerWorker)
-		verdict, err := j.search.Verdict()
+		verdict, err := attacks.Verdict()
 		holds = holds && verdict.Attacks > 0
-		if errors.Is(err, search.ErrCutShort) {
+		if errors.Is(err, accident.ErrCutShort) {
 			j.status = exitFailed
 			fmt.Fprintf(j.out, "# %s has no verdict on %s: %v after %d attacks, with up to %d of "+
 				"%d moves.\n", listed(round.Design), promise.Name, err, progress.States,

@@ -110,7 +110,7 @@ func reportDrawn(out io.Writer, name string, s *app.Session) (int, error) {
 	if err != nil {
 		return exitUsage, err
 	}
-	warnings := lessonfile.MissingGlyphs(shown.Lesson, lessonfile.Compose(src))
+	warnings := app.MissingGlyphs(shown.Lesson, lessonfile.Compose(src))
 	if len(shown.Timeline.Journal().Set) > 0 {
 		shown.Failed = nil
 	}

@@ -4,7 +4,7 @@
 //	                     ▲                                                                │
 //	                     └──────── worlds with a new key, one line deeper ◀───────────────┤
 //	                                                                                      ▼
-//	                      Lesson ◀── shrink: what can be left out goes ◀── an invariant is broken
+//	                    Schedule ◀── shrink: what can be left out goes ◀── an invariant is broken
 //
 // A move is a line of the language of lessons, so what is found is a lesson, and plays as such. The
 // search is breadth-first, level by level: the first schedule that breaks the invariant has the
@@ -15,14 +15,13 @@
 //
 //	s, err := search.New(setup, options)
 //	for !s.Work(100) { show(s.Progress()) }
-//	text, ok := s.Lesson(words)
+//	found := s.Schedule()
 //
 // or on several: Batch hands out the next worlds, Expand may be called for each of them on any
 // goroutine, and Merge takes what they found in their order. That is why the result, and every
 // number in Progress, is the same for any number of workers.
 //
-// Against prepares the same search for a level. Its moves are then those of a machine, each after a
-// pause, and its goal is a broken promise. What it finds is a script that the machine plays.
+// From prepares the same search with the caller's moves and goal.
 //
 // Invariants:
 //   - A schedule that is found breaks the invariant when its lines are played one after another.

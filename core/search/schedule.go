@@ -3,24 +3,24 @@ package search
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"highwater/core/check"
-	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/core/sim"
 	"highwater/core/world"
 )
 
-// schedule is what was found: the lines of the set-up, and those that break the invariant.
-type schedule struct {
-	setup, lines []string
-	// invariant is the one that was looked for.
-	invariant string
-	// fault is the last line that makes trouble, -1 if none does.
-	fault int
-	// broken are the names of all invariants that a look at the world finds broken in the end.
-	broken []string
+// Schedule is what was found: the lines of the set-up, and those that break the invariant.
+type Schedule struct {
+	Setup, Lines []string
+	// Invariant is the one that was looked for.
+	Invariant string
+	// OfCopies says that it is about partitions that are copied to another cluster.
+	OfCopies bool
+	// Fault is the last line that makes trouble, -1 if none does.
+	Fault int
+	// Broken are the names of all invariants that a look at the world finds broken in the end.
+	Broken []string
 }
 
 // finish makes what was found as small as it can be.
@@ -31,19 +31,19 @@ func (s *Search) finish(at int32, invariant string) {
 		all = append(all, s.moves[m].Line)
 	}
 	all, setup := s.shrink(all, len(s.setup))
-	f := schedule{setup: all[:setup], lines: all[setup:], invariant: invariant,
-		fault: -1}
-	for i, text := range f.lines {
+	f := Schedule{Setup: all[:setup], Lines: all[setup:], Invariant: invariant,
+		OfCopies: ofCopies(invariant), Fault: -1}
+	for i, text := range f.Lines {
 		for m := range s.moves {
 			if s.moves[m].Line == text && s.moves[m].fault != none {
-				f.fault = i
+				f.Fault = i
 			}
 		}
 	}
 	st, _ := s.play(all)
 	for _, v := range check.All(st.run.W) {
-		if !slices.Contains(f.broken, v.Name) {
-			f.broken = append(f.broken, v.Name)
+		if !slices.Contains(f.Broken, v.Name) {
+			f.Broken = append(f.Broken, v.Name)
 		}
 	}
 	s.found = &f
@@ -126,54 +126,13 @@ func Breaks(lines []string, invariant string, anyAck bool) (bool, error) {
 	return breaks, nil
 }
 
-// Words are the texts of a lesson that was found.
-type Words struct {
-	Title lesson.Say
-	// Fault is said after the last line that makes trouble, Broken in the end.
-	Fault, Broken lesson.Say
-}
-
 // Story is all of what was found, from the first line of the set-up on; nil if nothing was.
 func (s *Search) Story() []string {
 	if s.found == nil {
 		return nil
 	}
-	return slices.Concat(s.found.setup, s.found.lines)
+	return slices.Concat(s.found.Setup, s.found.Lines)
 }
 
-// Broken is the invariant that the schedule breaks, "" if none was found.
-func (s *Search) Broken() string {
-	if s.found == nil {
-		return ""
-	}
-	return s.found.invariant
-}
-
-// Lesson is what was found as the text of a lesson file, which plays as it is. There is none before
-// the search has ended with Found.
-func (s *Search) Lesson(words Words) (text string, ok bool) {
-	f := s.found
-	if f == nil {
-		return "", false
-	}
-	first := "lesson id=found part=replication screen=replicas"
-	if ofCopies(f.invariant) {
-		first = "lesson id=found part=mirroring screen=mirror"
-	}
-	told := []lesson.Told{{Line: first, Say: words.Title}}
-	for _, l := range f.setup {
-		told = append(told, lesson.Told{Line: l})
-	}
-	for i, l := range f.lines {
-		told = append(told, lesson.Told{Line: l})
-		if i == f.fault {
-			told = append(told, lesson.Told{Line: "say at=fault", Say: words.Fault})
-		}
-	}
-	last := "check"
-	if len(f.broken) > 0 {
-		last = fmt.Sprintf("check broken=(%s)", strings.Join(f.broken, ", "))
-	}
-	return lesson.Write(append(told, lesson.Told{Line: last},
-		lesson.Told{Line: "say at=broken", Say: words.Broken})), true
-}
+// Schedule is what was found; nil before the search has ended with Found.
+func (s *Search) Schedule() *Schedule { return s.found }

@@ -52,7 +52,7 @@ const (
 	StatesReached
 	// MemoryReached: more states would not fit in Options.MemoryMB.
 	MemoryReached
-	// Failed: a move of a level could not be played. Verdict has the error.
+	// Failed: a move could not be played. Last has the error.
 	Failed
 )
 
@@ -81,10 +81,8 @@ type Search struct {
 	options Options
 	goal    goal
 	moves   []Move
-	// siege is nil unless the moves and the goal are those of a level.
-	siege *siege
 	// root returns the first position, for a worker. In each position, so many choices are tried.
-	root    func() position
+	root    func() Position
 	choices int
 	// conclude ends the search at a node that has broken a goal.
 	conclude func(node int32, goal string)
@@ -95,7 +93,7 @@ type Search struct {
 	// later ones wait for the next.
 	at, levelEnd int
 	progress     Progress
-	found        *schedule
+	found        *Schedule
 	own          Worker
 }
 
@@ -129,7 +127,7 @@ func New(setup Setup, o Options) (*Search, error) {
 		return nil, err
 	}
 	root = root.clone() // a clone owns nothing, so workers can clone it without writing to it
-	s.root = func() position { return &commanded{search: s, state: root} }
+	s.root = func() Position { return &commanded{search: s, state: root} }
 	s.conclude = s.finish
 	s.start(len(s.moves))
 	return s, nil
@@ -138,7 +136,7 @@ func New(setup Setup, o Options) (*Search, error) {
 // start puts the root in the queue.
 func (s *Search) start(choices int) {
 	s.choices = choices
-	s.seen = map[key.Sum]struct{}{s.root().sum(&s.own.key): {}}
+	s.seen = map[key.Sum]struct{}{s.root().Sum(&s.own.key): {}}
 	s.nodes, s.levelEnd = []node{{parent: -1}}, 1
 	s.progress = Progress{Steps: 1, States: 1, Waiting: 1}
 }
@@ -203,9 +201,9 @@ func (b *Batch) Expand(w *Worker, i int) {
 	s := b.s
 	st := s.replay(w, int32(b.first+i))
 	for choice := range s.choices {
-		if next := st.after(choice); next != nil {
-			found := successor{move: uint8(choice), sum: next.sum(&w.key)}
-			found.broken, found.err = next.broken()
+		if next := st.After(choice); next != nil {
+			found := successor{move: uint8(choice), sum: next.Sum(&w.key)}
+			found.broken, found.err = next.Broken()
 			b.found[i] = append(b.found[i], found)
 		}
 	}

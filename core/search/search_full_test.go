@@ -8,12 +8,10 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"highwater/core/lesson"
 )
 
-// TestShortestSchedules: what is found has the length that is known, plays as a lesson, and breaks
-// there what it says it breaks.
+// TestShortestSchedules: what is found has the length that is known, and breaks what it says it
+// breaks.
 func TestShortestSchedules(t *testing.T) {
 	for _, c := range stories {
 		t.Run(c.name, func(t *testing.T) {
@@ -28,14 +26,10 @@ func TestShortestSchedules(t *testing.T) {
 			}
 			require.Equal(t, Found, p.End)
 			require.Len(t, s.Lines(), c.lines, strings.Join(s.Lines(), "\n"))
-			text, ok := s.Lesson(Words{Title: lesson.Say{RU: "Найдено", EN: "Found"},
-				Fault: lesson.Say{RU: "Вот", EN: "There"}, Broken: lesson.Say{RU: "И", EN: "So"}})
-			require.True(t, ok)
-			l, err := lesson.Parse("found.lesson", []byte(text))
+			require.Equal(t, c.faults != "", s.Schedule().Fault >= 0)
+			breaks, err := Breaks(s.Story(), s.Schedule().Invariant, s.options.AnyAck)
 			require.NoError(t, err)
-			r, err := l.Play("", nil)
-			require.NoError(t, err, text)
-			require.Equal(t, c.faults != "", r.Stops[0].ID == "fault")
+			require.True(t, breaks)
 		})
 	}
 }
@@ -66,5 +60,5 @@ func (s *Search) Lines() []string {
 	if s.found == nil {
 		return nil
 	}
-	return s.found.lines
+	return s.found.Lines
 }

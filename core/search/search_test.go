@@ -87,7 +87,7 @@ func TestNothingCanBeLeftOut(t *testing.T) {
 	s := stories[0].begin(t, Options{})
 	for !s.Work(100) {
 	}
-	all := append(s.found.setup[:len(s.found.setup):len(s.found.setup)], s.found.lines...)
+	all := append(s.found.Setup[:len(s.found.Setup):len(s.found.Setup)], s.found.Lines...)
 	_, breaks := s.play(all)
 	require.True(t, breaks)
 	for i := range all {
@@ -108,8 +108,7 @@ func TestASearchSaysWhatItCovered(t *testing.T) {
 	}
 	require.Equal(t, StatesReached, s.Progress().End)
 	require.Equal(t, 10, s.Progress().States)
-	_, ok := s.Lesson(Words{})
-	require.False(t, ok)
+	require.Nil(t, s.Schedule())
 }
 
 // TestFaultsAreRead and written alike.

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/book/accident"
 	"highwater/core/lesson"
 	"highwater/core/search"
 	"highwater/internal/gameplay"
@@ -137,9 +138,9 @@ func TestASearchWithFewerMovesThanThePromiseIsNoWin(t *testing.T) {
 	i := slices.IndexFunc(trials,
 		func(c trial) bool { return c.verdict.Attacks > 0 && c.promise.Steps > 1 })
 	require.GreaterOrEqual(t, i, 0)
-	s := search.Against(trials[i].run, trials[i].promise, search.Options{Steps: 1})
+	s := accident.Against(trials[i].run, trials[i].promise, search.Options{Steps: 1})
 	for !s.Work(1) {
 	}
 	_, err := s.Verdict()
-	assert.ErrorIs(t, err, search.ErrCutShort)
+	assert.ErrorIs(t, err, accident.ErrCutShort)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/accident"
 	"highwater/core/api"
 	"highwater/core/lesson"
 	"highwater/core/search"
@@ -30,7 +31,7 @@ func setting(t *testing.T, name string, usual int) int {
 func (c trial) isWinner() bool { return c.run != nil && c.run.Round().Holds(c.run.Round().Design) }
 
 func (c trial) search(t testing.TB, moreSteps int) lesson.Verdict {
-	s := search.Against(c.run, c.promise, search.Options{Steps: c.promise.Steps + moreSteps})
+	s := accident.Against(c.run, c.promise, search.Options{Steps: c.promise.Steps + moreSteps})
 	for !s.Work(1) {
 	}
 	verdict, err := s.Verdict()

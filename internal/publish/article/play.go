@@ -272,7 +272,7 @@ func (d *Document) openOwnLesson(s *app.Session, f *Figure, source *lessonSource
 	if err != nil {
 		return err
 	}
-	f.warn(lessonfile.MissingGlyphs(l, composed))
+	f.warn(app.MissingGlyphs(l, composed))
 	var failed []error
 	for i := range max(len(l.Variants), 1) {
 		var variant string

@@ -9,6 +9,7 @@ import (
 	"highwater/core/lesson"
 	"highwater/core/line"
 	"highwater/internal/course/lessonfile"
+	"highwater/viz/app"
 )
 
 // PreviewID replaces a draft's id in the player, so that typing one replaces no other lesson.
@@ -81,7 +82,7 @@ func Check(text, variant string, set []string, endCaption string) *Draft {
 		d.report(lessonfile.Errors(failed), false)
 	}
 	d.report(d.run.Warnings, true)
-	d.report(lessonfile.MissingGlyphs(d.run.Lesson, []byte(d.Preview)), true)
+	d.report(app.MissingGlyphs(d.run.Lesson, []byte(d.Preview)), true)
 	d.locate()
 	return d
 }

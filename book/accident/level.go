@@ -1,4 +1,4 @@
-package search
+package accident
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/key"
 	"highwater/core/lesson"
+	"highwater/core/search"
 	"highwater/internal/gameplay"
 )
 
@@ -35,30 +36,29 @@ type attack struct {
 	err    error
 }
 
+// Search is a search for an accident in a level, which ends with a verdict on one promise.
+type Search struct {
+	*search.Search
+	siege *siege
+	// isWhole says that its limit of steps is at least the promise's.
+	isWhole bool
+}
+
 // Against prepares the search for an accident that breaks a promise in the run of a level. Of the
 // options, it takes the limits. Without Steps, it takes the promise's.
-func Against(run *lesson.Run, p *lesson.Promise, o Options) *Search {
+func Against(run *lesson.Run, p *lesson.Promise, o search.Options) *Search {
 	g := &siege{run: run, promise: p, presses: gameplay.PressesOf(&run.Stops[0], p)}
-	o.Steps, o.States = cmp.Or(o.Steps, p.Steps), cmp.Or(o.States, DefaultStates)
-	s := &Search{options: o, siege: g}
-	s.conclude = func(int32, string) { s.over(Found) }
-	s.root = func() position { return &attack{siege: g, course: g.newCourse()} }
-	s.start(len(g.presses) * len(p.Pauses))
-	name, err := s.root().broken() // some designs need no fault
-	s.err = err
-	if err != nil {
-		s.over(Failed)
-	} else if name != "" {
-		s.over(Found)
-	}
-	return s
+	o.Steps = cmp.Or(o.Steps, p.Steps)
+	root := func() search.Position { return &attack{siege: g, course: g.newCourse()} }
+	return &Search{Search: search.From(root, len(g.presses)*len(p.Pauses), o), siege: g,
+		isWhole: o.Steps >= p.Steps}
 }
 
 func (g *siege) newCourse() *gameplay.Course {
 	return gameplay.NewCourse(&g.run.Stops[0], g.run.Timeline, gameplay.Tick)
 }
 
-func (a *attack) after(choice int) position {
+func (a *attack) After(choice int) search.Position {
 	press := a.presses[choice%len(a.presses)]
 	if !a.promise.Covers(append(a.script.Moves(), press.Move)) {
 		return nil
@@ -114,8 +114,8 @@ func (a *attack) lengthOf(pause string) (api.Span, error) {
 	return briefPause, nil
 }
 
-// sum goes by the script, because a promise may depend on anything that has happened.
-func (a *attack) sum(k *key.Key) key.Sum {
+// Sum goes by the script, because a promise may depend on anything that has happened.
+func (a *attack) Sum(k *key.Key) key.Sum {
 	k.Begin(0)
 	for _, item := range a.script.Items() {
 		k.Bytes([]byte(item))
@@ -123,7 +123,7 @@ func (a *attack) sum(k *key.Key) key.Sum {
 	return k.Sum()
 }
 
-func (a *attack) broken() (string, error) {
+func (a *attack) Broken() (string, error) {
 	if a.err != nil {
 		return "", a.err
 	}
@@ -135,18 +135,15 @@ func (a *attack) broken() (string, error) {
 	return a.promise.Name, err
 }
 
-// Verdict is the result of a search that Against has prepared. One that has stopped before the
-// promise's steps has none.
+// Verdict is the search's result. One that has stopped before the promise's steps has none.
 func (s *Search) Verdict() (lesson.Verdict, error) {
-	switch end := s.progress.End; {
-	case s.siege == nil:
-		return lesson.Verdict{}, errors.New("only the search of a level has a verdict")
-	case end == Found:
-		found := s.replay(&s.own, int32(len(s.nodes)-1)).(*attack)
-		accident, err := s.siege.forViewing(found.script)
+	last, failure := s.Last()
+	switch p := s.Progress(); {
+	case p.End == search.Found:
+		accident, err := s.siege.forViewing(last.(*attack).script)
 		return lesson.Verdict{Accident: accident}, err
-	case end == Exhausted, end == StepsReached && s.options.Steps >= s.siege.promise.Steps:
-		return lesson.Verdict{Attacks: s.progress.States}, nil
+	case p.End == search.Exhausted, p.End == search.StepsReached && s.isWhole:
+		return lesson.Verdict{Attacks: p.States}, nil
 	}
-	return lesson.Verdict{}, cmp.Or(s.err, ErrCutShort)
+	return lesson.Verdict{}, cmp.Or(failure, ErrCutShort)
 }

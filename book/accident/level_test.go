@@ -1,4 +1,4 @@
-package search
+package accident
 
 import (
 	"os"
@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/lesson"
+	"highwater/core/search"
 )
 
 // verdictsWith searches a tiny level whose second promise has the given limit.
@@ -21,7 +22,7 @@ func verdictsWith(t *testing.T, limit string) map[string]lesson.Verdict {
 	require.NoError(t, err)
 	verdicts := map[string]lesson.Verdict{}
 	for _, promise := range run.Round().Promises {
-		s := Against(run, &promise, Options{})
+		s := Against(run, &promise, search.Options{})
 		for !s.Work(1) {
 		}
 		verdicts[promise.Name], err = s.Verdict()
