@@ -331,11 +331,11 @@ func (s *shot) gap(x *slot, b draw.Box) {
 		if x.To > x.From+1 {
 			tile.X, tile.W = b.X, b.W
 		}
-		style := draw.Edge(s.quietTint().Edge, 1)
+		style := draw.Edge(s.quietTint().Edge, 1).Dashed(2, 3)
 		if unread {
-			style = draw.Edge(s.T.Gone.Edge, 1.6)
+			style = logview.LostStyle(s.T)
 		}
-		s.At(draw.Boxes, func() { s.Rect(tile, style.Dashed(2, 3).Round(min(5, tile.W/4))) })
+		s.At(draw.Boxes, func() { s.Rect(tile, style.Round(min(5, tile.W/4))) })
 		compacted := s.now().LogStart <= x.From && x.To <= s.before.EndOffset
 		if count := x.To - x.From; count > 1 && compacted {
 			logview.Whole(s.Kit, tile, s.T.Words(theme.Body).In(s.T.Mute).At(draw.Middle),

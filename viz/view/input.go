@@ -107,6 +107,9 @@ type Input struct {
 	Steps *stepview.View
 	// InSteps is also set for the stops from which the picture of a turn is laid out.
 	InSteps bool
+	// Cleaned are the records that the cleaner has dropped by the turn on display. Their log has
+	// them until its pass ends.
+	Cleaned []Selection
 
 	// Outcome is what has come of the subject so far.
 	Outcome subject.Outcome

@@ -177,13 +177,16 @@ func (c Cell) paint(k ui.Kit, b draw.Box) {
 	k.At(draw.Fx, func() { c.Overlay(k, b) })
 }
 
+// LostStyle is the look of a lost record, and of a pile or a gap that stands for several.
+func LostStyle(t *theme.Theme) draw.Style { return t.Gone.Style(1.6, 0).Dashed(4, 3) }
+
 // style returns the look of the cell's shape and the colour of its key.
 func (c Cell) style(t *theme.Theme) (draw.Style, draw.RGBA) {
 	style, ink := c.Tint.Style(1.6, 0), c.Tint.Edge
 	word, sign := Sign(t, c.Kind)
 	switch {
 	case c.Marks&Lost != 0:
-		return t.Gone.Style(1.6, 0).Dashed(4, 3), t.Gone.Edge
+		return LostStyle(t), t.Gone.Edge
 	case c.Marks&Missed != 0:
 		return draw.Fill(t.Paper).Edged(t.Gone.Edge, 2.2).Dashed(4, 4), t.Gone.Edge
 	case c.Marks&Removed != 0:

@@ -120,9 +120,6 @@ func trafficFacts(f *facts, _ *reader, v *stepview.View) {
 
 func markText(m stepview.Mark) string {
 	text := strings.Join(strings.Fields(m.Node.Name+" "+m.Partition+" "+m.Name), "/")
-	if m.IsStruck {
-		return text + " struck"
-	}
 	return strings.TrimSpace(text + " " + m.End)
 }
 
@@ -133,9 +130,12 @@ func wordsOfCells(cells []logview.Cell) (words []string) {
 	return words
 }
 
-func markFacts(f *facts, _ *reader, v *stepview.View) {
+func markFacts(f *facts, r *reader, v *stepview.View) {
 	for _, m := range v.Marks {
 		f.add(true, "%s", markText(m))
+	}
+	for _, dropped := range r.Dropped() {
+		f.add(true, "%s has dropped %d", dropped.Node, dropped.ID)
 	}
 	f.add(v.Tested != nil, "tested %q", wordsOfCells(v.Tested))
 	f.add(v.Mapped != nil, "mapped")

@@ -110,14 +110,14 @@ func (s *Stepper) mapped() *event.Event {
 	return nil
 }
 
-// doomed lists the records that the current cleaner pass has dropped so far. They stay in the world
+// Dropped lists the records that the current cleaner pass has dropped so far. They stay in the world
 // until the pass ends.
-func (s *Stepper) doomed() (list []conversation.Object) {
+func (s *Stepper) Dropped() (list []view.Selection) {
 	for i := s.at; i > 0 && s.presses[i].After == s.current().After; i-- {
 		if p := s.presses[i]; p.Event.Kind == event.RecordRemoved && p.Events == nil {
 			for _, r := range p.Records.Named {
-				list = append(list, conversation.Object{Part: conversation.RecordAt, Node: p.From,
-					TP: api.TP{Topic: p.Event.Topic, Partition: p.Event.Part}, Offset: r.Offset})
+				list = append(list, view.Selection{Kind: view.SelectRecord, Node: p.From,
+					Topic: p.Event.Topic, Part: p.Event.Part, ID: r.Offset})
 			}
 		}
 	}
@@ -146,13 +146,11 @@ func (p *press) lit() (list []conversation.Object) {
 
 // addMarks lights what the turn compares. A batch that is being tested stays beside its test.
 func (w writer) addMarks(v *stepview.View, p *press) {
-	doomed := w.doomed()
 	if e := &p.Event; e.Topic >= 0 {
 		v.Partition = p.After.PartName(e.Topic, e.Part)
 	}
-	for _, o := range slices.Concat(p.lit(), doomed) {
-		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o),
-			IsStruck: slices.Contains(doomed, o)}
+	for _, o := range p.lit() {
+		mark := stepview.Mark{Node: w.node(p, o.Node), Name: nameOf(o)}
 		if o.Part == conversation.LogEnd {
 			mark.End = w.in.Say("steps.log-end", "n", o.Offset)
 		}

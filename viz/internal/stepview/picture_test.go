@@ -45,13 +45,12 @@ func TestWhatATurnLights(t *testing.T) {
 	lights := func(rule string, row Row, marks ...Mark) story {
 		v := viewOf(row)
 		v.Marks = marks
-		return story{rule: rule, kinds: "lit end struck", paint: func(k ui.Kit) {
+		return story{rule: rule, kinds: "lit end", paint: func(k ui.Kit) {
 			v.Draw(k, k.Boxes[0], func(draw.Box) { oneLog(k); v.Takes(k, toBroker) })
 		}}
 	}
 	acts, first := note(shop, ""), Mark{Node: b1, Name: "offset:0"}
 	end := func(name, label string) Mark { return Mark{Node: b1, Name: name, End: label} }
-	struck := Mark{Node: b1, Name: "offset:0", IsStruck: true}
 	tell(t, "marks", []story{
 		lights("A record is ringed once.", acts, first, first),
 		lights("A flag is ringed without its pole.", acts, Mark{Node: b1, Name: "hw"}),
@@ -60,7 +59,6 @@ func TestWhatATurnLights(t *testing.T) {
 			Mark{Node: b1, Name: "offset:9"}, end("offset:9", "end")),
 		lights("A message on its wire needs no ring.", request()),
 		lights("One without a wire has its nodes ringed.", Row{Shape: Request, From: shop, To: b2}),
-		lights("A doomed record is struck once.", acts, struck, struck),
 		lights("A log's end has one bar and a label.", acts, end("offset:1", "end"),
 			end("offset:1", "end")),
 		lights("The label covers no record.", acts, end("offset:0", "end")),

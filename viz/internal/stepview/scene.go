@@ -138,19 +138,17 @@ func drawEnd(k ui.Kit, m Mark, record *thing) {
 // and the turn's message is not on a wire, it rings the nodes that act.
 func (v *View) light(k ui.Kit, s scene) {
 	const apart, stroke, opacity = 2.75, 2.5, 0.9 // clear of a record's own edge
-	var boxes, ends, struck []draw.Box
+	var boxes, ends []draw.Box
 	for _, m := range v.Marks {
 		found := s.boxesOf(m)
-		if m.IsStruck {
-			struck = append(struck, found...)
-		} else if m.End == "" {
+		if m.End == "" {
 			boxes = append(boxes, found...)
 		} else if len(found) > 0 && !slices.Contains(ends, found[0]) { // replicas may share a row
 			ends = append(ends, found[0])
 			drawEnd(k, m, s.marked(m)[0])
 		}
 	}
-	if boxes == nil && ends == nil && struck == nil && !v.isOwnMessageOnWire() {
+	if boxes == nil && ends == nil && !v.isOwnMessageOnWire() {
 		for _, n := range []Node{v.row().From, v.row().To} {
 			boxes = append(boxes, s.boxesOf(Mark{Node: n, Partition: v.Partition})...)
 		}
@@ -167,19 +165,6 @@ func (v *View) light(k ui.Kit, s scene) {
 			})
 		}
 	}
-	for i, b := range struck {
-		if slices.Index(struck, b) == i {
-			strike(k, b)
-		}
-	}
-}
-
-func strike(k ui.Kit, record draw.Box) {
-	ink, b := draw.Edge(k.T.Gone.Edge, lineWidth).MayCross(), record.Inset(clearance)
-	named(k, "struck "+record.String(), record, func() {
-		k.Rect(record, ink.Round(radius))
-		k.Line(ink, draw.P(b.X, b.Bottom()), draw.P(b.Right(), b.Y))
-	})
 }
 
 func (v *View) isOwnMessageOnWire() bool {

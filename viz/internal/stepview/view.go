@@ -83,8 +83,6 @@ type Mark struct {
 	// End, unless it is empty, makes the mark refer to the log end after the named record, and is
 	// the label for that place.
 	End string
-	// IsStruck marks a record that is about to go.
-	IsStruck bool
 }
 
 // TimedOut names the Mark of a producer's wait that ends without a response. The mark is needed

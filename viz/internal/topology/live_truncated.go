@@ -73,7 +73,8 @@ func (f *flow) drawTruncated(l *shownLog) (isDrawn bool) {
 			cell.Marks |= logview.Lost
 			f.drawLost(cell, b)
 		} else {
-			logview.MorePile(f.Kit, b, count, f.T.Gone.Style(1, logview.Radius(b)), theme.Body)
+			logview.MorePile(f.Kit, b, count, logview.LostStyle(f.T).Round(logview.Radius(b)),
+				theme.Body)
 		}
 		isDrawn = true
 	}

@@ -260,6 +260,8 @@ func (r *Row) Cell(record *view.Record) logview.Cell {
 	mark(logview.Unreadable, r.Pale && !open && record.Kind == view.KindValue &&
 		record.Offset >= l.Now.LastStableOffset())
 	mark(logview.Selected, r.Selects(&r.In.Select, record.Offset))
+	mark(logview.Removed, slices.ContainsFunc(r.In.Cleaned,
+		func(q view.Selection) bool { return r.Selects(&q, record.Offset) }))
 	c.Marks |= Marks(r.In, l.Node, l.Topic, l.Part, l.After, record.Offset)
 	return c
 }

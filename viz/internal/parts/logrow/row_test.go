@@ -129,3 +129,12 @@ func TestALargePileSaysWhatItHolds(t *testing.T) {
 	r.Coordinated = false
 	assert.False(t, r.NamesPile(column), "only where removal is the subject")
 }
+
+func TestARecordThatTheCleanerHasDroppedHasTheMarkOfARemovedOne(t *testing.T) {
+	r, _ := rowOf(t, &log.Log{})
+	r.Log.Node = 1
+	r.In.Cleaned = []view.Selection{{Kind: view.SelectRecord, Node: 1, ID: 0},
+		{Kind: view.SelectRecord, Node: 2, ID: 1}}
+	assert.Equal(t, logview.Removed, r.Cell(&view.Record{Offset: 0}).Marks)
+	assert.Zero(t, r.Cell(&view.Record{Offset: 1}).Marks, "another replica has dropped it")
+}
