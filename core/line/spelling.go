@@ -6,9 +6,9 @@ import (
 	"strings"
 	"unicode"
 
+	"highwater/core/amount"
 	"highwater/core/api"
 	"highwater/internal/base/literal"
-	"highwater/internal/base/timeword"
 )
 
 // kafkaNames are what Kafka's clients and tools call some arguments. Each has one meaning.
@@ -63,7 +63,7 @@ func joinTimeWords(v *Verb, args []Arg) []Arg {
 	for i := len(args) - 1; i > 0; i-- {
 		number, unit := &args[i-1], args[i]
 		if number.Word() && unit.Word() && strings.Trim(number.Key, "0123456789") == "" &&
-			timeword.Milliseconds(unit.Key) > 0 {
+			amount.UnitMS(unit.Key) > 0 {
 			number.Key += unit.Key
 			return slices.Delete(args, i, i+1)
 		}
@@ -91,7 +91,7 @@ func respellSpan(text string) string {
 		word := strings.TrimLeftFunc(rest, unicode.IsDigit)
 		n, err := strconv.ParseInt(rest[:len(rest)-len(word)], 10, 64)
 		rest = strings.TrimLeftFunc(word, unicode.IsLetter)
-		unit := api.Span(timeword.Milliseconds(word[:len(word)-len(rest)])) * api.Millisecond
+		unit := api.Span(amount.UnitMS(word[:len(word)-len(rest)])) * api.Millisecond
 		if err != nil || unit == 0 || n > int64((api.SpanMax-sum)/unit) {
 			return text
 		}

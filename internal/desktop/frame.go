@@ -1,7 +1,6 @@
 package desktop
 
 import (
-	"highwater/internal/ui/nest"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -118,7 +117,7 @@ func (a *App) build(w, h float32) {
 	a.kit = ui.Kit{Pen: draw.On(frame), T: colours}
 	a.kit.Scaled(draw.Pt{}, a.layout.zoom, func() {
 		if a.inner != nil {
-			nest.Frame(frame, a.inner, a.layout.content, a.layout.form)
+			draw.Nest(frame, a.inner, a.layout.content, a.layout.form)
 		}
 		a.kit.At(draw.UI, func() {
 			if a.screen == startScreen {

@@ -11,7 +11,6 @@ import (
 	"highwater/internal/desktop/prose"
 	"highwater/internal/publish/article"
 	"highwater/internal/ui/bare"
-	"highwater/internal/ui/nest"
 	"highwater/internal/ui/vector"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
@@ -222,7 +221,7 @@ func (v figureView) drawPicture() {
 func (c *column) embedScaled(src *draw.Frame, b, clip draw.Box) {
 	frame := c.kit.Frame
 	ops, hits, boxes := len(frame.Ops), len(frame.Hits), len(frame.Boxes)
-	c.kit.Scaled(draw.P(b.X, b.Y), b.W/src.W, func() { nest.Frame(frame, src, b, draw.Box{}) })
+	c.kit.Scaled(draw.P(b.X, b.Y), b.W/src.W, func() { draw.Nest(frame, src, b, draw.Box{}) })
 	frame.Hits = frame.Hits[:hits]
 	for i := ops; i < len(frame.Ops); i++ {
 		frame.Ops[i].Layer = draw.UI

@@ -11,7 +11,6 @@ import (
 	"highwater/core/txn"
 	"highwater/internal/eventview"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/readlog"
 )
 
 // ActionKind is what a client did, or what happened to its request.
@@ -151,7 +150,7 @@ func actionOf(e *event.Event) (a Action, ok bool) {
 		a.Client, a.Broker = e.Peer.Process(), e.Node
 	}
 	ok = a.Client.IsClient()
-	if read, isRead := readlog.Of(e); isRead && !read.Polled {
+	if read, isRead := ReadOf(e); isRead && !read.Polled {
 		a.Kind, a.Last, a.Records, a.Detail = Consumed, read.To-1, read.Records, e.Group
 		return a, ok
 	}

@@ -7,7 +7,6 @@ import (
 	"highwater/core/log"
 	"highwater/core/world"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/readlog"
 )
 
 // Reading is what a consumer got from a partition in a step, and what it knew before: one that goes
@@ -31,7 +30,7 @@ func NewReadings(src Source, cache *Cache) []Reading {
 	for n := 1; n <= src.Len(); n++ {
 		events := src.Step(n).Events
 		for i := range events {
-			if read, isRead := readlog.Of(&events[i]); isRead && !read.Polled {
+			if read, isRead := ReadOf(&events[i]); isRead && !read.Polled {
 				out = append(out, readingOf(read, n, src.World(n), out, cache))
 			}
 		}
@@ -39,7 +38,7 @@ func NewReadings(src Source, cache *Cache) []Reading {
 	return out
 }
 
-func readingOf(read readlog.Read, step int, w *world.World, before []Reading,
+func readingOf(read Read, step int, w *world.World, before []Reading,
 	cache *Cache) Reading {
 	r := Reading{Step: step, Client: read.Consumer, Topic: read.TP.Topic,
 		Part: read.TP.Partition, From: read.From, To: read.To, Records: read.Records,

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"highwater/internal/base/timeword"
+	"highwater/core/amount"
 )
 
 // Times in milliseconds.
@@ -109,7 +109,7 @@ func (u Unit) factor(word string) int64 {
 	case word == "":
 		return 1
 	case u.IsTime():
-		return timeword.Milliseconds(word)
+		return amount.UnitMS(word)
 	case u == Bytes:
 		return sizeFactors[word]
 	}

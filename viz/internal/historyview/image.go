@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"highwater/internal/base/markup"
-	"highwater/internal/ui/nest"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/internal/column"
@@ -131,7 +130,7 @@ func (p *page) picture() {
 		return
 	}
 	p.rest.Y += padding
-	nest.Frame(p.Frame, p.Picture,
+	draw.Nest(p.Frame, p.Picture,
 		draw.B(PictureMargins/2, p.rest.Y-top, p.Picture.W, p.Picture.H), draw.Box{})
 	p.rest.Y += bottom - top + gap
 }

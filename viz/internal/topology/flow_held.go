@@ -11,8 +11,8 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/logrow"
-	"highwater/viz/internal/readlog"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
 // heldRecord is a record that a consumer has received, or is receiving.
@@ -59,7 +59,7 @@ func (f *flow) delivery(consumer api.NodeID, got *world.Receipt) float32 {
 		return 1
 	}
 	for i := range f.windows {
-		read, isRead := readlog.Of(&f.in.Step.Events[i])
+		read, isRead := view.ReadOf(&f.in.Step.Events[i])
 		if isRead && read.Consumer == consumer && read.TP == got.TP && read.From == got.From {
 			return f.progress(i)
 		}

@@ -10,7 +10,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/internal/logview"
 	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/internal/readlog"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -54,7 +53,7 @@ func (f *flow) afterWrites() float32 {
 // afterReads is the progress of the pointers of a partition.
 func (f *flow) afterReads(tp api.TP) float32 {
 	return f.after(func(e *event.Event) bool {
-		read, ok := readlog.Of(e)
+		read, ok := view.ReadOf(e)
 		return ok && read.TP == tp
 	})
 }

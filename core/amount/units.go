@@ -1,4 +1,4 @@
-package timeword
+package amount
 
 import "strings"
 
@@ -33,5 +33,6 @@ var byWord = func() map[string]int64 {
 	return lengths
 }()
 
-// Milliseconds is the length of the unit that a word in lower case names, or 0.
-func Milliseconds(word string) int64 { return byWord[word] }
+// UnitMS is the length of the unit of time that a word in lower case names, or 0. Commands and
+// forms both read it here.
+func UnitMS(word string) int64 { return byWord[word] }

@@ -1,19 +1,17 @@
-package nest
+package draw
 
-import "highwater/viz/draw"
-
-// Frame copies src into an area of dst, clipped to it. In a hole, it keeps only menus and tips.
-func Frame(dst, src *draw.Frame, area, hole draw.Box) {
+// Nest copies src into an area of dst, clipped to it. In a hole, it keeps only menus and tips.
+func Nest(dst, src *Frame, area, hole Box) {
 	hole = hole.Shift(-area.X, -area.Y)
-	hidden := func(b draw.Box, layer draw.Layer) bool {
-		return layer != draw.Over && !hole.Empty() && hole.Holds(b, 1)
+	hidden := func(b Box, layer Layer) bool {
+		return layer != Over && !hole.Empty() && hole.Holds(b, 1)
 	}
 	boxes, points := uint16(len(dst.Boxes)), int32(len(dst.Pts))
 	for _, b := range src.Boxes {
 		dst.Boxes = append(dst.Boxes, b.Shift(area.X, area.Y))
 	}
 	for _, p := range src.Pts {
-		dst.Pts = append(dst.Pts, draw.P(p.X+area.X, p.Y+area.Y))
+		dst.Pts = append(dst.Pts, P(p.X+area.X, p.Y+area.Y))
 	}
 	for _, op := range src.Ops {
 		if hidden(src.Boxes[op.Clip], op.Layer) {

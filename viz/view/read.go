@@ -1,4 +1,4 @@
-package readlog
+package view
 
 import (
 	"highwater/core/api"
@@ -6,7 +6,7 @@ import (
 	"highwater/internal/eventview"
 )
 
-// Read is one response to a consumer.
+// Read is one response to a consumer. It gives the events of both kinds of consumers one form.
 type Read struct {
 	Consumer api.NodeID
 	TP       api.TP
@@ -16,8 +16,8 @@ type Read struct {
 	Polled bool
 }
 
-// Of returns the read that an event tells of.
-func Of(e *event.Event) (r Read, ok bool) {
+// ReadOf returns the read that an event tells of.
+func ReadOf(e *event.Event) (r Read, ok bool) {
 	r = Read{Consumer: e.Node, TP: api.TP{Topic: e.Topic, Partition: e.Part}, From: e.From,
 		To: e.To, Records: eventview.Read(e).Records, Polled: e.Kind == event.MemberFetched}
 	return r, r.Polled || e.Kind == event.ConsumerRead

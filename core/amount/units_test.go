@@ -1,4 +1,4 @@
-package timeword
+package amount
 
 import (
 	"strings"
@@ -25,5 +25,5 @@ func TestEveryWordHasItsLength(t *testing.T) {
 		}
 	}
 	assert.Equal(t, want, byWord)
-	assert.Zero(t, Milliseconds("fortnight"))
+	assert.Zero(t, UnitMS("fortnight"))
 }

@@ -1,2 +1,0 @@
-// Package nest puts one frame into another.
-package nest
