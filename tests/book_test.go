@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/stagecheck"
-	"highwater/internal/testutil/suite"
-	"highwater/internal/ui/bare"
+	"highwater/tests/support/stagecheck"
+	"highwater/tests/support/suite"
 	"highwater/viz/app"
+	"highwater/viz/bare"
 	"highwater/viz/draw"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/casefile"
+	"highwater/sim/conform/casefile"
 )
 
 // casesMin and programsMin are how many cases there are at least: none is lost without notice.

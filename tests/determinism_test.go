@@ -11,15 +11,18 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// TestCoreIsDeterministic walks the typed syntax of core/: the same lines must give the same bytes
-// on every machine, so nothing there may depend on map order, scheduling, floats or a clock.
+// TestCoreIsDeterministic walks the typed syntax of the simulator and of what reads its results:
+// the same lines must give the same bytes on every machine, so nothing there may depend on map
+// order, scheduling, floats or a clock.
 func TestCoreIsDeterministic(t *testing.T) {
 	cfg := &packages.Config{
 		Dir: root,
 		Mode: packages.NeedName | packages.NeedFiles | packages.NeedSyntax | packages.NeedTypes |
 			packages.NeedTypesInfo | packages.NeedImports,
 	}
-	loaded, err := packages.Load(cfg, "./core/...", "./internal/model/...", "./internal/gameplay")
+	loaded, err := packages.Load(cfg, "./core/...", "./sim/...", "./explain/...", "./text/amount",
+		"./book/lesson", "./book/lessontest", "./book/gameplay", "./book/accident",
+		"./ops/compare", "./ops/dump", "./ops/inspect", "./ops/pasted/...", "./ops/survey")
 	require.NoError(t, err)
 	require.NotEmpty(t, loaded)
 	for _, p := range loaded {

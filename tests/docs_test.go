@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/lesson"
-	"highwater/internal/course"
+	"highwater/book/course"
+	"highwater/book/lesson"
 	"highwater/viz/app"
 )
 
@@ -133,7 +133,8 @@ var (
 	flags = regexp.MustCompile(`(?:^|[ \[|])(-[a-z][a-z-]*)`)
 	// highwater with a word behind it, as a table of commands has it.
 	highwater = regexp.MustCompile("`highwater ([a-z]+)[^`]*`")
-	places    = regexp.MustCompile("`((?:assets|cmd|core|tests|viz|web)/[A-Za-z0-9_./-]*)`")
+	places    = regexp.MustCompile("`((?:assets|book|cmd|core|desktop|explain|internal|ops|" +
+		"publish|sim|tests|text|viz|web)/[A-Za-z0-9_./-]*)`")
 )
 
 // TestTheDocumentsNameWhatIsThere: the commands that the pages tell people to type exist, with

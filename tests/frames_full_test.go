@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 // checkOverlays requires that no text is spoiled by a question that is answered, a dialog, a

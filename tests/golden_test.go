@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 // After a change of the picture: bash tests/run accept, and then look at what changed with

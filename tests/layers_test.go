@@ -26,7 +26,7 @@ func TestImportsPointDownInTheDiagramOfLayers(t *testing.T) {
 	diagram := strings.Split(strings.Split(page(t, "ARCHITECTURE.md"), "```\n")[1], "\n")
 	for _, dir := range goDirs(t) {
 		pkg := filepath.ToSlash(dir)
-		if rowOf([]string{"tests, internal/testutil"}, pkg) == 0 {
+		if rowOf([]string{"tests, tests/support"}, pkg) == 0 {
 			continue
 		}
 		own := rowOf(diagram, pkg)

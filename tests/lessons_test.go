@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 	"highwater/viz/app"
 )
 

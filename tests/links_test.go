@@ -13,10 +13,10 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/assets"
-	"highwater/core/trace"
-	"highwater/internal/base/link"
-	"highwater/internal/course/migrate"
-	"highwater/internal/testutil/suite"
+	"highwater/book/link"
+	"highwater/book/migrate"
+	"highwater/sim/trace"
+	"highwater/tests/support/suite"
 	"highwater/viz/app"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/testutil/stagecheck"
+	"highwater/tests/support/stagecheck"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 

@@ -10,12 +10,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/lesson"
 	"highwater/core/errcode"
-	"highwater/core/lesson"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/core/trace"
-	"highwater/core/world"
+	"highwater/sim/trace"
+	"highwater/sim/world"
 )
 
 // The numbers below were seen on a live cluster of three brokers; the lessons show the same. They

@@ -11,9 +11,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/publish/site"
-	"highwater/internal/testutil/child"
+	"highwater/publish/site"
 	"highwater/tests/parity"
+	"highwater/tests/support/child"
 )
 
 // TestNativeEqualsWASM: the program in the browser computes what the one in the window computes —

@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/viz/app"
-	"highwater/viz/soft"
+	"highwater/viz/paint/soft"
 )
 
 // goldenPNG has the moments that are also kept as pictures, to show a change to the rasterizer.

@@ -10,12 +10,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/casefile"
-	"highwater/core/history"
-	"highwater/core/line"
-	"highwater/core/trace"
 	"highwater/core/why"
-	"highwater/core/wiretap"
+	"highwater/sim/conform/casefile"
+	"highwater/sim/conform/history"
+	"highwater/sim/conform/wiretap"
+	"highwater/sim/line"
+	"highwater/sim/trace"
 )
 
 // proof is a recording and the reasons that it comes to. The fewer they are, the more it is about
@@ -114,9 +114,9 @@ func provenByClients(t *testing.T) (all []proof) {
 	return all
 }
 
-// provenByGroups lists the reasons of group events in the recordings that core/sim compares.
+// provenByGroups lists the reasons of group events in the recordings that sim compares.
 func provenByGroups(t *testing.T) (all []proof) {
-	for _, path := range below(t, "../core/sim/testdata/kafka-groups", "*.rec") {
+	for _, path := range below(t, "../sim/testdata/kafka-groups", "*.rec") {
 		src, err := os.ReadFile(path)
 		require.NoError(t, err)
 		player := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)

@@ -18,9 +18,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/lesson"
+	"highwater/book/lesson"
 	"highwater/core/why"
-	"highwater/core/world"
+	"highwater/sim/world"
 )
 
 // played calls f for every step of every lesson and story under every variant, and with every
@@ -53,7 +53,7 @@ func played(t *testing.T, f func(name string, w *world.World, s event.Step)) {
 	for _, name := range assets.LessonNames() {
 		all(filepath.Join(root, "assets", "lessons", name+".lesson"))
 	}
-	stories, err := filepath.Glob(filepath.Join(root, "core", "sim", "testdata", "*", "*.txt"))
+	stories, err := filepath.Glob(filepath.Join(root, "sim", "testdata", "*", "*.txt"))
 	require.NoError(t, err)
 	require.NotEmpty(t, stories)
 	for _, file := range stories {
@@ -61,7 +61,9 @@ func played(t *testing.T, f func(name string, w *world.World, s event.Step)) {
 	}
 }
 
-// asserted are the names of package why and package world that unit tests below core/ mention, and
+var ofSimulator = regexp.MustCompile(`^(core|sim|explain/(chain|search)|book/lesson)/`)
+
+// asserted are the names of package why and package world that the simulator's tests mention, and
 // the texts of these tests and of their golden files, in which keys of reasons stand.
 func asserted(t *testing.T) (idents map[string]bool, golden string) {
 	t.Helper()
@@ -70,7 +72,7 @@ func asserted(t *testing.T) (idents map[string]bool, golden string) {
 	for _, name := range files(t) {
 		path := filepath.Join(root, name)
 		switch {
-		case !strings.HasPrefix(name, "core/"):
+		case !ofSimulator.MatchString(name):
 		case strings.HasSuffix(name, "_test.go"):
 			inspectFile(t, path, func(_ *token.FileSet, n ast.Node) {
 				switch n := n.(type) {

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/world"
+	"highwater/sim/world"
 )
 
 // TestReplicasOfALiveCluster: at the stops of the lessons on replicas every broker has the log end,

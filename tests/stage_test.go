@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/stagecheck"
+	"highwater/tests/support/stagecheck"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )

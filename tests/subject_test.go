@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"highwater/assets"
-	"highwater/internal/course"
+	"highwater/book/course"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 )

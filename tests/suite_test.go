@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/lesson"
-	"highwater/internal/testutil/suite"
+	"highwater/book/lesson"
+	"highwater/tests/support/suite"
 )
 
 func TestTheQuickSuiteHasALessonOfEachScreen(t *testing.T) {
@@ -45,7 +45,7 @@ func TestNoTestSkipsItselfOrDrawsItsOwnSeed(t *testing.T) {
 }
 
 func TestNoTestWaitsForABrowserForEverOrLeavesAServerBehind(t *testing.T) {
-	startsServers := regexp.MustCompile(`^(tests/browser|tests/kafka|viz/ebit)/.*_test\.go$`)
+	startsServers := regexp.MustCompile(`^(tests/browser|tests/kafka|viz/paint/ebit)/.*_test\.go$`)
 	starts := regexp.MustCompile(`\bexec\.Command`)
 	calls := regexp.MustCompile(`\bchromedp\.(Do|Run|Call)\w*[(\[]`)
 	for _, name := range goFiles(t) {
@@ -53,7 +53,7 @@ func TestNoTestWaitsForABrowserForEverOrLeavesAServerBehind(t *testing.T) {
 			continue
 		}
 		source := page(t, name)
-		assert.Empty(t, starts.FindString(source), "%s: use internal/testutil/child", name)
+		assert.Empty(t, starts.FindString(source), "%s: use tests/support/child", name)
 		if name != "tests/browser/calls_test.go" {
 			assert.Empty(t, calls.FindString(source), "%s: use calls_test.go", name)
 		}

@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/taskcheck"
+	"highwater/tests/support/taskcheck"
 )
 
 // checkTasks requires that the tasks of every variant need thought, and can be solved.

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/lesson"
+	"highwater/book/lesson"
 )
 
 // russian calls f for each text that a reader of Russian reads: the interface and the lessons.

@@ -18,14 +18,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/check"
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/core/pasted"
+	"highwater/book/course"
+	"highwater/book/lesson"
 	"highwater/core/why"
-	"highwater/core/world"
-	"highwater/internal/course"
-	"highwater/viz/i18n"
+	"highwater/ops/pasted"
+	"highwater/sim/check"
+	"highwater/sim/line"
+	"highwater/sim/world"
+	"highwater/text/i18n"
 	"highwater/viz/story"
 )
 
@@ -175,7 +175,7 @@ func openLesson(name string) (*lesson.Lesson, error) {
 
 // TestEverythingThatHappensHasWords: each reason, invariant, mistake in a line and part has its
 // text, each such text has something that it is about, and a text asks for nothing that the program
-// would not fill in. viz/internal/words/events checks the same for the sentences of events.
+// would not fill in. viz/words/events checks the same for the sentences of events.
 func TestEverythingThatHappensHasWords(t *testing.T) {
 	texts := readTexts(t)
 	for _, f := range families() {
@@ -209,8 +209,8 @@ func TestCallsFillInWhatTextsAsk(t *testing.T) {
 	calls := 0
 	for _, name := range goFiles(t) {
 		inViz := strings.HasPrefix(name, "viz/") || strings.HasPrefix(name, "cmd/wasm/") ||
-			strings.HasPrefix(name, "internal/publish/site/") ||
-			strings.HasPrefix(name, "internal/desktop/")
+			strings.HasPrefix(name, "publish/site/") || strings.HasPrefix(name, "ops/inspector/") ||
+			strings.HasPrefix(name, "desktop/")
 		if !inViz || strings.HasSuffix(name, "_test.go") {
 			continue
 		}

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 	"highwater/viz/app"
 	"highwater/viz/draw"
-	"highwater/viz/soft"
-	"highwater/viz/svg"
+	"highwater/viz/paint/soft"
+	"highwater/viz/paint/svg"
 )
 
 // shot is one way to look at a stop.

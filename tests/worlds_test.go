@@ -32,8 +32,8 @@ func TestPicturesReadWorldsInOnePlace(t *testing.T) {
 	})
 	for _, dir := range goDirs(t) {
 		name := filepath.ToSlash(dir)
-		if !strings.HasPrefix(name, "viz") || name == "viz/cluster" || name == "viz/inspector" {
-			continue // the last one shows files, and knows no world
+		if !strings.HasPrefix(name, "viz") || name == "viz/cluster" {
+			continue
 		}
 		files, suspects := selectorsNamed(t, fset, dir, worldFields)
 		if len(suspects) == 0 {
@@ -43,7 +43,8 @@ func TestPicturesReadWorldsInOnePlace(t *testing.T) {
 		_, err := (&types.Config{Importer: imports}).Check(module+name, fset, files, info)
 		require.NoError(t, err)
 		for _, s := range suspects {
-			if strings.HasPrefix(info.Uses[s].Pkg().Path(), module+"core/") {
+			folder := folderOf(strings.TrimPrefix(info.Uses[s].Pkg().Path(), module))
+			if folder == "core" || folder == "sim" {
 				t.Errorf("%s: .%s is a field of a world: ask viz/cluster",
 					fset.Position(s.Pos()), s.Name)
 			}

@@ -65,7 +65,7 @@ function keepAll(paths) {
 }
 
 /**
- * Keeps the files that internal/publish/site/chapter_files.go lists. A page is stored after them.
+ * Keeps the files that publish/site/chapter_files.go lists. A page is stored after them.
  * @param {string} path
  * @param {{withSimulator: boolean, withStills: boolean}} parts a wide screen shows no stills of cues
  */

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/base/link"
+	"highwater/book/link"
 )
 
 // testdata/link/link.test.mjs gives the same cases to js/fragment.js.

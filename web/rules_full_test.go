@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/child"
+	"highwater/tests/support/child"
 )
 
 func TestThePageFollowsTheRulesOfAFigure(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/core/search"
+	"highwater/book/lesson"
+	"highwater/explain/search"
 )
 
 // Words are the texts of a lesson that was found.

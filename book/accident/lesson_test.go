@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/check"
-	"highwater/core/lesson"
-	"highwater/core/search"
+	"highwater/book/lesson"
+	"highwater/explain/search"
+	"highwater/sim/check"
 )
 
 func TestWhatIsFoundPlaysAsALessonAndStopsAtItsFault(t *testing.T) {

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"errors"
 
+	"highwater/book/gameplay"
+	"highwater/book/lesson"
 	"highwater/core/api"
 	"highwater/core/key"
-	"highwater/core/lesson"
-	"highwater/core/search"
-	"highwater/internal/gameplay"
+	"highwater/explain/search"
 )
 
 // A pause that waits for a fact to change gives up after factPatience, and is then a briefPause.

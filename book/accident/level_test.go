@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
-	"highwater/core/search"
+	"highwater/book/lesson"
+	"highwater/explain/search"
 )
 
 // verdictsWith searches a tiny level whose second promise has the given limit.
 func verdictsWith(t *testing.T, limit string) map[string]lesson.Verdict {
-	text, err := os.ReadFile("../../internal/gameplay/testdata/two-promises.lesson")
+	text, err := os.ReadFile("../gameplay/testdata/two-promises.lesson")
 	require.NoError(t, err)
 	level, err := lesson.Parse("level", []byte(strings.Replace(string(text), "crash<=1", limit, 1)))
 	require.NoError(t, err)

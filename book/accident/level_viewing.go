@@ -3,8 +3,8 @@ package accident
 import (
 	"slices"
 
+	"highwater/book/gameplay"
 	"highwater/core/api"
-	"highwater/internal/gameplay"
 )
 
 // An accident is easy to follow with these pauses before its first move, and before the later ones.

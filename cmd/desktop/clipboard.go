@@ -9,7 +9,7 @@ import (
 
 	native "github.com/atotto/clipboard"
 
-	"highwater/internal/desktop"
+	"highwater/desktop"
 )
 
 // clipboardTimeout bounds the wait for the program that owns the clipboard, which may be stuck.

@@ -1,6 +1,6 @@
 package main
 
-import "highwater/internal/desktop"
+import "highwater/desktop"
 
 // The clipboard library has no js/wasm port. This file lets the whole module build for that target.
 

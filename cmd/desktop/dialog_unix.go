@@ -8,7 +8,7 @@ import (
 	"os/exec"
 	"strings"
 
-	"highwater/internal/desktop"
+	"highwater/desktop"
 )
 
 // Choose runs the system's dialog program. Linking GTK or Cocoa instead would need cgo.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/sqweek/dialog"
 
-	"highwater/internal/desktop"
+	"highwater/desktop"
 )
 
 func (system) Choose(r desktop.FileRequest) (path string, err error) {

@@ -10,10 +10,10 @@ import (
 	"github.com/hajimehoshi/ebiten/v2"
 
 	"highwater/assets"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspector"
+	"highwater/ops/logdir"
 	"highwater/viz/app"
-	"highwater/viz/ebit"
-	"highwater/viz/inspector"
+	"highwater/viz/paint/ebit"
 )
 
 // files are the reader's own files as the window shows them, in the place of a lesson.

@@ -3,8 +3,8 @@ package main
 import (
 	"math"
 
-	"highwater/core/search"
-	"highwater/core/sweep"
+	"highwater/explain/search"
+	"highwater/explain/sweep"
 	"highwater/viz/app"
 )
 

@@ -20,9 +20,9 @@ import (
 
 	"github.com/hajimehoshi/ebiten/v2"
 
-	"highwater/internal/desktop"
-	"highwater/internal/ops/wildcard"
-	"highwater/viz/ebit"
+	"highwater/desktop"
+	"highwater/ops/wildcard"
+	"highwater/viz/paint/ebit"
 )
 
 // The smallest window that still has everything.

@@ -7,8 +7,8 @@ import (
 
 	"github.com/hajimehoshi/ebiten/v2"
 
-	"highwater/internal/desktop"
-	"highwater/viz/ebit"
+	"highwater/desktop"
+	"highwater/viz/paint/ebit"
 )
 
 // system implements desktop.System. Its context ends when the app exits.

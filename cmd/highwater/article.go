@@ -13,8 +13,8 @@ import (
 	"sync"
 
 	"highwater/assets"
-	"highwater/internal/publish/article"
-	"highwater/internal/publish/site"
+	"highwater/publish/article"
+	"highwater/publish/site"
 )
 
 const articleHelp = `

@@ -9,8 +9,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"highwater/internal/ops/savefile"
-	"highwater/internal/publish/article"
+	"highwater/publish/article"
+	"highwater/publish/savefile"
 )
 
 // planFlag refuses an empty name, which would publish the text without figures.

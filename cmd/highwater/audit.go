@@ -15,9 +15,9 @@ import (
 	"syscall"
 	"time"
 
-	"highwater/internal/ops/clientconfig"
-	"highwater/internal/ops/clusteraudit"
-	"highwater/internal/ops/savefile"
+	"highwater/ops/clientconfig"
+	"highwater/ops/clusteraudit"
+	"highwater/publish/savefile"
 )
 
 const auditHelp = `

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/amount"
-	"highwater/core/inspect"
-	"highwater/internal/ops/clusteraudit"
+	"highwater/ops/clusteraudit"
+	"highwater/ops/inspect"
+	"highwater/text/amount"
 )
 
 // namesListed is how many runs of partitions a group lists.

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/amount"
-	"highwater/core/compare"
-	"highwater/core/inspect"
-	"highwater/internal/ops/clusteraudit"
+	"highwater/ops/clusteraudit"
+	"highwater/ops/compare"
+	"highwater/ops/inspect"
+	"highwater/text/amount"
 )
 
 func printAuditPlan(out io.Writer, r *clusteraudit.Report, flags auditFlags) {

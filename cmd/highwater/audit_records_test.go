@@ -15,7 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/record"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/logdir"
 )
 
 // reportMock serves replica a of a recorded report from brokers 1 and 2, and b from broker 3.

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/internal/ops/clusteraudit"
+	"highwater/ops/clusteraudit"
 )
 
 // auditRepair returns the repair steps. They mention a rebuild only if some partition allows one.

@@ -4,9 +4,9 @@ import (
 	"maps"
 	"slices"
 
-	"highwater/core/compare"
 	"highwater/core/payload"
-	"highwater/internal/ops/clusteraudit"
+	"highwater/ops/clusteraudit"
+	"highwater/ops/compare"
 )
 
 // auditResult is the source of both the text and the JSON, so hidden values can reach neither.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/ops/clusteraudit"
+	"highwater/ops/clusteraudit"
 )
 
 const (

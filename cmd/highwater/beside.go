@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/core/survey"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/logdir"
+	"highwater/ops/survey"
 )
 
 // Checkpoint files of a log directory, which lie beside its partitions.

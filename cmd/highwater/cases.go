@@ -11,9 +11,9 @@ import (
 	"sort"
 	"strings"
 
-	"highwater/core/casefile"
-	"highwater/core/history"
-	"highwater/internal/ops/wildcard"
+	"highwater/ops/wildcard"
+	"highwater/sim/conform/casefile"
+	"highwater/sim/conform/history"
 )
 
 // expectFile says what is in a directory of recorded segments.

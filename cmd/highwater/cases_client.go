@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"highwater/core/casefile"
-	"highwater/core/history"
-	"highwater/core/wiretap"
+	"highwater/sim/conform/casefile"
+	"highwater/sim/conform/history"
+	"highwater/sim/conform/wiretap"
 )
 
 // isClientFolder tells whether a folder holds recordings of a real client.

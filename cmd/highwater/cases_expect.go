@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/casefile"
-	"highwater/core/inspect"
+	"highwater/ops/inspect"
+	"highwater/sim/conform/casefile"
 )
 
 // expectation is a parsed EXPECT.txt.

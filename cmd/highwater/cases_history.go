@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"highwater/core/history"
+	"highwater/sim/conform/history"
 )
 
 // playHistory plays a history that was recorded on a real cluster: the folder of its steps.txt is

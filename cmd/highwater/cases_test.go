@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/inspect"
+	"highwater/ops/inspect"
 )
 
 const oneCase = "case t/one\nkafka 4.2\nclock 1700000000000\nbytes exact\n---\n" +

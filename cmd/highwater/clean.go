@@ -17,13 +17,13 @@ import (
 
 	"highwater/assets"
 	"highwater/core/cleaner"
-	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/ops/diskclean"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
-	"highwater/internal/ops/savedir"
-	"highwater/viz/i18n"
+	"highwater/ops/diskclean"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
+	"highwater/ops/savedir"
+	"highwater/text/i18n"
 )
 
 const cleanHelp = `

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/diskclean"
+	"highwater/ops/diskclean"
+	"highwater/ops/inspect"
 )
 
 // automaticMemory is how far `clean` raises its own limit if -memory is not given.

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/casefile"
 	"highwater/core/cleaner"
-	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/core/survey"
 	"highwater/core/why"
-	"highwater/viz/i18n"
+	"highwater/ops/inspect"
+	"highwater/ops/survey"
+	"highwater/sim/conform/casefile"
+	"highwater/text/i18n"
 )
 
 // recordWidth is how much of a record is shown.

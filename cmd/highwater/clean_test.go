@@ -14,7 +14,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 const began = 1_700_000_000_000

@@ -10,10 +10,10 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"highwater/core/compare"
-	"highwater/core/inspect"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/compare"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
 )
 
 const compareHelp = `

@@ -1,6 +1,6 @@
 package main
 
-import "highwater/core/compare"
+import "highwater/ops/compare"
 
 type jsonReplica struct {
 	Name        string `json:"name"`

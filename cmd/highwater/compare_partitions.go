@@ -10,10 +10,10 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"highwater/core/compare"
-	"highwater/core/inspect"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/compare"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
 )
 
 // partitionStatus is how the replicas of one partition compare. Scripts read its text.

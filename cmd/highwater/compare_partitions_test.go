@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/ops/logdir"
+	"highwater/ops/logdir"
 )
 
 func TestCompareLogDirectories(t *testing.T) {

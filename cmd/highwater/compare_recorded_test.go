@@ -11,14 +11,14 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/inspect"
 	"highwater/core/record"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/logdir"
 )
 
 const (
-	abortedDelete = "../../core/compare/testdata/aborted-delete.tgz"
-	longKeys      = "../../core/compare/testdata/long-keys.tgz"
+	abortedDelete = "../../ops/compare/testdata/aborted-delete.tgz"
+	longKeys      = "../../ops/compare/testdata/long-keys.tgz"
 )
 
 // recordedMock serves an archive's first replica from brokers 1 and 2, and its second from 3.

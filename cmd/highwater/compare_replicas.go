@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"highwater/core/compare"
-	"highwater/core/inspect"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/compare"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
 )
 
 var errTooFewReplicas = errors.New("specify two replicas of one partition, or more, as in " +

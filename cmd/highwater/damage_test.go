@@ -18,8 +18,8 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/internal/testutil/fixedseed"
-	counter "highwater/internal/testutil/tally"
+	"highwater/tests/support/fixedseed"
+	counter "highwater/tests/support/tally"
 )
 
 // randomLog writes a random log: plain or compacted, with or without transactions.

@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/log"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/logdir"
 )
 
 // logDirWith creates a log directory from pairs of a directory name and a recorded sample.

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/logdir"
 )
 
 // mapFrom is the size from which a file is mapped instead of read: a partition may be larger than

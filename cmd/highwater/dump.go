@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/dump"
-	"highwater/core/inspect"
+	"highwater/ops/dump"
+	"highwater/ops/inspect"
 )
 
 const dumpHelp = `

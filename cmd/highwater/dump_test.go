@@ -10,7 +10,7 @@ import (
 
 // TestDump: a directory gives its files in order, as the tool does that is given their names.
 func TestDump(t *testing.T) {
-	want, err := os.ReadFile("../../core/dump/testdata/dump.txt")
+	want, err := os.ReadFile("../../ops/dump/testdata/dump.txt")
 	require.NoError(t, err)
 	t.Chdir(segmentSamples)
 	status, out, errs := runWith("dump", "headers-0/", "transactional-0")

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/log"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/logdir"
 )
 
 const (

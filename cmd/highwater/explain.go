@@ -8,9 +8,9 @@ import (
 	"slices"
 
 	"highwater/assets"
-	"highwater/core/pasted"
-	"highwater/internal/ops/logscan"
-	"highwater/viz/i18n"
+	"highwater/ops/logscan"
+	"highwater/ops/pasted"
+	"highwater/text/i18n"
 )
 
 const explainHelp = `

@@ -12,8 +12,8 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/logscan"
+	"highwater/ops/inspect"
+	"highwater/ops/logscan"
 )
 
 // scanLogs reads the arguments of `explain`: files, standard input, or the words of a message.

@@ -5,15 +5,15 @@ import (
 	"io"
 	"strings"
 
-	"highwater/core/amount"
+	"highwater/book/lesson"
+	"highwater/book/link"
 	"highwater/core/event"
-	"highwater/core/inspect"
-	"highwater/core/lesson"
-	"highwater/core/pasted"
-	"highwater/internal/base/link"
-	"highwater/internal/ops/advice"
-	"highwater/internal/ops/logscan"
-	"highwater/internal/ui/form"
+	"highwater/ops/advice"
+	"highwater/ops/inspect"
+	"highwater/ops/logscan"
+	"highwater/ops/pasted"
+	"highwater/text/amount"
+	"highwater/viz/form"
 )
 
 // print lists the kinds if there are several, and explains the first. If that is not an error, it

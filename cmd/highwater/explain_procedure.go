@@ -5,9 +5,9 @@ import (
 	"io"
 	"strings"
 
-	"highwater/core/amount"
-	"highwater/internal/ops/advice"
-	"highwater/internal/ui/form"
+	"highwater/ops/advice"
+	"highwater/text/amount"
+	"highwater/viz/form"
 )
 
 type jsonProcedure struct {

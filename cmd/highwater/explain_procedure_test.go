@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/ops/advice"
+	"highwater/ops/advice"
 )
 
 const outOfRange = "OffsetOutOfRangeException: Offsets out of range with no configured reset policy"
@@ -57,8 +57,8 @@ func TestEveryProcedureThatATextNamesExists(t *testing.T) {
 		`(?:из|см\.) .highwater explain ([a-z-]+)`)
 	joints := regexp.MustCompile(`" ?\+\s*"`)
 	found := 0
-	for _, dir := range []string{"../../assets", "../../core/compare", "../../core/inspect",
-		"../../internal/ops/clusteraudit", "."} {
+	for _, dir := range []string{"../../assets", "../../ops/compare", "../../ops/inspect",
+		"../../ops/clusteraudit", "."} {
 		require.NoError(t, filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 			if err != nil || d.IsDir() || strings.HasSuffix(path, "_test.go") {
 				return err

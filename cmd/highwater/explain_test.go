@@ -10,10 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/pasted"
+	"highwater/ops/pasted"
 )
 
-const pastedLines = "../../core/pasted/testdata/lines.txt"
+const pastedLines = "../../ops/pasted/testdata/lines.txt"
 
 // TestScenesSayTheSame: with the numbers of each line of the corpus a simulated cluster comes to
 // the event that the line speaks of, and the lesson that it names has that stop.

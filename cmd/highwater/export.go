@@ -12,13 +12,13 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/book/lesson"
 	"highwater/core/api"
 	"highwater/core/broker"
-	"highwater/core/inspect"
-	"highwater/core/lesson"
 	"highwater/core/log"
-	"highwater/core/world"
-	"highwater/internal/ops/savedir"
+	"highwater/ops/inspect"
+	"highwater/ops/savedir"
+	"highwater/sim/world"
 )
 
 const exportHelp = `

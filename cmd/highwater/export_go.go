@@ -7,9 +7,9 @@ import (
 	"os"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/core/trace"
-	"highwater/internal/ops/savefile"
+	"highwater/book/lesson"
+	"highwater/publish/savefile"
+	"highwater/sim/trace"
 )
 
 // linkClone makes the module importable: its path cannot be downloaded.
@@ -25,7 +25,7 @@ package moments_test
 import (
 	"testing"
 
-	"highwater/core/lessontest"
+	"highwater/book/lessontest"
 )
 
 // %[1]s: the lesson %[2]s after step %[3]d.

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/ops/savedir"
+	"highwater/ops/savedir"
 )
 
 func TestExportAndCleanWorkAfterAnInterruptedRun(t *testing.T) {

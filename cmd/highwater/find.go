@@ -19,9 +19,9 @@ import (
 
 	"highwater/assets"
 	"highwater/book/accident"
-	"highwater/core/lesson"
-	"highwater/core/search"
-	"highwater/viz/i18n"
+	"highwater/book/lesson"
+	"highwater/explain/search"
+	"highwater/text/i18n"
 )
 
 const findHelp = `

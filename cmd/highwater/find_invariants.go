@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/core/check"
-	"highwater/core/inspect"
-	"highwater/core/search"
-	"highwater/viz/i18n"
+	"highwater/explain/search"
+	"highwater/ops/inspect"
+	"highwater/sim/check"
+	"highwater/text/i18n"
 )
 
 // describeInvariants lists invariants with what each promises. Every line starts with the prefix.

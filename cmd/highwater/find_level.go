@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"highwater/book/accident"
-	"highwater/core/lesson"
-	"highwater/core/search"
-	"highwater/internal/gameplay"
+	"highwater/book/gameplay"
+	"highwater/book/lesson"
+	"highwater/explain/search"
 )
 
 const (

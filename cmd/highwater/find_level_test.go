@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
+	"highwater/book/lesson"
 )
 
 func levelOfTheManual(t *testing.T) string {

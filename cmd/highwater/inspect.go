@@ -9,10 +9,10 @@ import (
 	"runtime/debug"
 	"slices"
 
-	"highwater/core/inspect"
-	"highwater/core/survey"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
+	"highwater/ops/survey"
 )
 
 const inspectHelp = `

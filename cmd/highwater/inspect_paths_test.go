@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/ops/logdir"
+	"highwater/ops/logdir"
 )
 
 func TestInspectSeveralPaths(t *testing.T) {

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
 )
 
 // scanWorkersMax keeps a scan from taking over a broker's host.

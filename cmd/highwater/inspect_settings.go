@@ -9,9 +9,9 @@ import (
 	"strings"
 	"sync"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
 )
 
 // inspectSettings are the settings with which directories are checked.

@@ -6,9 +6,9 @@ import (
 	"path/filepath"
 	"slices"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
 )
 
 // absent returns the partitions that checkpoints list without a directory. It ignores the log

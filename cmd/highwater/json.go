@@ -9,7 +9,7 @@ import (
 	"unicode/utf8"
 
 	"highwater/core/cleaner"
-	"highwater/core/inspect"
+	"highwater/ops/inspect"
 )
 
 // jsonSchema is the version of what -json prints. Fields are added without a new one; a new one

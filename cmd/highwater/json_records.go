@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"io"
 
-	"highwater/core/inspect"
 	"highwater/core/payload"
 	"highwater/core/record"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/logdir"
 )
 
 type jsonHeader struct {

@@ -2,8 +2,8 @@ package main
 
 import (
 	"highwater/core/cleaner"
-	"highwater/core/inspect"
 	"highwater/core/log"
+	"highwater/ops/inspect"
 )
 
 type jsonSums struct {

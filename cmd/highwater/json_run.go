@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

@@ -1,6 +1,6 @@
 package main
 
-import "highwater/core/inspect"
+import "highwater/ops/inspect"
 
 type jsonUnchecked struct {
 	Key   string `json:"key"`

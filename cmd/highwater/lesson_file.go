@@ -10,12 +10,12 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/core/inspect"
-	"highwater/core/lesson"
-	"highwater/internal/course"
-	"highwater/internal/course/lessonfile"
-	"highwater/internal/publish/article"
-	"highwater/internal/publish/folder"
+	"highwater/book/course"
+	"highwater/book/lesson"
+	"highwater/book/lessonfile"
+	"highwater/ops/inspect"
+	"highwater/publish/article"
+	"highwater/publish/folder"
 	"highwater/viz/app"
 )
 

@@ -9,12 +9,12 @@ import (
 	"unicode"
 
 	"highwater/assets"
-	"highwater/core/inspect"
-	"highwater/core/lesson"
-	"highwater/internal/base/secret"
-	"highwater/internal/course/lessonsearch"
-	"highwater/internal/course/migrate"
-	"highwater/viz/i18n"
+	"highwater/book/lesson"
+	"highwater/book/lessonsearch"
+	"highwater/book/migrate"
+	"highwater/ops/inspect"
+	"highwater/text/i18n"
+	"highwater/text/secret"
 )
 
 // findLessons prints the contact sheet of the lesson that a query names, and then the matches.

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/core/inspect"
-	"highwater/internal/publish/contactsheet"
-	"highwater/internal/publish/inventory"
+	"highwater/ops/inspect"
+	"highwater/publish/contactsheet"
+	"highwater/publish/inventory"
+	"highwater/text/i18n"
 	"highwater/viz/app"
-	"highwater/viz/i18n"
 )
 
 // printSheet prints the contact sheet of a built-in lesson or a lesson file.

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/publish/article"
+	"highwater/publish/article"
 )
 
 var sheetBlock = regexp.MustCompile("(?s)```highwater.*?\n```")

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/inspect"
-	"highwater/core/lesson"
-	"highwater/internal/base/link"
+	"highwater/book/lesson"
+	"highwater/book/link"
+	"highwater/ops/inspect"
 	"highwater/viz/app"
 )
 

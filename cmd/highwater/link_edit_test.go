@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/testutil/released"
+	"highwater/tests/support/released"
 	"highwater/viz/app"
 )
 

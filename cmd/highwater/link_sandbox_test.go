@@ -16,10 +16,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/migrate"
 	"highwater/core/api"
-	linktext "highwater/internal/base/packed"
-	"highwater/internal/course/migrate"
-	"highwater/internal/testutil/released"
+	"highwater/tests/support/released"
+	linktext "highwater/text/packed"
 	"highwater/viz/app"
 )
 

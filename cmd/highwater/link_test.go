@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"highwater/internal/base/link"
-	linktext "highwater/internal/base/packed"
+	"highwater/book/link"
+	linktext "highwater/text/packed"
 	"highwater/viz/app"
 
 	"github.com/stretchr/testify/assert"

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/inspect"
-	"highwater/internal/base/secret"
+	"highwater/ops/inspect"
+	"highwater/text/secret"
 )
 
 // Exit statuses.

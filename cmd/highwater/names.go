@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"highwater/internal/base/link"
-	"highwater/internal/course/migrate"
+	"highwater/book/link"
+	"highwater/book/migrate"
 )
 
 // bookNames are the arguments of a command that name a lesson and its parts, by their keys in a

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"highwater/core/log"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/wildcard"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/wildcard"
 )
 
 // wallClock is the clock of this machine in ms, for who gives no -now.

@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/wildcard"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/wildcard"
 )
 
 const configHelp = `

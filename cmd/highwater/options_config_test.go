@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
 )
 
 func TestWhyReadsRetentionInOtherToolsForms(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/ops/kafkaconfig"
+	"highwater/ops/kafkaconfig"
 )
 
 func TestSettingsChangeTheAnswer(t *testing.T) {

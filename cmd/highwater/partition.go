@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/logdir"
 )
 
 // partition is a snapshot of a directory, or of one file with the others of its segment.

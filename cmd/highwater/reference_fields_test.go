@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"highwater/internal/testutil/golden"
+	"highwater/tests/support/golden"
 	"highwater/viz/app"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/golden"
+	"highwater/tests/support/golden"
 )
 
 func TestCLIReferenceMatchesTheHelp(t *testing.T) {

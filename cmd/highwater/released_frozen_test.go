@@ -12,16 +12,16 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/link"
+	"highwater/book/migrate"
 	"highwater/core/api"
-	"highwater/core/world"
-	"highwater/internal/base/link"
-	"highwater/internal/course/migrate"
-	"highwater/internal/testutil/released"
+	"highwater/sim/world"
+	"highwater/tests/support/released"
 	"highwater/viz/app"
 	"highwater/viz/cluster"
 )
 
-const frozenFile = released.Dir + "/frozen.txt"
+var frozenFile = released.Dir + "/frozen.txt"
 
 // atFormerStop are links of version 2 that name a stop of the book without its step. They open at
 // the nearest place, so only the end of their commands is compared.

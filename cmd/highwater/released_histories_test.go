@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/released"
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/released"
+	"highwater/tests/support/suite"
 	"highwater/viz/app"
 )
 

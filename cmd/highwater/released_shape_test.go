@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/base/link"
-	"highwater/internal/testutil/released"
+	"highwater/book/link"
+	"highwater/tests/support/released"
 )
 
 // jsonShape lists the path and type of every field, and the values of those that are identifiers.

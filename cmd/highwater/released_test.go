@@ -16,8 +16,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/base/link"
-	"highwater/internal/testutil/released"
+	"highwater/book/link"
+	"highwater/tests/support/released"
 	"highwater/viz/app"
 )
 
@@ -70,7 +70,7 @@ func TestReleasedAuditFields(t *testing.T) {
 	want := released.Read[output](t, "fields.json", released.Dir3425614a)[0]
 	assert.Subset(t, jsonNames(reflect.TypeFor[auditResult]()), want.Fields)
 
-	files, err := filepath.Glob("../../internal/ops/clusteraudit/*.go")
+	files, err := filepath.Glob("../../ops/clusteraudit/*.go")
 	require.NoError(t, err)
 	var constants []string
 	for _, file := range files {

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"io"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/diskclean"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/diskclean"
+	"highwater/ops/inspect"
+	"highwater/ops/logdir"
 )
 
 // heldOutput is how much output is buffered, so that a failed attempt can be discarded.

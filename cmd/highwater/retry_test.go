@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/diskclean"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/diskclean"
+	"highwater/ops/inspect"
+	"highwater/ops/logdir"
 )
 
 func TestRetryAfterATruncation(t *testing.T) {

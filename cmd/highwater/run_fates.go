@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"highwater/assets"
-	"highwater/internal/model/fate"
+	"highwater/explain/fate"
+	"highwater/text/i18n"
 	"highwater/viz/app"
-	"highwater/viz/i18n"
 )
 
 // jsonFates is the table of fates for programs. It has a record for every call of send, with its

@@ -5,10 +5,10 @@ import (
 	"io"
 
 	"highwater/assets"
-	"highwater/core/inspect"
-	"highwater/core/lesson"
+	"highwater/book/lesson"
+	"highwater/ops/inspect"
+	"highwater/text/i18n"
 	"highwater/viz/app"
-	"highwater/viz/i18n"
 )
 
 // printSteps prints the conversation of a lesson or a file of commands.

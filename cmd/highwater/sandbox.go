@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/internal/base/secret"
-	"highwater/internal/ops/layout"
-	"highwater/internal/publish/site"
-	"highwater/viz/i18n"
+	"highwater/ops/layout"
+	"highwater/publish/site"
+	"highwater/text/i18n"
+	"highwater/text/secret"
 )
 
 const sandboxHelp = `

@@ -8,7 +8,7 @@ import (
 	"text/tabwriter"
 
 	"highwater/core/metadata"
-	"highwater/internal/ops/layout"
+	"highwater/ops/layout"
 )
 
 func printLayoutTable(out io.Writer, table layout.Table, say layout.Say, page string) {

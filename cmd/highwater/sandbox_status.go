@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/ops/layout"
+	"highwater/ops/layout"
 )
 
 // layoutConditions are the names of the assumptions that fail the run, from -fail-on. A layout

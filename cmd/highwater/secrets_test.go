@@ -13,11 +13,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"highwater/core/lesson"
-	"highwater/core/trace"
-	"highwater/internal/base/link"
-	packing "highwater/internal/base/packed"
-	"highwater/internal/base/secret"
+	"highwater/book/lesson"
+	"highwater/book/link"
+	"highwater/sim/trace"
+	packing "highwater/text/packed"
+	"highwater/text/secret"
 	"highwater/viz/app"
 )
 

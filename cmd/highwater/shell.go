@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"highwater/internal/ops/logscan"
+	"highwater/ops/logscan"
 )
 
 var shellSafe = regexp.MustCompile(`^[\w./:=,@+-]+$`)

@@ -15,11 +15,11 @@ import (
 	"unicode/utf8"
 
 	"highwater/assets"
-	"highwater/internal/base/link"
-	"highwater/internal/ops/savefile"
-	"highwater/internal/publish/article"
-	"highwater/internal/publish/inventory"
-	"highwater/internal/publish/picture"
+	"highwater/book/link"
+	"highwater/publish/article"
+	"highwater/publish/inventory"
+	"highwater/publish/picture"
+	"highwater/publish/savefile"
 	"highwater/viz/app"
 )
 

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/internal/publish/site"
+	"highwater/book/lesson"
+	"highwater/publish/site"
 )
 
 const serveHelp = `

@@ -13,8 +13,8 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"highwater/core/sweep"
-	"highwater/internal/ops/savefile"
+	"highwater/explain/sweep"
+	"highwater/publish/savefile"
 )
 
 const sweepHelp = `

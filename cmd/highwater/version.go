@@ -7,7 +7,7 @@ import (
 	"io"
 	"runtime"
 
-	"highwater/internal/publish/site"
+	"highwater/publish/site"
 )
 
 const versionHelp = `

@@ -10,12 +10,12 @@ import (
 	"slices"
 
 	"highwater/core/cleaner"
-	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/core/survey"
-	"highwater/internal/model/forecast"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/logdir"
+	"highwater/explain/forecast"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/logdir"
+	"highwater/ops/survey"
 )
 
 const whyHelp = `

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/inspect"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/logdir"
 )
 
 // evidence is what qualifies an answer of why or clean.

@@ -10,13 +10,13 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/amount"
-	"highwater/core/inspect"
-	"highwater/internal/model/forecast"
-	"highwater/internal/model/quantity"
-	"highwater/internal/ops/kafkaconfig"
-	"highwater/internal/ops/pastedtopic"
-	"highwater/internal/ui/form"
+	"highwater/explain/forecast"
+	"highwater/ops/inspect"
+	"highwater/ops/kafkaconfig"
+	"highwater/ops/pastedtopic"
+	"highwater/sim/quantity"
+	"highwater/text/amount"
+	"highwater/viz/form"
 )
 
 // workloadFields are also the names of their flags.

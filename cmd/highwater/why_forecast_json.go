@@ -3,8 +3,8 @@ package main
 import (
 	"strings"
 
-	"highwater/internal/model/forecast"
-	"highwater/internal/ops/pastedtopic"
+	"highwater/explain/forecast"
+	"highwater/ops/pastedtopic"
 )
 
 // forecastReport is the output of `highwater why` without a directory.

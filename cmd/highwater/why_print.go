@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/amount"
 	"highwater/core/cleaner"
-	"highwater/core/inspect"
+	"highwater/ops/inspect"
+	"highwater/text/amount"
 )
 
 // print writes what a person on call wants to know first: whether the cleaner or retention would

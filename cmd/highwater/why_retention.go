@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"highwater/core/inspect"
 	"highwater/core/log"
 	"highwater/core/why"
+	"highwater/ops/inspect"
 )
 
 // retained is what a check of retention would do now; nil for a topic whose cleanup.policy has no

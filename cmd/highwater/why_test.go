@@ -10,7 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/compare"
+	"highwater/ops/compare"
 )
 
 // TestWhy: the settings come from what Kafka's tools print, and one red line is status 1.
@@ -114,7 +114,7 @@ func TestJSONIsDocumented(t *testing.T) {
 		{"clean", dir, "-roll", "-now", "1700000900000"}, {"compare", dir, damaged},
 		{"why", dir, "-set", "min.compaction.lag.ms=9000000000000000"},
 		{"why", dir, "-set", "cleanup.policy=delete", "-now", "1700000900000"},
-		{"explain", "../../core/pasted/testdata/lines.txt"}} {
+		{"explain", "../../ops/pasted/testdata/lines.txt"}} {
 		status, out, errs := runWith(append(args, "-json")...)
 		require.Less(t, status, exitUsage, errs)
 		require.Empty(t, errs)

@@ -20,8 +20,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/ops/savefile"
-	"highwater/internal/publish/site"
+	"highwater/publish/savefile"
+	"highwater/publish/site"
 )
 
 // targets are the systems that archives are made for.

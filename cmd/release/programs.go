@@ -10,8 +10,8 @@ import (
 	"runtime"
 	"strings"
 
-	"highwater/internal/ops/savefile"
-	"highwater/internal/publish/site"
+	"highwater/publish/savefile"
+	"highwater/publish/site"
 )
 
 const host = runtime.GOOS + "/" + runtime.GOARCH

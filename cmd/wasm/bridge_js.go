@@ -8,12 +8,12 @@ import (
 	"syscall/js"
 	"time"
 
-	"highwater/core/lesson"
-	"highwater/core/sweep"
-	"highwater/internal/course/lessonfile"
-	"highwater/internal/ui/vector"
+	"highwater/book/lesson"
+	"highwater/book/lessonfile"
+	"highwater/explain/sweep"
 	"highwater/viz/app"
 	"highwater/viz/draw"
+	"highwater/viz/paint/vector"
 )
 
 // bridge carries lines and pointers from the page to the session, and the status back. The

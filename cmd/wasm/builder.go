@@ -5,7 +5,7 @@ package main
 import (
 	"os"
 
-	"highwater/internal/publish/site"
+	"highwater/publish/site"
 )
 
 func start(o options) error {

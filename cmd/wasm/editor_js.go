@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"syscall/js"
 
-	"highwater/internal/publish/figure"
+	"highwater/publish/figure"
 )
 
 // editorReply is what web/js/figure-draft.js gets for a request.

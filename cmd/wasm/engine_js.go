@@ -5,7 +5,7 @@ package main
 import (
 	"github.com/hajimehoshi/ebiten/v2"
 
-	"highwater/viz/ebit"
+	"highwater/viz/paint/ebit"
 )
 
 // runEngine draws on a WebGL canvas until the engine stops.

@@ -7,7 +7,7 @@ import (
 	"syscall/js"
 	"time"
 
-	"highwater/internal/base/link"
+	"highwater/book/link"
 	"highwater/viz/app"
 )
 

@@ -7,10 +7,10 @@ import (
 	"syscall/js"
 	"time"
 
-	"highwater/core/lesson"
-	"highwater/internal/base/secret"
-	"highwater/internal/course/lessonfile"
-	"highwater/internal/course/migrate"
+	"highwater/book/lesson"
+	"highwater/book/lessonfile"
+	"highwater/book/migrate"
+	"highwater/text/secret"
 	"highwater/viz/app"
 )
 

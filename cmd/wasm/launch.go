@@ -5,7 +5,7 @@ package main
 import (
 	"os"
 
-	"highwater/internal/publish/launch"
+	"highwater/publish/launch"
 )
 
 // start hands the flags over to this same command, compiled with builder.go in place of this file.

@@ -7,10 +7,10 @@ import (
 	"syscall/js"
 
 	"highwater/assets"
-	"highwater/core/line"
-	"highwater/internal/model/completion"
-	"highwater/internal/model/kafkacli"
-	"highwater/viz/i18n"
+	"highwater/sim/completion"
+	"highwater/sim/kafkacli"
+	"highwater/sim/line"
+	"highwater/text/i18n"
 )
 
 // lineHelp takes a history's text before and after the caret, and a language. It returns the type

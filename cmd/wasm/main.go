@@ -19,7 +19,7 @@ import (
 	"fmt"
 	"os"
 
-	"highwater/internal/publish/launch"
+	"highwater/publish/launch"
 )
 
 // options are the values of the flags.

@@ -1,3 +1,3 @@
 package api
 
-import _ "highwater/internal/testutil/fixedseed"
+import _ "highwater/tests/support/fixedseed"

@@ -6,14 +6,14 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/cleaner"
+	"highwater/core/decision"
 	"highwater/core/event"
-	"highwater/core/internal/report"
+	"highwater/core/eventview"
 	"highwater/core/key"
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/core/report"
 	"highwater/core/why"
-	"highwater/internal/base/decision"
-	"highwater/internal/eventview"
 )
 
 // Holds asks a replica's cleaner and its retention check what holds each record that is obsolete,

@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/decision"
 	"highwater/core/effect"
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/metadata"
 	"highwater/core/mirror"
 	"highwater/core/why"
-	"highwater/internal/base/decision"
 )
 
 // Proposal is a change of the ISR that a leader has asked for and not heard about

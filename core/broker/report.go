@@ -4,13 +4,13 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/decision"
 	"highwater/core/effect"
 	"highwater/core/event"
-	"highwater/core/internal/report"
 	"highwater/core/log"
 	"highwater/core/mirror"
+	"highwater/core/report"
 	"highwater/core/why"
-	"highwater/internal/base/decision"
 )
 
 // These functions report a leader's decisions to an observer, and do nothing without one.

@@ -4,13 +4,13 @@ import (
 	"highwater/core/api"
 	"highwater/core/cleaner"
 	"highwater/core/coordinate"
+	"highwater/core/decision"
 	"highwater/core/effect"
 	"highwater/core/event"
-	"highwater/core/internal/report"
+	"highwater/core/eventview"
 	"highwater/core/log"
+	"highwater/core/report"
 	"highwater/core/why"
-	"highwater/internal/base/decision"
-	"highwater/internal/eventview"
 )
 
 // These functions report the decisions of retention and compaction to an observer.

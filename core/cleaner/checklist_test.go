@@ -9,7 +9,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 // asked is a log whose first segment has three records and is closed, with a second one behind it.

@@ -10,7 +10,7 @@ import (
 	"highwater/core/coordinate"
 	"highwater/core/log"
 	"highwater/core/why"
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 // limited are the settings of a cleaner whose replicas are clean below two offsets.

@@ -1,3 +1,3 @@
 package cleaner
 
-import _ "highwater/internal/testutil/fixedseed"
+import _ "highwater/tests/support/fixedseed"

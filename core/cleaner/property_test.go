@@ -10,7 +10,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 const start = 1_700_000_000_000

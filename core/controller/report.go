@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/decision"
 	"highwater/core/effect"
-	"highwater/core/internal/report"
 	"highwater/core/metadata"
+	"highwater/core/report"
 	"highwater/core/why"
-	"highwater/internal/base/decision"
 )
 
 // reportISR says whether the ISR of the latest event is large enough for writes with acks=all.

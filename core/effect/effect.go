@@ -3,9 +3,9 @@ package effect
 import (
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/internal/report"
 	"highwater/core/log"
 	"highwater/core/mirror"
+	"highwater/core/report"
 	"highwater/core/tier"
 )
 

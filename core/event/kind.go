@@ -1,6 +1,6 @@
 package event
 
-import "highwater/core/internal/trait"
+import "highwater/core/trait"
 
 // Kind says what an Event is about.
 type Kind uint8

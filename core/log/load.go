@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/internal/recovery"
+	"highwater/core/recovery"
 	"highwater/core/why"
 )
 

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/record"
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 // machine does random things to a log and watches that no invariant breaks and that clones taken

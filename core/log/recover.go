@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"highwater/core/errcode"
-	"highwater/core/internal/recovery"
 	"highwater/core/record"
+	"highwater/core/recovery"
 	"highwater/core/why"
 )
 

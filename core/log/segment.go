@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sort"
 
-	"highwater/core/internal/recovery"
 	"highwater/core/record"
+	"highwater/core/recovery"
 )
 
 // Sizes of an entry on disk.

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/core/configvalue"
 	"highwater/core/record"
-	"highwater/internal/base/configvalue"
 )
 
 // ConfigError is a refused configuration. On the wire it is INVALID_CONFIG.

@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/configvalue"
 	"highwater/core/coordinate"
 	"highwater/core/key"
 	"highwater/core/log"
 	"highwater/core/mirror"
-	"highwater/internal/base/configvalue"
 )
 
 // Config is what a node works with; Kafka's names and defaults. It never changes: all nodes of a

@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/configvalue"
 	"highwater/core/filter"
 	"highwater/core/record"
-	"highwater/internal/base/configvalue"
 )
 
 // Property is a line of mm2.properties.

@@ -1,3 +1,3 @@
 package mirrormaker
 
-import _ "highwater/internal/testutil/fixedseed"
+import _ "highwater/tests/support/fixedseed"

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/api"
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 // rig is a worker between two clusters that are no more than lists of records.

@@ -10,7 +10,7 @@ import (
 
 	"highwater/core/errcode"
 	"highwater/core/record"
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 // random is a rig whose broker answers at random: errors, losses, disconnections.

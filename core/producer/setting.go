@@ -4,8 +4,8 @@ import (
 	"math"
 	"strconv"
 
+	"highwater/core/configvalue"
 	"highwater/core/record"
-	"highwater/internal/base/configvalue"
 )
 
 // The complaints of Kafka's ConfigDef.

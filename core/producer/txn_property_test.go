@@ -9,7 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/record"
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 // txnErrors are answers that coordinators and leaders may give.

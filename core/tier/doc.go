@@ -11,6 +11,6 @@
 // its broker has seen a copy of it, which is not to say that there is one still; a Store never
 // changes once it is handed out, so that brokers and clones share it.
 //
-// It moves nothing and keeps no time: core/broker does, and core/sim tells every broker what lies
+// It moves nothing and keeps no time: core/broker does, and sim tells every broker what lies
 // in the store, which brokers learn from __remote_log_metadata.
 package tier

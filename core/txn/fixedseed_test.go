@@ -1,3 +1,3 @@
 package txn
 
-import _ "highwater/internal/testutil/fixedseed"
+import _ "highwater/tests/support/fixedseed"

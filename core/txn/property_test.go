@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/errcode"
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 // chance is a coordinator to which anything may happen: requests with right and wrong identities,

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/publish/plans"
+	"highwater/publish/plans"
 )
 
 // unfoldedFigure selects a figure that no closed question hides.

@@ -17,7 +17,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/viz/soft"
+	"highwater/viz/paint/soft"
 )
 
 // emptyDraws makes every WebGL draw call cover no pixels. The engine still runs and the browser
@@ -40,7 +40,7 @@ const lowFrameRate = `{
 	}), last + 90 - performance.now());
 }`
 
-// TestCanvasMatchesSoftwareRenderer compares screenshots of the WebGL canvas with viz/soft.
+// TestCanvasMatchesSoftwareRenderer compares screenshots of the WebGL canvas with viz/paint/soft.
 func TestCanvasMatchesSoftwareRenderer(t *testing.T) {
 	p := newTab(t, setup{w: 1000, h: 700, canvas: true, pixels: true}).open(lesson)
 	for _, at := range [][2]string{{"compaction", "pass"}, {"lost-response", "sent"},

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course"
+	"highwater/book/course"
 )
 
 // timeScrolling scrolls a chapter's first sections at a reader's pace, and notes the length of each

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course"
-	"highwater/internal/testutil/suite"
+	"highwater/book/course"
+	"highwater/tests/support/suite"
 )
 
 // pagingProbes follows cueProbes. After a scroll, hasSettled tells whether the figure is at

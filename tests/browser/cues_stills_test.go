@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course"
-	"highwater/internal/testutil/suite"
+	"highwater/book/course"
+	"highwater/tests/support/suite"
 )
 
 // stillProbes is an expression that defines a reader of one column. flick scrolls by a share of the

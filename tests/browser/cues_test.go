@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/released"
+	"highwater/tests/support/released"
 )
 
 // cueProbes is an expression that defines a reader of a wide screen. readTo scrolls in small steps

@@ -10,7 +10,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 
-	"highwater/internal/base/packed"
+	"highwater/text/packed"
 )
 
 const slowConsumer = `cluster

@@ -22,7 +22,7 @@ import (
 	"github.com/chromedp/cdproto/systeminfo"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course"
+	"highwater/book/course"
 )
 
 // compressingHost sends a directory's files with gzip, and adds the bodies' sizes to sent.

@@ -21,7 +21,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 var rewritesFilms = flag.Bool("rewrite", false, "write the pictures of the READMEs")

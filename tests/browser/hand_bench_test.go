@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"highwater/internal/course"
+	"highwater/book/course"
 )
 
 // timePicture defines a function that does something, and gives the milliseconds until the figure's

@@ -13,9 +13,9 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"highwater/internal/base/packed"
-	"highwater/internal/course/migrate"
-	"highwater/internal/testutil/released"
+	"highwater/book/migrate"
+	"highwater/tests/support/released"
+	"highwater/text/packed"
 )
 
 const (

@@ -9,11 +9,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	corelesson "highwater/core/lesson"
-	"highwater/core/trace"
-	"highwater/internal/base/markup"
-	"highwater/internal/base/packed"
-	"highwater/internal/course/lessonfile"
+	corelesson "highwater/book/lesson"
+	"highwater/book/lessonfile"
+	"highwater/sim/trace"
+	"highwater/text/markup"
+	"highwater/text/packed"
 )
 
 // holdSimulator keeps the page loading until the test calls letStart.

@@ -19,7 +19,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/child"
+	"highwater/tests/support/child"
 )
 
 // releaseDir holds the unpacked archive and the installed programs. TestMain removes it.

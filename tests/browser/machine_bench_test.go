@@ -10,7 +10,7 @@ import (
 
 	"github.com/chromedp/cdproto/page"
 
-	"highwater/internal/course"
+	"highwater/book/course"
 )
 
 // sessionProbe watches the channel between a machine and its session. tell gives that commands.

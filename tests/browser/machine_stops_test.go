@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/gameplay"
+	"highwater/book/gameplay"
 )
 
 // firstSolution reads the moves that win the first dare of a built-in machine.
@@ -41,7 +41,7 @@ func (p *tab) pressAndListen(selector string) string {
 	return eval[string](p, announcedText)
 }
 
-// viz/internal/game plays every dare so. These two have a wait, and a message in flight.
+// viz/app/game plays every dare so. These two have a wait, and a message in flight.
 func TestADareIsWonWithoutMotionInFullViewAndItsEndingIsAnnounced(t *testing.T) {
 	for _, name := range []string{"machine-deleted-key", "machine-retries"} {
 		p := openPost(t, setup{w: 390, h: 844, media: reducedMotion()}, "lesson: "+name)

@@ -14,8 +14,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/line"
-	"highwater/internal/testutil/suite"
+	"highwater/sim/line"
+	"highwater/tests/support/suite"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/child"
+	"highwater/tests/support/child"
 )
 
 // markedUp would be HTML, Markdown and a shortcode of Hugo if it were not escaped.

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/child"
+	"highwater/tests/support/child"
 )
 
 const postForPages = "---\ntitle: A <post>\n---\n\nIts *first* words.\n\n" +

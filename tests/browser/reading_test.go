@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 // visibleControls names every control of the page, also below the fold. Each answer counts.

@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/released"
+	"highwater/tests/support/released"
 )
 
 // serveRecordedPost serves a post that a release wrote, after a later one has replaced the script,

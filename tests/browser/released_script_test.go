@@ -11,11 +11,11 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"highwater/assets"
-	"highwater/internal/testutil/released"
+	"highwater/tests/support/released"
 )
 
 // publishedPost has its release's script and styles, and the files of its wide, light layout.
-const publishedPost = released.Dir + "/90d28ade/data/recorded"
+var publishedPost = released.Dir + "/90d28ade/data/recorded"
 
 // ownScript serves the assets as they were published. The fonts are not frozen, so it has today's.
 func ownScript(w http.ResponseWriter, r *http.Request) {

@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/base/link"
-	"highwater/internal/course/migrate"
-	"highwater/internal/testutil/released"
-	"highwater/internal/testutil/suite"
+	"highwater/book/link"
+	"highwater/book/migrate"
+	"highwater/tests/support/released"
+	"highwater/tests/support/suite"
 	"highwater/viz/app"
 )
 

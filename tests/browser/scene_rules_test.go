@@ -8,7 +8,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 // A picture is centred on its stage, so it holds still only if the stage does.

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course/lessonsearch"
+	"highwater/book/lessonsearch"
 )
 
 // search enters a query on the front page and returns the links of the results.

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 // strictHost serves a directory under the strictest policy that allows a site's own files.
@@ -119,7 +119,7 @@ func TestClientSideNavigationBetweenPosts(t *testing.T) {
 }
 
 func TestStoredAndBrokenRecordings(t *testing.T) {
-	stored, err := os.ReadFile("../../internal/publish/recording/testdata/version-1.txt")
+	stored, err := os.ReadFile("../../publish/recording/testdata/version-1.txt")
 	require.NoError(t, err)
 	host := newStaticHost(t, t.TempDir())
 	body := `<script src="` + siteURL + `embed.js"></script>`

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	lessonfile "highwater/core/lesson"
-	"highwater/internal/testutil/released"
+	lessonfile "highwater/book/lesson"
+	"highwater/tests/support/released"
 )
 
 // captureDownloads keeps the last download in window.saved instead of writing it to disk.

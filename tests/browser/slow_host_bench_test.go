@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course"
+	"highwater/book/course"
 )
 
 // slowLink is shared equally by the responses that are on their way. The browser's own throttle

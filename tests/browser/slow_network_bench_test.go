@@ -9,8 +9,8 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 
-	"highwater/internal/base/packed"
-	"highwater/internal/course"
+	"highwater/book/course"
+	"highwater/text/packed"
 )
 
 // slow4G is the preset of Chromium's developer tools, in milliseconds and bytes a second.

@@ -20,7 +20,7 @@ import (
 	"highwater/assets"
 	"highwater/tests/parity"
 	"highwater/viz/app"
-	"highwater/viz/soft"
+	"highwater/viz/paint/soft"
 )
 
 // stages are the sizes of the picture in a figure of 760×460 and of 390×844.

@@ -18,8 +18,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"highwater/assets"
-	"highwater/core/lesson"
-	"highwater/internal/gameplay"
+	"highwater/book/gameplay"
+	"highwater/book/lesson"
 )
 
 // witness is the controller, and a broker without replicas. It runs while the others are down.

@@ -13,7 +13,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"highwater/internal/testutil/evidence"
+	"highwater/tests/support/evidence"
 )
 
 // collectAnswers makes a broker the leader by a clean election, and reads every story from it.

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"highwater/core/lesson"
-	"highwater/internal/gameplay"
+	"highwater/book/gameplay"
+	"highwater/book/lesson"
 )
 
 func (c *cluster) checkEarlyCommit(t *testing.T) {

@@ -19,8 +19,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"highwater/internal/testutil/child"
-	"highwater/internal/testutil/testcert"
+	"highwater/tests/support/child"
+	"highwater/tests/support/testcert"
 )
 
 // patience bounds every wait. It is reached only when a test fails.

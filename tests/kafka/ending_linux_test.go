@@ -12,9 +12,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/lesson"
-	"highwater/internal/ending"
-	"highwater/viz/i18n"
+	"highwater/book/ending"
+	"highwater/book/lesson"
+	"highwater/text/i18n"
 )
 
 // copiedConfigs are those of the worked examples at the end of the book.

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kerr"
 
-	"highwater/core/pasted"
+	"highwater/ops/pasted"
 )
 
 // otherSubjects matches the protocol errors that `highwater explain` does not cover.

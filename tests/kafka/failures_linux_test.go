@@ -18,7 +18,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"highwater/internal/testutil/evidence"
+	"highwater/tests/support/evidence"
 )
 
 var recordingFile = flag.String("recording", "", "write the replicas' answers to this file")

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/model/forecast"
+	"highwater/explain/forecast"
 )
 
 const forecastBroker = "log.retention.check.interval.ms:2000,log.cleaner.backoff.ms:1000,"

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/ending"
+	"highwater/book/ending"
 )
 
 // checkCopiedPromises runs two blocks of the book's ending, each also without its key setting.

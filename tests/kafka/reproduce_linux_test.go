@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/child"
+	"highwater/tests/support/child"
 )
 
 func TestReproduceSaysWhyItCannotStart(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 	"software.sslmate.com/src/go-pkcs12"
 
-	"highwater/internal/testutil/testcert"
+	"highwater/tests/support/testcert"
 )
 
 const overTLS = "security.protocol=SSL\nssl.truststore.type=PEM\nssl.truststore.location=ca.pem\n"

@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"highwater/internal/model/forecast"
+	"highwater/explain/forecast"
 )
 
 // A workload runs for workloadTime. What it writes between watchFrom and watchTo is measured.

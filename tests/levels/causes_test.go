@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
-	"highwater/internal/gameplay"
+	"highwater/book/gameplay"
+	"highwater/book/lesson"
 )
 
 func TestALateErasureByHandHasItsRealCause(t *testing.T) {

@@ -14,11 +14,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/internal/ending"
-	"highwater/internal/testutil/suite"
-	"highwater/viz/i18n"
+	"highwater/book/ending"
+	"highwater/book/lesson"
+	"highwater/sim/line"
+	"highwater/tests/support/suite"
+	"highwater/text/i18n"
 )
 
 // property also matches the comments that hold a replication factor, or settings for Redpanda.

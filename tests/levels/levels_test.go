@@ -14,10 +14,10 @@ import (
 
 	"highwater/assets"
 	"highwater/book/accident"
-	"highwater/core/lesson"
-	"highwater/core/search"
-	"highwater/internal/gameplay"
-	_ "highwater/internal/testutil/lessgc"
+	"highwater/book/gameplay"
+	"highwater/book/lesson"
+	"highwater/explain/search"
+	_ "highwater/tests/support/lessgc"
 )
 
 // trial is one promise in one design.

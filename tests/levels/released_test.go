@@ -8,9 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
-	"highwater/internal/gameplay"
-	"highwater/internal/testutil/released"
+	"highwater/book/gameplay"
+	"highwater/book/lesson"
+	"highwater/tests/support/released"
 )
 
 // Saved progress and #shop= name no version, and list their values in the order of the dials.

@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/book/accident"
+	"highwater/book/gameplay"
+	"highwater/book/lesson"
 	"highwater/core/api"
-	"highwater/core/lesson"
-	"highwater/core/search"
-	"highwater/internal/gameplay"
+	"highwater/explain/search"
 )
 
 // setting reads a number that tests/explore raises.

@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"highwater/assets"
-	"highwater/core/trace"
+	"highwater/sim/trace"
 	"highwater/viz/app"
 )
 

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"highwater/assets"
-	"highwater/core/lesson"
+	"highwater/book/lesson"
 	"highwater/viz/app"
 )
 

@@ -12,11 +12,11 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/core/lesson"
+	"highwater/book/lesson"
 	"highwater/core/record"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/app"
-	"highwater/viz/soft"
+	"highwater/viz/paint/soft"
 )
 
 // Print writes all lines. root is the folder of the checkout, where the stories of producers and
@@ -233,7 +233,7 @@ func film(w io.Writer, s *app.Session, name string) error {
 
 // stories plays the scenarios of the simulator's own tests.
 func stories(w io.Writer, root string) error {
-	files, err := filepath.Glob(filepath.Join(root, "core", "sim", "testdata", "*", "*.txt"))
+	files, err := filepath.Glob(filepath.Join(root, "sim", "testdata", "*", "*.txt"))
 	if err != nil || len(files) == 0 {
 		return fmt.Errorf("%d stories below %s: %w", len(files), root, err)
 	}

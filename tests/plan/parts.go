@@ -9,7 +9,7 @@ import (
 
 const (
 	browserTests = "tests/browser"
-	chapterTests = "internal/publish/essays"
+	chapterTests = "publish/essays"
 )
 
 // mainParts together have every test with the tag full.
@@ -22,11 +22,11 @@ func mainPartOf(dir string) string {
 		return "browser"
 	case dir == "tests/kafka":
 		return "kafka"
-	case dir == "viz/ebit", strings.HasPrefix(dir, "internal/desktop"):
+	case dir == "viz/paint/ebit", strings.HasPrefix(dir, "desktop"):
 		return "desktop"
-	case dir == "web", strings.HasPrefix(dir, "internal/publish/"):
+	case dir == "web", strings.HasPrefix(dir, "publish/"):
 		return "site"
-	case dir == "tests", strings.HasPrefix(dir, "viz/"):
+	case dir == "tests", dir == "ops/inspector", strings.HasPrefix(dir, "viz/"):
 		return "pictures"
 	}
 	return "model"
@@ -52,11 +52,11 @@ var smallParts = map[string][]selection{
 		{dir: browserTests, files: "released_test", tests: "Kept|Counted|Save|LinksToSteps"},
 		{dir: "tests", tests: "EveryLesson$", below: "./Golden"},
 		{dir: "web"},
-		{dir: "viz/ebit", tests: "ASceneAndAMachineInAWindow|DesktopWindow"},
+		{dir: "viz/paint/ebit", tests: "ASceneAndAMachineInAWindow|DesktopWindow"},
 		{dir: "tests/kafka", tests: "KafkaHasTheAccidents"},
 		{dir: "cmd/highwater", tests: "ReleasedLinks|ReleasedFlags|ReleasedLessonFiles|Frozen"},
 		{dir: "viz/app", tests: "ReleasedGames"},
-		{dir: "internal/desktop", files: "released"},
+		{dir: "desktop", files: "released"},
 	},
 	"lesson": {
 		{dir: "tests", tests: "EveryLesson|EveryBook", byName: true},
@@ -67,13 +67,13 @@ var smallParts = map[string][]selection{
 	},
 	"chapter": {
 		{dir: chapterTests, byName: true},
-		{dir: "internal/desktop/figure", files: "book", byName: true},
-		{dir: "internal/publish/site", tests: "ReleasedAnchors"},
+		{dir: "desktop/figure", files: "book", byName: true},
+		{dir: "publish/site", tests: "ReleasedAnchors"},
 	},
 	"chapters": {{dir: chapterTests}},
 	"manual": {
 		{dir: "cmd/highwater", files: "reference|manual|oncall"},
-		{dir: "internal/publish/site", files: "manual"},
+		{dir: "publish/site", files: "manual"},
 		{dir: "tests", files: "docs|manual"},
 	},
 	"tutorial": {{dir: browserTests, files: "tutorial|readme|film|markdown"}},
@@ -84,7 +84,7 @@ var smallParts = map[string][]selection{
 		{dir: browserTests, tests: "FiguresMoveNothing"},
 	},
 	"box": {
-		{dir: "internal/desktop", files: "box"},
+		{dir: "desktop", files: "box"},
 		{dir: browserTests, files: "box|procedure"},
 	},
 }

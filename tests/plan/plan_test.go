@@ -21,7 +21,7 @@ func TestChangedPathsChooseTheirParts(t *testing.T) {
 		"assets/lessons/segments.lesson":     "lesson=segments quick",
 		"tests/golden/words/segments.ru.txt": "lesson=segments quick",
 		"assets/lessons/deleted.lesson":      everything,
-		"core/sim/testdata/a/b.md":           "package=core/sim quick",
+		"sim/testdata/a/b.md":                "package=sim quick",
 		"README.md web/embed/bare.js":        "lint manual player quick",
 		"README.md core/log/config.go":       everything,
 		"a/new/folder/file.go":               everything,

@@ -12,7 +12,7 @@ import (
 const (
 	eventPackage = "highwater/core/event"
 	// viewPackage gives the numbers their names, so it alone reads and writes them.
-	viewPackage = "highwater/internal/eventview"
+	viewPackage = "highwater/core/eventview"
 )
 
 var eventFields = &analysis.Analyzer{

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/world"
-	"highwater/viz/internal/column"
-	"highwater/viz/internal/incident"
-	"highwater/viz/internal/replay"
+	"highwater/sim/world"
+	"highwater/viz/app/replay"
+	"highwater/viz/parts/column"
+	"highwater/viz/words/incident"
 )
 
 // allSettings is the argument of why that unfolds the suggestions and all settings.

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/viz/app/actionstest"
 	"highwater/viz/draw"
-	"highwater/viz/internal/actionstest"
-	"highwater/viz/internal/incident"
+	"highwater/viz/words/incident"
 )
 
 const lossInASplit = "restart shop acks=1; wait 10s; split brokers=(b1); wait 20s; pause"

@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/reasons"
+	"highwater/book/lesson"
+	"highwater/sim/line"
+	"highwater/viz/app/player"
+	"highwater/viz/app/reasons"
 	"highwater/viz/view"
 )
 

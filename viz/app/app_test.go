@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/viz/internal/player"
+	"highwater/viz/app/player"
 )
 
 var readSources = sync.OnceValues(func() (out []Source, err error) {

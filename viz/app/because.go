@@ -1,7 +1,7 @@
 package app
 
 import (
-	"highwater/viz/internal/reasons"
+	"highwater/viz/app/reasons"
 )
 
 func (s *snapshot) reasons() *reasons.Moment {

@@ -11,8 +11,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/event"
-	"highwater/core/line"
-	"highwater/viz/internal/reasons"
+	"highwater/sim/line"
+	"highwater/viz/app/reasons"
 	"highwater/viz/story"
 )
 

@@ -3,13 +3,13 @@ package app
 import (
 	"slices"
 
-	"highwater/internal/base/subject"
-	"highwater/internal/ui/bare"
+	"highwater/explain/subject"
+	"highwater/viz/bare"
 	"highwater/viz/draw"
-	"highwater/viz/internal/incident"
-	"highwater/viz/internal/machine"
-	"highwater/viz/internal/parts/invite"
+	"highwater/viz/parts/invite"
+	"highwater/viz/parts/machine"
 	"highwater/viz/view"
+	"highwater/viz/words/incident"
 )
 
 // The lesson page of a machine with cards shows as much of its board as the stage has room for.

@@ -1,8 +1,8 @@
 package app
 
 import (
-	"highwater/viz/internal/notes"
-	"highwater/viz/internal/player"
+	"highwater/viz/app/notes"
+	"highwater/viz/app/player"
 	"highwater/viz/view"
 )
 

@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/base/cast"
-	"highwater/internal/base/subject"
-	"highwater/internal/testutil/suite"
+	"highwater/explain/subject"
+	"highwater/tests/support/suite"
+	"highwater/text/cast"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/viz/internal/player"
+	"highwater/book/lesson"
+	"highwater/sim/line"
+	"highwater/viz/app/player"
 	"highwater/viz/view"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/internal/ui/scroll"
+	"highwater/viz/parts/scroll"
 )
 
 // Column is the scrolling area of the words in the last frame with full chrome. A window reads its

@@ -1,8 +1,8 @@
 package app
 
 import (
-	"highwater/core/line"
-	"highwater/viz/internal/player"
+	"highwater/sim/line"
+	"highwater/viz/app/player"
 )
 
 // command is how the session performs a verb that does not act on the cluster.

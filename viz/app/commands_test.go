@@ -7,7 +7,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"highwater/core/line"
+	"highwater/sim/line"
 )
 
 func TestEveryPlayerVerbHasARow(t *testing.T) {

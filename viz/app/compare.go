@@ -3,11 +3,11 @@ package app
 import (
 	"strings"
 
-	"highwater/core/lesson"
+	"highwater/book/lesson"
+	"highwater/viz/app/player"
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/topology"
+	"highwater/viz/parts/machine"
+	"highwater/viz/screen/topology"
 	"highwater/viz/view"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/words/verbs"
+	"highwater/book/lesson"
+	"highwater/viz/app/player"
+	"highwater/viz/words/verbs"
 )
 
 func (s *snapshot) narrator(r *player.Run) verbs.Narrator {

@@ -13,10 +13,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
+	"highwater/text/i18n"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/words/damage"
+	"highwater/viz/words/damage"
 )
 
 // damageStages are the stages beside or above the panel at 1440x900, 1366x650, 760x460 and 390x844.

@@ -4,19 +4,19 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/amount"
-	"highwater/core/line"
-	"highwater/internal/base/secret"
-	"highwater/internal/course/migrate"
-	"highwater/internal/model/kafkacli"
-	"highwater/internal/model/proofread"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
+	"highwater/book/migrate"
+	"highwater/sim/kafkacli"
+	"highwater/sim/line"
+	"highwater/sim/proofread"
+	"highwater/text/amount"
+	"highwater/text/i18n"
+	"highwater/text/secret"
+	"highwater/viz/app/player"
 	"highwater/viz/view"
 )
 
 // Do performs one line and is the only entrance for everything that a learner does: the lines of
-// core/line's table, the world's verbs with or without a "do" before them. An error says what was
+// sim/line's table, the world's verbs with or without a "do" before them. An error says what was
 // wrong in English; Status tells it in the session's language.
 func (s *Session) Do(typed string) error {
 	text := strings.TrimSpace(secret.Remove(typed))

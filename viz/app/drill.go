@@ -4,15 +4,15 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/amount"
+	"highwater/book/lesson"
 	"highwater/core/api"
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/core/world"
-	"highwater/internal/model/drill"
-	"highwater/internal/ui/form"
-	"highwater/viz/internal/incident"
-	"highwater/viz/internal/player"
+	"highwater/explain/drill"
+	"highwater/sim/line"
+	"highwater/sim/world"
+	"highwater/text/amount"
+	"highwater/viz/app/player"
+	"highwater/viz/form"
+	"highwater/viz/words/incident"
 )
 
 // drillState is the form of a drill's workload, and the latest estimate.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/trace"
+	"highwater/sim/trace"
 )
 
 // linkOf is a link whose maker gave lines one after the other.

@@ -6,13 +6,13 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/amount"
-	"highwater/core/line"
-	"highwater/core/trace"
-	"highwater/internal/model/forecast"
-	"highwater/internal/model/proofread"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
+	"highwater/explain/forecast"
+	"highwater/sim/line"
+	"highwater/sim/proofread"
+	"highwater/sim/trace"
+	"highwater/text/amount"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
 )
 
 // refusal is an error of the session itself: English for those who call it, in the console a text.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/course/lessonfile"
+	"highwater/book/lessonfile"
 )
 
 // isExample reports whether a text is an example to the letter.

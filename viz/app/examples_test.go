@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course"
-	"highwater/internal/course/lessonfile"
+	"highwater/book/course"
+	"highwater/book/lessonfile"
 	"highwater/viz/draw"
 	"highwater/web"
 )

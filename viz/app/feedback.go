@@ -1,9 +1,9 @@
 package app
 
 import (
-	"highwater/core/lesson"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/tasks"
+	"highwater/book/lesson"
+	"highwater/viz/app/player"
+	"highwater/viz/app/tasks"
 )
 
 // undoFatalLine is the command that a goal offers once it has become impossible.

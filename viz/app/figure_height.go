@@ -1,10 +1,10 @@
 package app
 
 import (
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
+	"highwater/viz/app/stepper"
 	"highwater/viz/draw"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/stepper"
 	"highwater/viz/scene"
 	"highwater/viz/view"
 )

@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/viz/app/player"
 	"highwater/viz/draw"
-	"highwater/viz/internal/player"
 	"highwater/viz/view"
 )
 

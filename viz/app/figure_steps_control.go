@@ -3,10 +3,10 @@ package app
 import (
 	"slices"
 
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/viz/internal/stepper"
-	"highwater/viz/internal/stepview"
+	"highwater/book/lesson"
+	"highwater/sim/line"
+	"highwater/viz/app/stepper"
+	"highwater/viz/parts/stepview"
 	"highwater/viz/ui"
 )
 

@@ -1,8 +1,8 @@
 package app
 
 import (
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/stepper"
+	"highwater/viz/app/player"
+	"highwater/viz/app/stepper"
 )
 
 // preparedSteps is a figure's conversation, read and measured before its reader asks for it.

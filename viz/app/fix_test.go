@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
+	"highwater/book/lesson"
 )
 
 // loseWrites lets the leader of orders-0 acknowledge records alone, and kills it.

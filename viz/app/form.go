@@ -3,10 +3,10 @@ package app
 import (
 	"cmp"
 
-	"highwater/core/amount"
-	"highwater/core/line"
-	"highwater/internal/model/forecast"
-	"highwater/internal/ui/form"
+	"highwater/explain/forecast"
+	"highwater/sim/line"
+	"highwater/text/amount"
+	"highwater/viz/form"
 )
 
 // form is what the reader can type now: their topic, or the value of a slider. It may be nil.

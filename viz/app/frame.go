@@ -1,7 +1,7 @@
 package app
 
 import (
-	"highwater/internal/ui/bare"
+	"highwater/viz/bare"
 	"highwater/viz/draw"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/lesson"
+	"highwater/book/lesson"
 	"highwater/viz/font"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/viz/internal/actions"
+	"highwater/book/lesson"
+	"highwater/viz/app/actions"
 	"highwater/viz/view"
 )
 

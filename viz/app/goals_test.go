@@ -3,7 +3,7 @@ package app
 import (
 	"testing"
 
-	"highwater/viz/internal/tasks"
+	"highwater/viz/app/tasks"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

@@ -3,12 +3,12 @@ package app
 import (
 	"slices"
 
+	"highwater/book/lesson"
 	"highwater/core/api"
-	"highwater/core/lesson"
+	"highwater/viz/app/player"
+	"highwater/viz/app/stepper"
 	"highwater/viz/draw"
-	"highwater/viz/internal/historyview"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/stepper"
+	"highwater/viz/parts/historyview"
 	"highwater/viz/theme"
 )
 

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course/lessonfile"
+	"highwater/book/lessonfile"
 	"highwater/viz/draw"
-	"highwater/viz/internal/historyview"
+	"highwater/viz/parts/historyview"
 )
 
 const (

@@ -11,10 +11,10 @@ import (
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
 
-	"highwater/core/lesson"
-	"highwater/core/trace"
-	"highwater/internal/base/packed"
-	"highwater/internal/course/lessonfile"
+	"highwater/book/lesson"
+	"highwater/book/lessonfile"
+	"highwater/sim/trace"
+	"highwater/text/packed"
 	"highwater/viz/draw"
 )
 

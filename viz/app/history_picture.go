@@ -3,10 +3,10 @@ package app
 import (
 	"math"
 
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
+	"highwater/viz/app/player"
 	"highwater/viz/draw"
-	"highwater/viz/internal/column"
-	"highwater/viz/internal/player"
+	"highwater/viz/parts/column"
 	"highwater/viz/scene"
 	"highwater/viz/theme"
 	"highwater/viz/view"

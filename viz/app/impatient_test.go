@@ -12,7 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 )
 
 var (

@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/line"
-	"highwater/core/world"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/incident"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/replay"
-	"highwater/viz/internal/words/damage"
+	"highwater/sim/line"
+	"highwater/sim/world"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
+	"highwater/viz/app/replay"
+	"highwater/viz/words/damage"
+	"highwater/viz/words/incident"
 )
 
 // incidentState keeps the account of a running cluster between frames.

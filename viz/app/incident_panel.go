@@ -3,9 +3,9 @@ package app
 import (
 	"slices"
 
-	"highwater/viz/internal/incident"
-	"highwater/viz/internal/incidentview"
+	"highwater/viz/parts/incidentview"
 	"highwater/viz/view"
+	"highwater/viz/words/incident"
 )
 
 // incidentName is the panel that shows the incident over the picture, where it has no room beside.

@@ -19,12 +19,12 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/mirror"
 	"highwater/core/record"
-	"highwater/core/world"
-	"highwater/internal/base/cast"
+	"highwater/sim/world"
+	"highwater/text/cast"
+	"highwater/text/i18n"
+	"highwater/viz/app/actionstest"
 	"highwater/viz/cluster"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/actionstest"
-	"highwater/viz/internal/incident"
+	"highwater/viz/words/incident"
 )
 
 // claim is a match of an English sentence, with the world at its moment. The first two groups of a

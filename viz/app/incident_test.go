@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/viz/internal/incident"
+	"highwater/viz/words/incident"
 )
 
 func listed(s *Session) (lines []string) {

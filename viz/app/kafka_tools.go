@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/model/kafkacli"
-	"highwater/viz/internal/player"
+	"highwater/sim/kafkacli"
+	"highwater/viz/app/player"
 )
 
 // runTool performs a command of one of Kafka's tools. The commands that it comes to succeed or fail

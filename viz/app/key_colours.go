@@ -3,7 +3,7 @@ package app
 import (
 	"strings"
 
-	"highwater/internal/base/markup"
+	"highwater/text/markup"
 	"highwater/viz/view"
 )
 

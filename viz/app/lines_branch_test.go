@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/base/link"
+	"highwater/book/link"
 )
 
 func TestTheLinesOfAWrittenBranchAreThatBranch(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"highwater/viz/app/actions"
 	"highwater/viz/draw"
-	"highwater/viz/internal/actions"
 	"highwater/viz/view"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/viz/soft"
+	"highwater/viz/paint/soft"
 )
 
 // TestLook, with -tags look, writes pictures of moments for eyes: HIGHWATER_LOOK names a folder,

@@ -13,9 +13,9 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 )
 
 // lastWritten is the newest record of each key below an offset.

@@ -11,7 +11,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 )
 
 // The rows of the failover machine's cards.

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
-	"highwater/core/trace"
+	"highwater/sim/trace"
 	"highwater/viz/draw"
 )
 

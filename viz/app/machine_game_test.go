@@ -9,10 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 )
 
 // accident loses orders in machine-acks.

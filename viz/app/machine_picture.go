@@ -3,15 +3,15 @@ package app
 import (
 	"cmp"
 
+	"highwater/book/lesson"
 	"highwater/core/api"
-	"highwater/core/lesson"
-	"highwater/core/world"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
+	"highwater/sim/world"
+	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/parts/invite"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/topology"
-	pictures "highwater/viz/mirror"
+	"highwater/viz/parts/invite"
+	pictures "highwater/viz/screen/mirror"
+	"highwater/viz/screen/topology"
 	"highwater/viz/view"
 )
 

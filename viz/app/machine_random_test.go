@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
-	"highwater/internal/ui/bare"
+	"highwater/tests/support/suite"
+	"highwater/viz/bare"
 	"highwater/viz/draw"
 )
 

@@ -12,9 +12,9 @@ import (
 	"highwater/core/broker"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/log"
-	"highwater/core/world"
-	"highwater/internal/eventview"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

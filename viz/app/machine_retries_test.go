@@ -8,15 +8,15 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/gameplay"
 	"highwater/core/api"
-	"highwater/core/network"
 	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/core/why"
-	"highwater/internal/gameplay"
+	"highwater/sim/network"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 )
 
 func recountRetries(t *testing.T, c *recount, card machine.Card, link string) {

@@ -11,12 +11,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/lesson"
 	"highwater/core/api"
-	"highwater/core/lesson"
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
+	"highwater/viz/app/player"
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
-	"highwater/viz/internal/player"
+	"highwater/viz/parts/machine"
 )
 
 // timedMove is a press, as the test remembers it.

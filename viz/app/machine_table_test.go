@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 	"highwater/viz/theme"
 )
 

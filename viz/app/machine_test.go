@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/ui/bare"
+	"highwater/viz/bare"
 	"highwater/viz/draw"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/line"
+	"highwater/sim/line"
+	"highwater/viz/app/actions"
 	"highwater/viz/draw"
-	"highwater/viz/internal/actions"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

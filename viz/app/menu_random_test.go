@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/line"
-	"highwater/internal/testutil/suite"
+	"highwater/sim/line"
+	"highwater/tests/support/suite"
 	"highwater/viz/draw"
 )
 

@@ -6,13 +6,13 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/amount"
+	"highwater/book/lesson"
 	"highwater/core/api"
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/internal/base/markup"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
+	"highwater/sim/line"
+	"highwater/text/amount"
+	"highwater/text/i18n"
+	"highwater/text/markup"
+	"highwater/viz/app/player"
 )
 
 // caption says what has happened. Of two runs beside each other each has its own sentence, unless

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/viz/app/player"
 	"highwater/viz/draw"
-	"highwater/viz/internal/player"
 )
 
 func TestNextDuringATransitionFinishesIt(t *testing.T) {

@@ -11,10 +11,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/lesson"
 	"highwater/core/event"
-	"highwater/core/lesson"
+	"highwater/viz/app/player"
 	"highwater/viz/draw"
-	"highwater/viz/internal/player"
 	"highwater/viz/story"
 )
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strings"
 
-	"highwater/core/line"
-	"highwater/viz/internal/player"
+	"highwater/sim/line"
+	"highwater/viz/app/player"
 )
 
 // navigation returns the Back and Next buttons, which move by stops.

@@ -5,9 +5,9 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/line"
-	"highwater/core/sweep"
-	"highwater/viz/i18n"
+	"highwater/explain/sweep"
+	"highwater/sim/line"
+	"highwater/text/i18n"
 	"highwater/viz/view"
 )
 

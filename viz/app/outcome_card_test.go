@@ -13,9 +13,9 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/trace"
-	"highwater/internal/eventview"
-	"highwater/viz/internal/actionstest"
+	"highwater/core/eventview"
+	"highwater/sim/trace"
+	"highwater/viz/app/actionstest"
 )
 
 func TestTheCardNeverReassuresFalsely(t *testing.T) {

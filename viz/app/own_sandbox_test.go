@@ -60,7 +60,7 @@ func TestSavedCopyOfTheReleasedSandbox(t *testing.T) {
 }
 
 func TestStandardRemediesAreThoseOfTheSandbox(t *testing.T) {
-	standard, err := os.ReadFile("../internal/replay/standard.txt")
+	standard, err := os.ReadFile("replay/standard.txt")
 	require.NoError(t, err)
 	assert.Equal(t, operate(t, "pause").playhead.Run.Stops[0].Remedies,
 		openOwn(t, string(standard)).playhead.Run.Stops[0].Remedies)

@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/internal/eventview"
+	"highwater/core/eventview"
 )
 
 func TestATimeoutIsNotInterruptedByAMetadataExchange(t *testing.T) {

@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/book/course"
 	"highwater/core/api"
-	"highwater/internal/course"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

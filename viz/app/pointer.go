@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"highwater/core/line"
+	"highwater/sim/line"
 	"highwater/viz/draw"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/core/world"
-	"highwater/internal/base/markup"
-	"highwater/viz/internal/player"
+	"highwater/book/lesson"
+	"highwater/sim/world"
+	"highwater/text/markup"
+	"highwater/viz/app/player"
 )
 
 // premise is what a moment's picture rests on. Any of its texts may be empty, but a badge always

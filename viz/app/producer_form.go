@@ -3,12 +3,12 @@ package app
 import (
 	"slices"
 
-	"highwater/core/amount"
-	"highwater/core/line"
-	"highwater/core/world"
-	"highwater/internal/model/delivery"
-	"highwater/internal/ui/form"
-	"highwater/viz/internal/actions"
+	"highwater/explain/delivery"
+	"highwater/sim/line"
+	"highwater/sim/world"
+	"highwater/text/amount"
+	"highwater/viz/app/actions"
+	"highwater/viz/form"
 )
 
 // tunedProducer is the one whose form is open, or nil.

@@ -6,9 +6,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/amount"
-	"highwater/internal/model/forecast"
-	"highwater/internal/ui/form"
+	"highwater/explain/forecast"
+	"highwater/text/amount"
+	"highwater/viz/form"
 )
 
 func TestAProducersFormTakesAnyValueForThatProducer(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/viz/soft"
+	"highwater/viz/paint/soft"
 )
 
 // TestProducerLook, with -tags look, writes one picture for eyes: HIGHWATER_PICTURE names the file,

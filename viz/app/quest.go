@@ -1,19 +1,19 @@
 package app
 
 import (
-	"highwater/core/sweep"
-	"highwater/core/trace"
+	"highwater/explain/sweep"
+	"highwater/sim/trace"
 )
 
 // Quest is a search that the learner has asked for: the shortest schedule in which what the lesson
 // is about goes wrong. The session does not search. Whoever runs it, the page or the window, finds
-// the quest in Status, lets core/search work where it disturbs nobody, and tells with Searched how
+// the quest in Status, lets explain/search work where it disturbs nobody, and tells with Searched how
 // far it is.
 type Quest struct {
 	ID        int      `json:"id"` // tells it from the one before
 	Invariant string   `json:"invariant"`
 	Setup     []string `json:"setup"` // the lines that make the lesson's cluster and clients
-	// Study is that of core/sweep whose histories are to be played instead; "" for a search.
+	// Study is that of explain/sweep whose histories are to be played instead; "" for a search.
 	Study string `json:"study"`
 }
 

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/check"
-	"highwater/core/search"
-	"highwater/core/sweep"
+	"highwater/explain/search"
+	"highwater/explain/sweep"
+	"highwater/sim/check"
 	"highwater/viz/draw"
 )
 

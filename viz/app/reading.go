@@ -3,9 +3,9 @@ package app
 import (
 	"slices"
 
-	"highwater/core/lesson"
-	"highwater/internal/ui/form"
-	"highwater/viz/internal/player"
+	"highwater/book/lesson"
+	"highwater/viz/app/player"
+	"highwater/viz/form"
 )
 
 // The player is either being read or being experimented with. While it is read, a front end shows

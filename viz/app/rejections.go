@@ -3,10 +3,10 @@ package app
 import (
 	"slices"
 
+	"highwater/book/lessonfile"
 	"highwater/core/event"
-	"highwater/internal/course/lessonfile"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
 )
 
 // rejections keeps the notes on the lines that Kafka has rejected, because every status has them

@@ -12,10 +12,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
-	"highwater/internal/base/link"
-	"highwater/internal/base/subject"
-	"highwater/internal/course/migrate"
+	"highwater/book/lesson"
+	"highwater/book/link"
+	"highwater/book/migrate"
+	"highwater/explain/subject"
 )
 
 // playedGame is a row of games.json.

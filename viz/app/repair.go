@@ -1,9 +1,9 @@
 package app
 
 import (
-	"highwater/core/world"
-	"highwater/viz/internal/incident"
-	"highwater/viz/internal/repair"
+	"highwater/sim/world"
+	"highwater/viz/app/repair"
+	"highwater/viz/words/incident"
 )
 
 // repairChoices are the buttons of the repairs that apply to a world.

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/viz/cluster"
-	"highwater/viz/internal/incident"
+	"highwater/viz/words/incident"
 )
 
 func unfoldedLines(choices []incident.Choice) (lines []string) {

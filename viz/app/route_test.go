@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/course"
+	"highwater/book/course"
 )
 
 func openOnRoute(t *testing.T, link string) *Session {

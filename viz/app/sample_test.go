@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/lesson"
-	"highwater/internal/testutil/suite"
+	"highwater/book/lesson"
+	"highwater/tests/support/suite"
 )
 
 // isSampled selects all lessons by their index, or every eighth in the quick suite.

@@ -11,9 +11,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/mirror"
+	"highwater/viz/app/player"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/player"
 )
 
 func TestFailbackByMenusFromEveryPreset(t *testing.T) {

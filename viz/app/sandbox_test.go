@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
+	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/player"
 )
 
 const sandboxLesson = "sandbox"

@@ -6,10 +6,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/line"
+	"highwater/sim/line"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/incident"
 	"highwater/viz/view"
+	"highwater/viz/words/incident"
 )
 
 func TestTheTimeBarHasWordsForEveryCommand(t *testing.T) {

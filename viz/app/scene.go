@@ -3,14 +3,14 @@ package app
 import (
 	"slices"
 
-	"highwater/core/trace"
+	"highwater/sim/trace"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
+	"highwater/viz/app/workbench"
 	"highwater/viz/draw"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/topology"
-	"highwater/viz/internal/words/turns"
-	"highwater/viz/internal/workbench"
+	"highwater/viz/screen/topology"
 	"highwater/viz/view"
+	"highwater/viz/words/turns"
 )
 
 // scenesMax is how many scenes a session keeps the layouts of. Each selection counts as one more.

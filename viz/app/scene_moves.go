@@ -6,15 +6,15 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/core/network"
-	"highwater/core/world"
-	"highwater/internal/base/subject"
+	"highwater/book/lesson"
+	"highwater/explain/subject"
+	"highwater/sim/line"
+	"highwater/sim/network"
+	"highwater/sim/world"
+	"highwater/viz/app/actions"
+	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/actions"
-	"highwater/viz/internal/parts/invite"
-	"highwater/viz/internal/player"
+	"highwater/viz/parts/invite"
 	"highwater/viz/view"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
 	"highwater/viz/draw"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/viz/internal/actions"
-	"highwater/viz/internal/player"
+	"highwater/viz/app/actions"
+	"highwater/viz/app/player"
 )
 
 // damageView is the view command's name for the picture of one damaged partition.

@@ -14,9 +14,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/lesson"
 	"highwater/core/api"
-	"highwater/core/lesson"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 )

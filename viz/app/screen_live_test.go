@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 	"highwater/viz/scene"
 )
 

@@ -4,11 +4,11 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
+	"highwater/viz/app/player"
+	"highwater/viz/app/workbench"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/workbench"
-	pictures "highwater/viz/mirror"
+	pictures "highwater/viz/screen/mirror"
 	"highwater/viz/view"
 )
 

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"testing"
 
+	"highwater/viz/app/actions"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/actions"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 	"highwater/viz/view"
 )
 

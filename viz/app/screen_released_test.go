@@ -6,7 +6,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/viz/svg"
+	"highwater/viz/paint/svg"
 )
 
 func TestAReleasedPartsNameHidesWhatItsSuccessorDoes(t *testing.T) {

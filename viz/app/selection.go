@@ -1,8 +1,8 @@
 package app
 
 import (
-	"highwater/core/line"
-	"highwater/viz/internal/actions"
+	"highwater/sim/line"
+	"highwater/viz/app/actions"
 	"highwater/viz/view"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/line"
+	"highwater/sim/line"
 )
 
 func TestSendOneMoreRecordSkipsTheFencedProducer(t *testing.T) {

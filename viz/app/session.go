@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"time"
 
-	"highwater/core/lesson"
-	"highwater/core/trace"
-	"highwater/internal/course/migrate"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/column"
-	"highwater/viz/internal/glossary"
-	"highwater/viz/internal/player"
+	"highwater/book/lesson"
+	"highwater/book/migrate"
+	"highwater/sim/trace"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
+	"highwater/viz/parts/column"
 	"highwater/viz/view"
+	"highwater/viz/words/glossary"
 )
 
 // Source is one lesson file as text.

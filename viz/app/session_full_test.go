@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
-	"highwater/internal/testutil/tally"
+	"highwater/tests/support/tally"
 )
 
 // TestNoLineBreaksASession: whatever is said in whatever order, there is a frame and a status.

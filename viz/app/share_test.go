@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course/lessonfile"
+	"highwater/book/lessonfile"
 	"highwater/viz/draw"
 )
 

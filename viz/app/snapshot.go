@@ -1,15 +1,15 @@
 package app
 
 import (
-	"highwater/core/lesson"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/column"
-	"highwater/viz/internal/game"
-	"highwater/viz/internal/glossary"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/stepper"
-	"highwater/viz/internal/tasks"
+	"highwater/book/lesson"
+	"highwater/text/i18n"
+	"highwater/viz/app/game"
+	"highwater/viz/app/player"
+	"highwater/viz/app/stepper"
+	"highwater/viz/app/tasks"
+	"highwater/viz/parts/column"
 	"highwater/viz/view"
+	"highwater/viz/words/glossary"
 )
 
 // snapshot is all that a frame is drawn from: a moment of a run, and how the reader looks at it.

@@ -3,11 +3,11 @@ package app
 import (
 	"slices"
 
-	"highwater/internal/base/subject"
-	"highwater/internal/ui/bare"
+	"highwater/explain/subject"
+	"highwater/viz/app/player"
+	"highwater/viz/bare"
 	"highwater/viz/draw"
-	"highwater/viz/internal/morph"
-	"highwater/viz/internal/player"
+	"highwater/viz/parts/morph"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"highwater/core/lesson"
-	"highwater/viz/internal/incident"
-	"highwater/viz/internal/player"
+	"highwater/book/lesson"
+	"highwater/viz/app/player"
+	"highwater/viz/words/incident"
 )
 
 // declaredIncidents are those of the variant on screen.

@@ -1,14 +1,14 @@
 package app
 
 import (
-	"highwater/internal/course"
-	"highwater/internal/course/lessonfile"
-	"highwater/internal/ui/bare"
-	"highwater/internal/ui/form"
-	"highwater/viz/internal/incident"
-	"highwater/viz/internal/reasons"
-	"highwater/viz/internal/screens"
-	"highwater/viz/internal/stepview"
+	"highwater/book/course"
+	"highwater/book/lessonfile"
+	"highwater/viz/app/reasons"
+	"highwater/viz/app/screens"
+	"highwater/viz/bare"
+	"highwater/viz/form"
+	"highwater/viz/parts/stepview"
+	"highwater/viz/words/incident"
 )
 
 // Status is everything that a page or a screen reader needs to show the moment without the

@@ -1,9 +1,9 @@
 package app
 
 import (
+	"highwater/viz/app/stepper"
 	"highwater/viz/draw"
-	"highwater/viz/internal/stepper"
-	"highwater/viz/internal/stepview"
+	"highwater/viz/parts/stepview"
 	"highwater/viz/scene"
 	"highwater/viz/ui"
 )

@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/web"

@@ -1,13 +1,13 @@
 package app
 
 import (
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/stepper"
-	"highwater/viz/internal/stepview"
-	"highwater/viz/internal/words/turns"
+	"highwater/book/lesson"
+	"highwater/sim/line"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
+	"highwater/viz/app/stepper"
+	"highwater/viz/parts/stepview"
+	"highwater/viz/words/turns"
 )
 
 // opensOnTable reports whether the table of fates is the home of the steps, and not a sheet in

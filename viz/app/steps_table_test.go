@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/eventview"
+	"highwater/core/eventview"
 	"highwater/viz/draw"
 )
 

@@ -9,9 +9,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
+	"highwater/viz/app/player"
 	"highwater/viz/draw"
-	"highwater/viz/internal/player"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"highwater/internal/ui/bare"
+	"highwater/viz/bare"
 )
 
 // branchPicture has the labels that a phone draws at a step of one of the book's branches.

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/lesson"
+	"highwater/book/lesson"
 )
 
 // TestAnotherValueKeepsWhatTheReaderDid: his commands belong to the old values; it is said, and

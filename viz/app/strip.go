@@ -3,16 +3,16 @@ package app
 import (
 	"slices"
 
-	"highwater/core/amount"
+	"highwater/book/lesson"
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/lesson"
-	"highwater/internal/base/subject"
-	"highwater/internal/model/interval"
+	"highwater/explain/interval"
+	"highwater/explain/subject"
+	"highwater/text/amount"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/timestrip"
+	"highwater/viz/parts/timestrip"
 	"highwater/viz/view"
 )
 

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strconv"
 
-	"highwater/core/lesson"
+	"highwater/book/lesson"
+	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/timestrip"
+	"highwater/viz/parts/timestrip"
 )
 
 // mccoSetBy finds the replica whose MCCO, at a stop, is a parameter's value in each of its runs.

@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/lesson"
-	"highwater/internal/base/subject"
+	"highwater/book/lesson"
+	"highwater/explain/subject"
+	"highwater/viz/app/player"
 	"highwater/viz/draw"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/timestrip"
+	"highwater/viz/parts/timestrip"
 )
 
 func isMissed(strip *timestrip.Strip) bool {

@@ -11,7 +11,7 @@ import (
 
 	"highwater/assets"
 	"highwater/viz/draw"
-	"highwater/viz/internal/timestrip"
+	"highwater/viz/parts/timestrip"
 	"highwater/viz/theme"
 )
 

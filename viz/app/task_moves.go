@@ -3,11 +3,11 @@ package app
 import (
 	"slices"
 
-	"highwater/core/lesson"
-	"highwater/core/line"
-	"highwater/core/trace"
-	"highwater/internal/base/markup"
-	"highwater/viz/internal/player"
+	"highwater/book/lesson"
+	"highwater/sim/line"
+	"highwater/sim/trace"
+	"highwater/text/markup"
+	"highwater/viz/app/player"
 	"highwater/viz/view"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/font"
-	"highwater/viz/internal/glossary"
+	"highwater/viz/words/glossary"
 )
 
 // Term is a glossary entry.

@@ -1,11 +1,11 @@
 package app
 
 import (
-	"highwater/core/lesson"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/stepper"
-	"highwater/viz/internal/words/turns"
+	"highwater/book/lesson"
+	"highwater/text/i18n"
+	"highwater/viz/app/player"
+	"highwater/viz/app/stepper"
+	"highwater/viz/words/turns"
 )
 
 // ConversationLines prints the messages and decisions of the present scene or accident.

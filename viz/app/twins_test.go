@@ -10,9 +10,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 )
 
 const (

@@ -1,8 +1,8 @@
 package app
 
 import (
-	"highwater/internal/base/markup"
-	"highwater/internal/course/lessonfile"
+	"highwater/book/lessonfile"
+	"highwater/text/markup"
 )
 
 // unplayed is what an editor has beside the picture and not in it. While there is any, a press

@@ -3,7 +3,7 @@ package app
 import (
 	"testing"
 
-	"highwater/viz/internal/player"
+	"highwater/viz/app/player"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"

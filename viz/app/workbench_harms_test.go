@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/course/migrate"
+	"highwater/book/migrate"
 )
 
 const missedTombstone = `cluster brokers=1

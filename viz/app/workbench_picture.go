@@ -1,10 +1,10 @@
 package app
 
 import (
-	"highwater/internal/base/subject"
-	"highwater/viz/internal/machine"
-	"highwater/viz/internal/player"
-	"highwater/viz/internal/workbench"
+	"highwater/explain/subject"
+	"highwater/viz/app/player"
+	"highwater/viz/app/workbench"
+	"highwater/viz/parts/machine"
 	"highwater/viz/view"
 )
 

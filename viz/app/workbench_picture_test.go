@@ -12,11 +12,11 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/internal/base/subject"
-	"highwater/internal/model/fate"
-	"highwater/internal/testutil/suite"
+	"highwater/explain/fate"
+	"highwater/explain/subject"
+	"highwater/tests/support/suite"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/invite"
+	"highwater/viz/parts/invite"
 )
 
 // drawnRecord is a record in a broker's log, or in a consumer's card.

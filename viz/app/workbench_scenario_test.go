@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/lessonfile"
 	"highwater/core/api"
-	"highwater/internal/course/lessonfile"
 )
 
 const challengeLink = "#lesson=sandbox&variant=challenge-loss"

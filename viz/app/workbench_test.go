@@ -12,8 +12,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/trace"
-	"highwater/internal/base/packed"
+	"highwater/sim/trace"
+	"highwater/text/packed"
 )
 
 // atWorkbench opens the page as its link in the header does.

@@ -10,8 +10,8 @@ import (
 	"highwater/core/coordinate"
 	"highwater/core/log"
 	"highwater/core/metadata"
-	"highwater/core/network"
-	"highwater/core/world"
+	"highwater/sim/network"
+	"highwater/sim/world"
 )
 
 // Replica is one partition on one broker.

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
-	"highwater/core/trace"
-	"highwater/core/world"
+	"highwater/sim/trace"
+	"highwater/sim/world"
 )
 
 // TestWhatAWorldHolds: things are found by name, and what is not there is nothing.

@@ -11,7 +11,7 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/mirror"
 	"highwater/core/mirrormaker"
-	"highwater/core/world"
+	"highwater/sim/world"
 )
 
 // Clusters is the number of clusters.

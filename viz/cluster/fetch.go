@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/network"
 	"highwater/core/why"
-	"highwater/core/world"
+	"highwater/sim/network"
+	"highwater/sim/world"
 )
 
 // Fetch is a follower's request for more of a partition, or the leader's answer, on its way.

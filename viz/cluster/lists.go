@@ -6,9 +6,9 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/metadata"
-	"highwater/core/network"
 	"highwater/core/why"
-	"highwater/core/world"
+	"highwater/sim/network"
+	"highwater/sim/world"
 )
 
 // BrokerList returns the brokers of a cluster that have not been removed, to be read only.

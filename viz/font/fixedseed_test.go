@@ -1,3 +1,3 @@
 package font_test
 
-import _ "highwater/internal/testutil/fixedseed"
+import _ "highwater/tests/support/fixedseed"

@@ -7,7 +7,7 @@ import (
 	"golang.org/x/image/font/sfnt"
 	"golang.org/x/image/math/fixed"
 
-	"highwater/viz/raster"
+	"highwater/viz/paint/raster"
 )
 
 // Subs is into how many steps a device pixel is divided for the left edge of a glyph.

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"highwater/internal/base/markup"
+	"highwater/text/markup"
 )
 
 // Span is a stretch of a line in one face.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/invite"
+	"highwater/viz/parts/invite"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

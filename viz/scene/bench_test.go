@@ -8,7 +8,7 @@ import (
 
 	"highwater/core/event"
 	"highwater/core/record"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/draw"
 	"highwater/viz/story"
 )

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
-	"highwater/viz/internal/parts/invite"
+	"highwater/viz/parts/invite"
+	"highwater/viz/parts/machine"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

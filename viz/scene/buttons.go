@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/callout"
-	"highwater/viz/internal/parts/invite"
+	"highwater/viz/parts/callout"
+	"highwater/viz/parts/invite"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

@@ -3,10 +3,10 @@ package scene
 import (
 	"slices"
 
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/callout"
-	"highwater/viz/internal/parts/verdict"
+	"highwater/viz/parts/callout"
+	"highwater/viz/parts/verdict"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

@@ -2,7 +2,7 @@ package scene
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/column"
+	"highwater/viz/parts/column"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )

@@ -16,7 +16,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/record"
-	"highwater/core/world"
+	"highwater/sim/world"
 )
 
 // film is a run that a test assembles by hand from a real log: Source.

@@ -1,9 +1,9 @@
 package scene
 
 import (
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
 	"highwater/viz/draw"
-	"highwater/viz/internal/timestrip"
+	"highwater/viz/parts/timestrip"
 	"highwater/viz/view"
 )
 

@@ -3,10 +3,10 @@ package scene
 import (
 	"strings"
 
-	"highwater/core/amount"
-	"highwater/internal/base/markup"
-	"highwater/internal/ui/form"
+	"highwater/text/amount"
+	"highwater/text/markup"
 	"highwater/viz/draw"
+	"highwater/viz/form"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

@@ -7,7 +7,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/font"
-	"highwater/viz/internal/column"
+	"highwater/viz/parts/column"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

@@ -5,7 +5,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/font"
-	"highwater/viz/internal/logview"
+	"highwater/viz/parts/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

@@ -9,15 +9,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
-	"highwater/internal/testutil/suite"
+	"highwater/tests/support/suite"
+	"highwater/text/i18n"
 	"highwater/viz/cluster"
-	"highwater/viz/disk"
 	"highwater/viz/draw"
-	"highwater/viz/i18n"
+	"highwater/viz/screen/disk"
+	"highwater/viz/screen/wire"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 	"highwater/viz/viewtest"
-	"highwater/viz/wire"
 )
 
 // tapes plays stories of producers by the beginning of their names.

@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/event"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/draw"
 	"highwater/viz/story"
 	"highwater/viz/view"

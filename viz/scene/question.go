@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/column"
+	"highwater/viz/parts/column"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

@@ -2,9 +2,9 @@ package scene
 
 import (
 	"highwater/viz/draw"
-	"highwater/viz/internal/fit"
-	"highwater/viz/internal/parts/callout"
-	"highwater/viz/internal/parts/verdict"
+	"highwater/viz/parts/callout"
+	"highwater/viz/parts/fit"
+	"highwater/viz/parts/verdict"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/viz/disk"
-	"highwater/viz/i18n"
+	"highwater/text/i18n"
+	"highwater/viz/screen/disk"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

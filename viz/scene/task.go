@@ -1,7 +1,7 @@
 package scene
 
 import (
-	"highwater/internal/base/markup"
+	"highwater/text/markup"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"

@@ -3,7 +3,7 @@ package scene
 import (
 	"cmp"
 	"highwater/viz/draw"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/machine"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

@@ -4,8 +4,8 @@ import (
 	"strings"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
-	"highwater/viz/internal/timestrip"
+	"highwater/viz/parts/logview"
+	"highwater/viz/parts/timestrip"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

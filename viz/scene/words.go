@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/ui/scroll"
 	"highwater/viz/draw"
-	"highwater/viz/internal/column"
+	"highwater/viz/parts/column"
+	"highwater/viz/parts/scroll"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

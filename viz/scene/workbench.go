@@ -3,10 +3,10 @@ package scene
 import (
 	"slices"
 
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
 	"highwater/viz/draw"
-	"highwater/viz/internal/column"
-	"highwater/viz/internal/machine"
+	"highwater/viz/parts/column"
+	"highwater/viz/parts/machine"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"

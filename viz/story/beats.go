@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/viz/internal/words/events"
+	"highwater/viz/words/events"
 )
 
 // Source is a run: trace.Timeline is one.

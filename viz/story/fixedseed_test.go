@@ -1,3 +1,3 @@
 package story
 
-import _ "highwater/internal/testutil/fixedseed"
+import _ "highwater/tests/support/fixedseed"

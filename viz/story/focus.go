@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/viz/internal/words/events"
+	"highwater/viz/words/events"
 )
 
 // Transition is the steps From < n ≤ To that lead to a stop, and what is worth watching in them.

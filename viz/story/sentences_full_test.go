@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
-	"highwater/core/trace"
-	"highwater/viz/i18n"
+	"highwater/sim/trace"
+	"highwater/text/i18n"
 	"highwater/viz/story"
 	"highwater/viz/viewtest"
 )

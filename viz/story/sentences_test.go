@@ -13,10 +13,10 @@ import (
 	"highwater/assets"
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/world"
-	"highwater/internal/eventview"
+	"highwater/core/eventview"
+	"highwater/sim/world"
+	"highwater/text/i18n"
 	"highwater/viz/cluster"
-	"highwater/viz/i18n"
 	"highwater/viz/story"
 )
 

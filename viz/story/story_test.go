@@ -11,8 +11,8 @@ import (
 	"highwater/assets"
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/world"
-	"highwater/viz/i18n"
+	"highwater/sim/world"
+	"highwater/text/i18n"
 )
 
 // reel is a run made of steps only.

@@ -7,12 +7,12 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/why"
-	"highwater/core/world"
-	"highwater/internal/eventview"
+	"highwater/sim/world"
+	"highwater/text/i18n"
 	"highwater/viz/cluster"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/words/events"
+	"highwater/viz/words/events"
 )
 
 // Tell describes the two most salient kinds of events in a step, in the order they happened. w is

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/assert"
 
-	"highwater/internal/base/cast"
+	"highwater/text/cast"
 	"highwater/viz/theme"
 )
 

@@ -8,8 +8,8 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/txn"
-	"highwater/internal/eventview"
 	"highwater/viz/cluster"
 )
 

@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
+	"highwater/viz/parts/logview"
 	"highwater/viz/ui"
 )
 

@@ -4,7 +4,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/cleaner"
 	"highwater/core/why"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

@@ -5,14 +5,14 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/world"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
+	"highwater/sim/world"
+	"highwater/text/i18n"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/i18n"
-	"highwater/viz/internal/logview"
-	"highwater/viz/internal/parts/nodeview"
-	"highwater/viz/internal/planner"
+	"highwater/viz/parts/logview"
+	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/planner"
 	"highwater/viz/theme"
 )
 

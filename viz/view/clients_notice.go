@@ -3,8 +3,8 @@ package view
 import (
 	"slices"
 
-	"highwater/viz/internal/logview"
-	"highwater/viz/internal/planner"
+	"highwater/viz/parts/logview"
+	"highwater/viz/parts/planner"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/planner"
+	"highwater/viz/parts/planner"
 )
 
 // ClientPlan is the places of the clients for a whole scene, around logs that the caller places.

@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
-	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/parts/logview"
+	"highwater/viz/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

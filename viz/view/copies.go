@@ -7,7 +7,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/why"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"highwater/core/event"
-	"highwater/core/world"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 )

@@ -10,10 +10,10 @@ import (
 	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/core/why"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
-	"highwater/viz/internal/requestlog"
 	"highwater/viz/theme"
+	"highwater/viz/view/requestlog"
 )
 
 // Deliveries are what became of every record that an application sent, read off a run from its

@@ -6,7 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
-	"highwater/internal/model/interval"
+	"highwater/explain/interval"
 	"highwater/viz/cluster"
 )
 

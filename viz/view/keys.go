@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"highwater/internal/base/cast"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
+	"highwater/text/cast"
 )
 
 // meet notes that a key was sent or written in a step.

@@ -6,7 +6,7 @@ import (
 
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/internal/logview"
+	"highwater/viz/parts/logview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

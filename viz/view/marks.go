@@ -4,7 +4,7 @@ import (
 	"fmt"
 
 	"highwater/viz/draw"
-	"highwater/viz/internal/parts/nodeview"
+	"highwater/viz/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

@@ -4,9 +4,9 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/log"
-	"highwater/core/outage"
 	"highwater/core/why"
-	"highwater/core/world"
+	"highwater/sim/outage"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

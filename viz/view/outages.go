@@ -2,7 +2,7 @@ package view
 
 import (
 	"highwater/core/api"
-	"highwater/viz/i18n"
+	"highwater/text/i18n"
 )
 
 // downtime is the moment at which a broker stopped or froze.

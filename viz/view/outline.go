@@ -6,7 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/coordinate"
 	"highwater/core/log"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

@@ -7,8 +7,8 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
-	"highwater/core/world"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

@@ -3,7 +3,7 @@ package view
 import (
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

@@ -1,8 +1,8 @@
 package view
 
 import (
-	"highwater/internal/base/subject"
-	"highwater/viz/internal/column"
+	"highwater/explain/subject"
+	"highwater/viz/parts/column"
 	"highwater/viz/ui"
 )
 

@@ -3,7 +3,7 @@ package view
 import (
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/internal/eventview"
+	"highwater/core/eventview"
 )
 
 // Read is one response to a consumer. It gives the events of both kinds of consumers one form.

@@ -7,7 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/internal/eventview"
+	"highwater/core/eventview"
 	"highwater/viz/view"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/log"
-	"highwater/core/world"
+	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 

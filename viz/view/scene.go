@@ -3,10 +3,10 @@ package view
 import (
 	"slices"
 
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
 	"highwater/viz/draw"
-	"highwater/viz/internal/fit"
-	"highwater/viz/internal/parts/verdict"
+	"highwater/viz/parts/fit"
+	"highwater/viz/parts/verdict"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/internal/base/cast"
-	"highwater/internal/base/subject"
+	"highwater/explain/subject"
+	"highwater/text/cast"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/theme"

@@ -1,4 +1,4 @@
-// Package viewtest plays stories of core/sim into moments, for the tests of the screens.
+// Package viewtest plays stories of sim into moments, for the tests of the screens.
 //
 // Only tests import it.
 package viewtest

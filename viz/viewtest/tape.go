@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"highwater/assets"
-	"highwater/core/lesson"
-	"highwater/viz/i18n"
+	"highwater/book/lesson"
+	"highwater/text/i18n"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -27,7 +27,7 @@ type Tape struct {
 	base   view.Input
 }
 
-// Tapes plays stories of core/sim by the beginning of their paths (producer/s01), each under all
+// Tapes plays stories of sim by the beginning of their paths (producer/s01), each under all
 // its variants.
 func Tapes(names ...string) ([]*Tape, error) {
 	texts, err := i18n.Parse(assets.Texts)

@@ -1,4 +1,4 @@
-// An aside is a <details> of internal/publish/article, and works without this script. Here its address
+// An aside is a <details> of publish/article, and works without this script. Here its address
 // opens it, and its figure comes into view.
 import { currentLink } from "../js/fragment.js";
 import { reducedMotion, tagName } from "./basics.js";

@@ -1,4 +1,4 @@
-// Plays the motion that leads to a cue's still; internal/publish/recording/clip.go records it.
+// Plays the motion that leads to a cue's still; publish/recording/clip.go records it.
 import { Shapes } from "../js/shapes.js";
 import { loadScript } from "./basics.js";
 import { colourVariable, setColours } from "./colours.js";

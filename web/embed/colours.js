@@ -2,7 +2,7 @@
 import { brightness } from "./theme.js";
 
 /**
- * What internal/publish/recording/colours.go writes. The light theme comes first.
+ * What publish/recording/colours.go writes. The light theme comes first.
  * @typedef {{usual: string, ground?: number, text?: number}} Mix
  * @typedef {object} Palette
  * @property {{ground: string, text: string}[]} pages

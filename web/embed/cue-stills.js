@@ -1,5 +1,5 @@
 // The still under a cue's paragraph. It is whole without this script, which makes it follow the page's
-// theme and play its motion when it is pressed. internal/publish/article/cues_markup.go writes it.
+// theme and play its motion when it is pressed. publish/article/cues_markup.go writes it.
 import { create, reducedMotion, setAttributes, tagName, word } from "./basics.js";
 import { Clip } from "./clip.js";
 import { figureCuedBy, paragraphOf } from "./cues.js";

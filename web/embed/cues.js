@@ -1,4 +1,4 @@
-// A cue says what a figure shows while one paragraph is being read. internal/publish/article writes
+// A cue says what a figure shows while one paragraph is being read. publish/article writes
 // its element, and reading.js tells when its paragraph is reached.
 import { figuresAround } from "./aside.js";
 import { figureByID } from "./basics.js";

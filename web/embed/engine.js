@@ -9,7 +9,7 @@
  * @property {number[] | null} text
  * @property {number[] | null} ground
  *
- * Package internal/ui/bare describes the fields of these.
+ * Package viz/bare describes the fields of these.
  * @typedef {number[]} Box left, top, width and height, in shares of the picture
  * @typedef {{label: string, line: string, outcome: string, tone: string}} Position
  * @typedef {{rail: Box, places: number[], form?: "switch" | "buttons" | "arrows",

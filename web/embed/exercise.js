@@ -1,4 +1,4 @@
-// The question or the task of a figure; internal/publish/article writes their markup.
+// The question or the task of a figure; publish/article writes their markup.
 import { create, setAttributes, tagName, word } from "./basics.js";
 import { cuedParagraphOf } from "./cues.js";
 import { pieces } from "../js/markup.js";

@@ -1,4 +1,4 @@
-// Keeps a level's progress between visits. internal/desktop/figure/level.go does so in the window.
+// Keeps a level's progress between visits. desktop/figure/level.go does so in the window.
 import { Link } from "../js/fragment.js";
 import { keepLevel, levelEvent, savedLevel } from "../js/progress.js";
 import { lessonOf } from "./shared-game.js";

@@ -1,6 +1,6 @@
 // The door for figures that an earlier release has published. It turns a recording or an element
 // into today's form when that is loaded, so no other module knows a version. They cannot wait for
-// internal/course/migrate, which comes with the simulator.
+// book/migrate, which comes with the simulator.
 //
 // To add a migration, write a function that leaves today's form as it is, and call it below. Keep a
 // post of the last release with the old form in tests/testdata/released.

@@ -1,4 +1,4 @@
-// Plays a bare figure from its recording; internal/publish/recording describes the format.
+// Plays a bare figure from its recording; publish/recording describes the format.
 import { Link } from "../js/fragment.js";
 import { Shapes } from "../js/shapes.js";
 import { loadScript, word } from "./basics.js";
@@ -47,7 +47,7 @@ import { closeLine, openLine } from "./step-trail.js";
 
 // In seconds.
 const [restLeast, turnMost, reportTime] = [0.7, 0.1, 0.1];
-const cueMost = 2.5; // as in viz/internal/player
+const cueMost = 2.5; // as in viz/app/player
 
 /** The command of a row in the diagram of steps. */
 const rowLine = /^steps to=(\d+)$/;

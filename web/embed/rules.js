@@ -1,5 +1,5 @@
 // Decides when a bare figure waits, plays and takes back. It needs no DOM. The window follows the same
-// rules in internal/desktop/figure, and web/testdata/figure/rules.txt tests both.
+// rules in desktop/figure, and web/testdata/figure/rules.txt tests both.
 import { closeLine, openLine, StepTrail } from "./step-trail.js";
 
 /**
@@ -61,7 +61,7 @@ import { closeLine, openLine, StepTrail } from "./step-trail.js";
 /** How near a stop the bar of time snaps to it, as a share of the range. */
 const snapsWithin = 0.015;
 
-/** A place on a control's axis is counted in so many parts; see internal/ui/bare. */
+/** A place on a control's axis is counted in so many parts; see viz/bare. */
 const placesOnAxis = 1000;
 
 /** The way to play from where two runs part. */

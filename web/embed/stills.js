@@ -3,7 +3,7 @@ import { create, loadScript, root, setAttributes } from "./basics.js";
 import { isCustom } from "./place.js";
 
 /**
- * What internal/publish/site/variants.go writes to LANG/LESSON/stills.js.
+ * What publish/site/variants.go writes to LANG/LESSON/stills.js.
  * @typedef {{variant: string[], stop: string[], caption: string}} Entry
  * @typedef {{title: string, dark: boolean, stills: Entry[]}} Index
  */

@@ -1,5 +1,5 @@
 // Ties the words of the prose to the parts of a picture: pointing at either lights both.
-// internal/publish/article writes the words' elements, and internal/ui/vector the parts' places.
+// publish/article writes the words' elements, and viz/paint/vector the parts' places.
 import { figuresAround, unfold } from "./aside.js";
 import { figureByID, setAttributes, tagName } from "./basics.js";
 import { playStillAround } from "./cue-stills.js";

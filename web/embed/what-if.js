@@ -1,5 +1,5 @@
 // The question of a scene's written branch, under its finished figure. Its row keeps its room while
-// the question is not offered. internal/publish/article/what_if.go writes the attribute.
+// the question is not offered. publish/article/what_if.go writes the attribute.
 import { create, setText, word } from "./basics.js";
 
 /** @returns {import("./rules.js").WhatIf | null} */

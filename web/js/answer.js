@@ -1,5 +1,5 @@
 // The answer for a reader's own setup, beside its fields: on the front page, and in a lesson.
-// internal/ui/form decides all that it says.
+// viz/form decides all that it says.
 import { addressOf, sectionOf } from "./book.js";
 import { el, keyed, part, rich, setAttribute, text } from "./dom.js";
 import { fillField, inputFor } from "./field.js";

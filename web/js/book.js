@@ -1,4 +1,4 @@
-// Where the book draws a lesson's stops. The table is Book.Drawn of internal/course/lessonsearch.
+// Where the book draws a lesson's stops. The table is Book.Drawn of book/lessonsearch.
 import { language } from "./say.js";
 import { sections } from "./sections.js";
 

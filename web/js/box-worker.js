@@ -1,4 +1,4 @@
-// Talks to internal/ops/box, in a worker that is downloaded on first use and then stays.
+// Talks to ops/box, in a worker that is downloaded on first use and then stays.
 import { explainWorkerFailure } from "./late-failure.js";
 import { language, t } from "./say.js";
 

@@ -10,9 +10,9 @@ import { gunzip } from "./download.js";
 
 /** @type {NameForm[]} */
 const nameForms = [
-  // See `packedAsset` in internal/publish/site/site.go.
+  // See `packedAsset` in publish/site/site.go.
   { pattern: /\/a\/[^/]+\.([a-z2-7]{16})\.\w{1,8}(\.gz)?$/, digits: "abcdefghijklmnopqrstuvwxyz234567" },
-  // See `hashedName` in internal/publish/article/draw.go.
+  // See `hashedName` in publish/article/draw.go.
   { pattern: /\/figures\/[^/]+-([0-9a-f]{12})\.\w+$/, digits: "0123456789abcdef" },
 ];
 

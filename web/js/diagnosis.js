@@ -1,5 +1,5 @@
 // What stands under the headline of a cause's card: the scene, the check and the remedy.
-// internal/ops/symptom decides all that it says.
+// ops/symptom decides all that it says.
 import { linesOf, sceneAddress } from "./answer.js";
 import { el, part, rich, setAttribute } from "./dom.js";
 import { noticeUpdate } from "./late-failure.js";

@@ -1,4 +1,4 @@
-// Keeps the large downloads small on hosts that do not compress; see internal/publish/site/delivery.go.
+// Keeps the large downloads small on hosts that do not compress; see publish/site/delivery.go.
 
 /**
  * Returns ".gz" if the page should download the gzip copies of the large files, and otherwise "".

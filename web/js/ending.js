@@ -1,4 +1,4 @@
-// "Your shop" at the end of the book. The page has every design in a template; see internal/ending.
+// "Your shop" at the end of the book. The page has every design in a template; see book/ending.
 import { currentLink, Link } from "./fragment.js";
 import { keepLevel, levelEvent, savedLevel } from "./progress.js";
 import { copyText, wireSource } from "./snippet.js";

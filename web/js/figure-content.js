@@ -1,4 +1,4 @@
-// Downloads the lessons and texts of a bare figure; see internal/publish/site/figure_content.go.
+// Downloads the lessons and texts of a bare figure; see publish/site/figure_content.go.
 import { loadJSON } from "./load.js";
 
 /**

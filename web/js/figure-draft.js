@@ -4,7 +4,7 @@ import { program, say } from "./program.js";
 import { language, t } from "./say.js";
 
 /**
- * The types of internal/publish/figure.
+ * The types of publish/figure.
  * @typedef {{line: number, message: string, warning: boolean}} Problem
  * @typedef {{id: string, preview: string, problems: Problem[],
  *   stops: {id: string, line: number, last: number}[], ends: {line: number, step: number}[]}} Draft

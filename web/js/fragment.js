@@ -1,4 +1,4 @@
-// Parses and prints a link, as internal/base/link does. It knows no key's meaning. Code that needs
+// Parses and prints a link, as book/link does. It knows no key's meaning. Code that needs
 // another link changes the value and prints it again, and never edits the text.
 
 /** @type {Record<string, string>} where a fragment differs from the query of a form */

@@ -1,5 +1,5 @@
 // Reads a history's link before the simulator has arrived, which then reads it again and has the
-// last word. internal/base/packed has the format, and core/lesson/history.go the title and the note.
+// last word. text/packed has the format, and book/lesson/history.go the title and the note.
 import { withTodaysMark } from "./migrate.js";
 import { t } from "./say.js";
 

@@ -1,4 +1,4 @@
-// Names a pressed key as the program's tables do. viz/ebit/input.go has the same rule for the window.
+// Names a pressed key as the program's tables do. viz/paint/ebit/input.go has the same rule for the window.
 
 /** @type {Record<string, string | undefined>} the signs that are shortcuts, by their keys on a US keyboard */
 const signCodes = { "+": "Equal", "=": "Equal", "-": "Minus", "?": "Slash", "[": "BracketLeft", "]": "BracketRight" };

@@ -1,4 +1,4 @@
-// The result of a layout check. All its texts come from internal/ops/layout, and are plain text.
+// The result of a layout check. All its texts come from ops/layout, and are plain text.
 import { el } from "./dom.js";
 import { t } from "./say.js";
 

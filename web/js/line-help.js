@@ -1,5 +1,5 @@
 // Under a history's editor: the words that may come next, and the form of the caret's line.
-// internal/model/completion decides both. Only Tab in a word that is being typed is taken over.
+// sim/completion decides both. Only Tab in a word that is being typed is taken over.
 import { around, byID, childrenOf, el, part, rich } from "./dom.js";
 import { announce } from "./live.js";
 import { program } from "./program.js";

@@ -1,4 +1,4 @@
-// Reads the `code` and *emphasis* of a text, by the same rule as internal/base/markup.
+// Reads the `code` and *emphasis* of a text, by the same rule as text/markup.
 
 /** @typedef {{text: string, code: boolean, emphasis: boolean}} Piece */
 

@@ -1,6 +1,6 @@
 // The door for what a reader's browser has kept from an earlier release: progress, bookmarks and
 // drafts.
-// web/embed/migrate.js is that for published figures, and internal/course/migrate for all else.
+// web/embed/migrate.js is that for published figures, and book/migrate for all else.
 import { currentLink, Link } from "./fragment.js";
 import { load } from "./storage.js";
 

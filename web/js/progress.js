@@ -1,4 +1,4 @@
-// The learner's progress. It stays on this device. internal/course does the same for the desktop.
+// The learner's progress. It stays on this device. book/course does the same for the desktop.
 import { completedScenes } from "./migrate.js";
 import { load, store } from "./storage.js";
 

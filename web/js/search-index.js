@@ -1,9 +1,9 @@
-// Looks a query up in the lesson index. This is the counterpart of internal/base/rank/query.go,
+// Looks a query up in the lesson index. This is the counterpart of text/rank/query.go,
 // which documents the scoring, and of lessonsearch's Search; a browser test holds them equal.
 
 /** @typedef {{lesson: string, variant?: string, stop?: string}} Place */
 /**
- * One way to state something of a setup. internal/base/premise has the patterns.
+ * One way to state something of a setup. book/premise has the patterns.
  * @typedef {{key: string, stated: string, beside: string, veto: string, denies: boolean}} Premise
  */
 /**

@@ -1,5 +1,5 @@
 // Applies the changes between frames to an <svg>. They come from a running simulator or from a
-// recording; internal/ui/vector describes them.
+// recording; viz/paint/vector describes them.
 
 /**
  * @typedef {Record<string, string | number>} Fields

@@ -1,4 +1,4 @@
-// The lists from which a reader chooses a cause or a section of the book. internal/ops/symptom
+// The lists from which a reader chooses a cause or a section of the book. ops/symptom
 // decides what they hold.
 import { foldOf } from "./diagnosis.js";
 import { byID, el, rich } from "./dom.js";

@@ -1,5 +1,5 @@
 // The way from a level's accident to the section of the book that teaches it. Only the site's own
-// pages have the table; see internal/publish/site/ending.go.
+// pages have the table; see publish/site/ending.go.
 
 /**
  * @param {HTMLAnchorElement} link is hidden without such a section

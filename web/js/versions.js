@@ -1,4 +1,4 @@
-// The texts that undoing and redoing go through. internal/desktop/lines.go has the window's.
+// The texts that undoing and redoing go through. desktop/lines.go has the window's.
 
 /**
  * @typedef {object} Version

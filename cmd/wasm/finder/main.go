@@ -10,8 +10,8 @@ import (
 	"syscall/js"
 	"time"
 
-	"highwater/core/search"
-	"highwater/core/sweep"
+	"highwater/explain/search"
+	"highwater/explain/sweep"
 )
 
 // memoryMB is the memory budget of a search, small enough for a phone.

@@ -16,12 +16,12 @@ import (
 	"time"
 
 	"highwater/assets"
-	"highwater/core/inspect"
 	"highwater/core/log"
-	"highwater/internal/ops/logdir"
+	"highwater/ops/inspect"
+	"highwater/ops/inspector"
+	"highwater/ops/logdir"
 	"highwater/viz/font"
-	"highwater/viz/inspector"
-	"highwater/viz/svg"
+	"highwater/viz/paint/svg"
 )
 
 // tellEvery is the time from one picture to the next while files are read.

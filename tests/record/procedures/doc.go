@@ -1,5 +1,5 @@
 // Command procedures runs the printed commands of rebuild-replica on a real Kafka cluster, and
-// writes the recordings to the testdata of internal/ops/advice. Run it from the repository's root:
+// writes the recordings to the testdata of ops/advice. Run it from the repository's root:
 //
 //	go run ./tests/record/procedures [SITUATION...]
 //

@@ -10,10 +10,10 @@ import (
 	"slices"
 	"syscall"
 
-	"highwater/internal/ops/advice"
+	"highwater/ops/advice"
 )
 
-const recordings = "internal/ops/advice/testdata/"
+const recordings = "ops/advice/testdata/"
 
 // The situations differ in their fault. In each, the operator rebuilds broker 1's replica.
 const (

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"highwater/internal/ops/advice"
+	"highwater/ops/advice"
 )
 
 // patience bounds every wait.

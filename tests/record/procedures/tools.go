@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"highwater/internal/ops/advice"
+	"highwater/ops/advice"
 )
 
 // toolClasses maps Kafka's scripts to the classes that they start. Maven has only the jars.

@@ -10,8 +10,8 @@ import (
 
 	"highwater/assets"
 	"highwater/viz/app"
-	"highwater/viz/soft"
-	"highwater/viz/svg"
+	"highwater/viz/paint/soft"
+	"highwater/viz/paint/svg"
 )
 
 //go:embed moments.txt

@@ -10,7 +10,7 @@ import (
 
 	"highwater/assets"
 	"highwater/viz/app"
-	"highwater/viz/soft"
+	"highwater/viz/paint/soft"
 )
 
 // stage is the room that the page leaves for the picture, and how its frames are laid out.

@@ -9,10 +9,10 @@ import (
 	"runtime/debug"
 	"syscall/js"
 
+	"highwater/book/lesson"
 	"highwater/cmd/wasm/internal/jstable"
-	"highwater/core/amount"
-	"highwater/core/lesson"
-	"highwater/internal/ops/box"
+	"highwater/ops/box"
+	"highwater/text/amount"
 )
 
 // main answers the requests of web/js/box-worker.js, each with one message, and never returns.

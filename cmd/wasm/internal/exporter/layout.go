@@ -8,8 +8,8 @@ import (
 
 	"highwater/assets"
 	"highwater/cmd/wasm/internal/jstable"
-	"highwater/internal/ops/layout"
-	"highwater/viz/i18n"
+	"highwater/ops/layout"
+	"highwater/text/i18n"
 )
 
 // checkLayout answers a request of web/js/layout.js with the table.

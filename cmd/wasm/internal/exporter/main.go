@@ -10,9 +10,9 @@ import (
 
 	"highwater/assets"
 	"highwater/cmd/wasm/internal/jstable"
-	"highwater/core/amount"
-	"highwater/internal/ops/pastedtopic"
-	"highwater/internal/publish/picture"
+	"highwater/ops/pastedtopic"
+	"highwater/publish/picture"
+	"highwater/text/amount"
 	"highwater/viz/app"
 )
 

@@ -1,6 +1,6 @@
 package jstable
 
-import "highwater/internal/ops/layout"
+import "highwater/ops/layout"
 
 // Object is a value that syscall/js can pass on.
 func Object(table layout.Table) map[string]any {

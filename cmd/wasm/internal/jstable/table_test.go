@@ -3,7 +3,7 @@ package jstable
 import (
 	"testing"
 
-	"highwater/internal/ops/layout"
+	"highwater/ops/layout"
 )
 
 // checkPlain fails on a value that makes syscall/js panic, such as a string of a named type.

@@ -1,0 +1,26 @@
+package lesson
+
+import (
+	"strings"
+	"unicode"
+
+	"highwater/text/charset"
+	"highwater/text/secret"
+)
+
+// Normalize converts a file to UTF-8 with LF line endings, no byte order mark, no trailing spaces
+// and no secrets. Every user's text enters through it. Line numbers do not change.
+func Normalize(text []byte) string {
+	src := charset.Decode(text)
+	separator := "\n"
+	if !strings.Contains(src, separator) {
+		separator = "\r"
+	}
+	lines := strings.Split(src, separator)
+	for i, text := range lines {
+		lines[i] = strings.TrimRightFunc(text, unicode.IsSpace)
+	}
+	return secret.Remove(strings.Join(lines, "\n"))
+}
+
+func linesOf(src string) []string { return strings.Split(Normalize([]byte(src)), "\n") }

@@ -1,0 +1,3 @@
+package lessonsearch
+
+import _ "highwater/tests/support/lessgc"

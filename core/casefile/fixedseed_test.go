@@ -1,3 +1,0 @@
-package casefile
-
-import _ "highwater/internal/testutil/fixedseed"

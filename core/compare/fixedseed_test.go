@@ -1,3 +1,0 @@
-package compare_test
-
-import _ "highwater/internal/testutil/fixedseed"

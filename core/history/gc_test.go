@@ -1,3 +1,0 @@
-package history
-
-import _ "highwater/internal/testutil/lessgc"

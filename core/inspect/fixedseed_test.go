@@ -1,3 +1,0 @@
-package inspect_test
-
-import _ "highwater/internal/testutil/fixedseed"

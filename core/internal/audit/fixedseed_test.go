@@ -1,3 +1,0 @@
-package audit
-
-import _ "highwater/internal/testutil/fixedseed"

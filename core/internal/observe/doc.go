@@ -1,3 +1,0 @@
-// Package observe cuts the steps of a trace into happenings, while the simulator plays them again.
-// The simulator marks where each begins and ends, and core/trace hands them to its caller.
-package observe

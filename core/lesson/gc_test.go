@@ -1,3 +1,0 @@
-package lesson
-
-import _ "highwater/internal/testutil/lessgc"

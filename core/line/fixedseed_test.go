@@ -1,3 +1,0 @@
-package line
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package search
-
-import _ "highwater/internal/testutil/lessgc"

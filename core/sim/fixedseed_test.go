@@ -1,3 +1,0 @@
-package sim_test
-
-import _ "highwater/internal/testutil/fixedseed"

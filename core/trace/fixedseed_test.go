@@ -1,3 +1,0 @@
-package trace
-
-import _ "highwater/internal/testutil/fixedseed"

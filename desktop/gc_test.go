@@ -1,0 +1,3 @@
+package desktop
+
+import _ "highwater/tests/support/lessgc"

@@ -1,0 +1,3 @@
+package prose
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,3 @@
+package delivery
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,3 @@
+package drill
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,3 @@
+package forecast
+
+import _ "highwater/tests/support/fixedseed"

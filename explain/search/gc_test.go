@@ -1,0 +1,3 @@
+package search
+
+import _ "highwater/tests/support/lessgc"

@@ -1,3 +1,0 @@
-package link
-
-import _ "highwater/internal/testutil/fixedseed"

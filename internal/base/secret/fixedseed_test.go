@@ -1,3 +1,0 @@
-package secret
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package lessonsearch
-
-import _ "highwater/internal/testutil/lessgc"

@@ -1,3 +1,0 @@
-package desktop
-
-import _ "highwater/internal/testutil/lessgc"

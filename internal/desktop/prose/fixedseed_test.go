@@ -1,3 +1,0 @@
-package prose
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package completion
-
-import _ "highwater/internal/testutil/fixedseed"

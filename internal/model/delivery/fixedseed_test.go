@@ -1,3 +1,0 @@
-package delivery
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package drill
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package forecast
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package proofread
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package quantity
-
-import _ "highwater/internal/testutil/fixedseed"

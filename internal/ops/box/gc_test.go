@@ -1,3 +1,0 @@
-package box
-
-import _ "highwater/internal/testutil/lessgc"

@@ -1,3 +1,0 @@
-package diskclean
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package kafkaconfig
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package layout
-
-import _ "highwater/internal/testutil/lessgc"

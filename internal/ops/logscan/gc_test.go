@@ -1,3 +1,0 @@
-package logscan
-
-import _ "highwater/internal/testutil/lessgc"

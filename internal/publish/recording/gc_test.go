@@ -1,3 +1,0 @@
-package recording
-
-import _ "highwater/internal/testutil/lessgc"

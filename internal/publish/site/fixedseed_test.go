@@ -1,3 +1,0 @@
-package site
-
-import _ "highwater/internal/testutil/fixedseed"

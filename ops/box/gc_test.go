@@ -1,0 +1,3 @@
+package box
+
+import _ "highwater/tests/support/lessgc"

@@ -1,0 +1,3 @@
+package diskclean
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,3 @@
+package inspect_test
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,3 @@
+package inspector_test
+
+import _ "highwater/tests/support/lessgc"

@@ -1,0 +1,3 @@
+package kafkaconfig
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,3 @@
+package logscan
+
+import _ "highwater/tests/support/lessgc"

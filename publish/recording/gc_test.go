@@ -1,0 +1,3 @@
+package recording
+
+import _ "highwater/tests/support/lessgc"

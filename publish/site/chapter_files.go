@@ -1,0 +1,84 @@
+package site
+
+import (
+	"encoding/json"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+
+	"highwater/publish/article"
+)
+
+// chapterList lies beside a chapter's page, and holds its chapterFiles.
+const chapterList = "offline-files.json"
+
+// chapterFiles is what a chapter needs offline, by paths from the root. web/keeper.js reads it.
+type chapterFiles struct {
+	// Page has its scripts and style sheets, and the stills and recordings of its figures.
+	Page []string `json:"page"`
+	// Stills has those of its cues, with their motion.
+	Stills []string `json:"stills"`
+	// Simulator has what its figures need to run live, besides the Program and its frame.
+	Simulator []string `json:"simulator"`
+	Program   string   `json:"program"`
+	Delivery  delivery `json:"delivery"`
+}
+
+var scriptOrStyleRef = regexp.MustCompile(`"[./]*(` + assetDir + `/[^"]+\.(?:js|css))"`)
+
+func scriptsAndStyles(page *file) (names []string) {
+	for _, m := range scriptOrStyleRef.FindAllSubmatch(page.body, -1) {
+		names = append(names, string(m[1]))
+	}
+	return names
+}
+
+// addChapterList needs the chapter's page and the simulator's frame to be in the site.
+func (s site) addChapterList(p chapterPage) error {
+	page, frame := s[p.Chapter.Href+"index.html"], s[simulatorFrame]
+	asset := func(name string) string { return path.Join(assetDir, p.names[name]) }
+	build := func(to site) error {
+		list := chapterFiles{Program: asset(svgProgram), Delivery: p.Delivery, Stills: []string{},
+			Page:      append(scriptsAndStyles(page), embedScript, figureStyles),
+			Simulator: append(scriptsAndStyles(frame), asset(languageFile(p.Lang)))}
+		figures, recorded := site{}, []*article.Figure{}
+		for _, block := range p.Chapter.doc.Figures {
+			f, err := figures.addFigure(p.sheet, chapterBlock(p.Lang, block))
+			if err != nil {
+				return err
+			}
+			recorded = append(recorded, f)
+			if name := asset(singleLessonFile(f.Lesson)); !slices.Contains(list.Simulator, name) {
+				list.Simulator = append(list.Simulator, name)
+			}
+		}
+		maps.Copy(to, figures)
+		for _, name := range sorted(figures) {
+			// Steps are fetched when they are asked for. Offline, the simulator plays them.
+			holds := func(f *article.Figure) bool { return f.HoldsSteps(name) }
+			isOfCue := func(f *article.Figure) bool { return f.HoldsMoment(name) }
+			switch {
+			case slices.ContainsFunc(recorded, isOfCue):
+				list.Stills = append(list.Stills, name)
+			case !slices.ContainsFunc(recorded, holds):
+				list.Page = append(list.Page, name)
+			}
+		}
+		body, err := json.Marshal(list)
+		to.page(p.Chapter.Href+chapterList, body)
+		return err
+	}
+	return p.schedule.add(s, build, p.Chapter.Href+chapterList)
+}
+
+// listedChapters returns the addresses of the pages that have a chapterList.
+func (s site) listedChapters() []string {
+	pages := []string{}
+	for _, name := range sorted(s) {
+		if dir, base := path.Split(name); base == chapterList {
+			pages = append(pages, dir)
+		}
+	}
+	return pages
+}

@@ -1,0 +1,3 @@
+package audit
+
+import _ "highwater/tests/support/fixedseed"

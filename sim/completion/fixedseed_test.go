@@ -1,0 +1,3 @@
+package completion
+
+import _ "highwater/tests/support/fixedseed"

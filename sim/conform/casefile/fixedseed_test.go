@@ -1,0 +1,3 @@
+package casefile
+
+import _ "highwater/tests/support/fixedseed"

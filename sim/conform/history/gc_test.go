@@ -1,0 +1,3 @@
+package history
+
+import _ "highwater/tests/support/lessgc"

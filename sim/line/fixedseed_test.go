@@ -1,0 +1,3 @@
+package line
+
+import _ "highwater/tests/support/fixedseed"

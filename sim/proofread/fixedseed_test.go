@@ -1,0 +1,3 @@
+package proofread
+
+import _ "highwater/tests/support/fixedseed"

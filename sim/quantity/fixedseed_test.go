@@ -1,0 +1,3 @@
+package quantity
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,151 @@
+package sim
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/decision"
+	"highwater/core/event"
+	"highwater/core/eventview"
+	"highwater/core/log"
+	"highwater/core/record"
+	"highwater/core/report"
+	"highwater/core/why"
+	"highwater/sim/world"
+)
+
+// These functions report what decides a read to an observer, and do nothing without one.
+
+func (s *step) reportTest(e *event.Event, rule decision.Rule, value, limit int64) {
+	if s.observer != nil {
+		s.observer.Decisions().Add(report.Decision{Event: *e,
+			Test: decision.Test{Rule: rule, Value: value, Limit: limit}})
+	}
+}
+
+// polled lists the offsets that a consumer is given within a read's range.
+func polled(l *log.Log, committed bool, e *event.Event) (offsets []int64) {
+	world.Poll(l, committed, e.From, func(r *record.Record) bool {
+		if r.Offset < e.To {
+			offsets = append(offsets, r.Offset)
+		}
+		return r.Offset < e.To
+	})
+	return offsets
+}
+
+// reportRead names the records that a consumer has got, and what has kept others from it.
+func (s *step) reportRead(e *event.Event, l *log.Log, committed bool) {
+	if s.observer == nil {
+		return
+	}
+	d := report.Decision{Event: *e, Offsets: polled(l, committed, e), Log: l.Clone()}
+	if committed {
+		d.Others = slices.DeleteFunc(polled(l, false, e), func(offset int64) bool {
+			_, isGiven := slices.BinarySearch(d.Offsets, offset)
+			return isGiven
+		})
+	}
+	switch stable := l.LastStableOffset(); {
+	case committed && e.To == stable && stable < l.HW:
+		d.Verdict = decision.Blocked
+		d.Test = decision.Test{Rule: decision.Stable, Value: stable, Limit: l.HW}
+	case e.Kind == event.ConsumerRead && s.compareReplicas(&d, committed):
+	case len(d.Others) > 0:
+		d.Verdict = decision.Filtered
+	case e.To > stable:
+		d.Verdict = decision.Unstable
+	case e.From > 0 && e.From >= l.LocalStart() &&
+		eventview.Read(e).Records+markersIn(l, e.From, e.To) < e.To-e.From:
+		d.Verdict = decision.Gap
+	}
+	s.observer.Decisions().Add(d)
+}
+
+func markersIn(l *log.Log, from, to int64) (n int64) {
+	for i := max(l.SegmentIndex(from), 0); i < len(l.Segments); i++ {
+		for _, b := range l.Segments[i].Batches[l.Segments[i].Find(from):] {
+			if b.Control() && b.BaseOffset < to {
+				n += int64(b.Count)
+			}
+		}
+	}
+	return n
+}
+
+// compareReplicas looks for latest values that another replica of the ISR would not have given.
+func (s *step) compareReplicas(d *report.Decision, committed bool) (differs bool) {
+	e := &d.Event
+	got := s.w.Consumer(s.w.Name(e.Node)).Reading
+	for _, id := range s.w.Of(e.Peer).Partition(e.Topic, e.Part).ISR {
+		other := s.w.Broker(id).Replica(e.Topic, e.Part)
+		if id == e.Peer || other == nil || other.Log.LastStableOffset() != e.To ||
+			other.Log.LogStart > e.From {
+			continue
+		}
+		theirs := world.ReadFrom(other.Log, committed, e.From)
+		var only []int64
+		for _, row := range got.Rows {
+			if int64(len(theirs.Rows)) == theirs.Keys && !slices.Contains(theirs.Rows, row) {
+				only = append(only, row.Offset)
+			}
+		}
+		if only != nil {
+			d.Verdict, d.Others = decision.Differs, only
+			d.Numbers = []decision.Number{{Name: "replica", Value: int64(id.Local())}}
+			return true
+		}
+	}
+	return false
+}
+
+func (s *step) reportReset(e *event.Event, l *log.Log) {
+	if e.Why == why.PositionOutOfRange && e.From < l.LogStart {
+		s.reportTest(e, decision.LogStart, e.From, l.LogStart)
+	}
+}
+
+// reportResume says that a member goes on at its group's offset, and has accepted the leader's
+// epoch.
+func (s *step) reportResume(m *world.Member, p *world.Position, leader api.NodeID) {
+	if s.observer == nil || p.Offset < 0 {
+		return
+	}
+	d := report.Decision{Verdict: decision.Resumes,
+		Event: s.partitionEvent(event.None, m, p, why.None)}
+	r := s.w.Broker(leader).Replica(m.Topic, p.Partition)
+	if p.Epoch >= 0 {
+		d.Test = decision.Test{Rule: decision.FreshEpoch, Value: int64(r.LeaderEpoch),
+			Limit: int64(p.Epoch)}
+	}
+	s.observer.Decisions().Add(d)
+}
+
+// reportAssignment says so when every partition has its reader, and members are left over.
+func (s *step) reportAssignment(e *event.Event, own *world.Member) {
+	if s.observer == nil {
+		return
+	}
+	var members, owned int64
+	for i := range s.w.Members {
+		if m := &s.w.Members[i]; m.Running && m.Group == own.Group &&
+			m.Cluster == own.Cluster && m.Topic == own.Topic {
+			members, owned = members+1, owned+int64(len(m.Owned))
+		}
+	}
+	if members > owned && owned == int64(s.partitionCount(own)) {
+		s.observer.Decisions().Add(report.Decision{Event: *e, Verdict: decision.LastPartition,
+			Test: decision.Test{Rule: decision.Members, Value: members, Limit: owned}})
+	}
+}
+
+// reportPath has the segment and the entry of its index from which a lookup of an offset scans.
+func (s *step) reportPath(e *event.Event, segment *log.Segment, p *log.Path) {
+	if e.From < p.Segment {
+		return
+	}
+	s.reportTest(e, decision.SegmentBase, p.Segment, e.From)
+	if p.Entry >= 0 {
+		s.reportTest(e, decision.IndexEntry, segment.Index[p.Entry].Offset, e.From)
+	}
+}

@@ -1,0 +1,3 @@
+package trace
+
+import _ "highwater/tests/support/fixedseed"

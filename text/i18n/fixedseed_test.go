@@ -1,0 +1,3 @@
+package i18n_test
+
+import _ "highwater/tests/support/fixedseed"

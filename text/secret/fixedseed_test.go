@@ -1,0 +1,3 @@
+package secret
+
+import _ "highwater/tests/support/fixedseed"

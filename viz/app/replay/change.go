@@ -1,0 +1,203 @@
+package replay
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/book/lesson"
+	"highwater/core/metadata"
+	"highwater/sim/line"
+	"highwater/sim/world"
+	"highwater/viz/app/actions"
+	"highwater/viz/cluster"
+)
+
+// Change is another value of a setting, or a lesson's remedy. The zero value changes nothing.
+type Change struct {
+	Setting *Setting
+	Value   string
+	Remedy  *lesson.Remedy
+}
+
+// weakens reports whether the change gives up a guarantee that a world has.
+func (c Change) weakens(w *world.World) bool {
+	if c.Setting == nil {
+		return false
+	}
+	safer := strings.Fields(c.Setting.safer)
+	return slices.ContainsFunc(c.Setting.inEffect(w), func(value string) bool {
+		return slices.Index(safer, value) > slices.Index(safer, c.Value)
+	})
+}
+
+// implied lists the producers' configs that differ between the ends of two runs, other than those
+// that the change names. Kafka rejects some pairs, and turns idempotence on or off to suit others.
+func (c Change) implied(own, other *world.World) (configs []string) {
+	if c.Setting == nil {
+		return nil
+	}
+	for _, key := range []string{"acks", "enable.idempotence", "retries",
+		"max.in.flight.requests.per.connection"} {
+		if c.Setting.Key == key {
+			continue
+		}
+		for _, changed := range other.Producers {
+			before := own.Producer(changed.Client.Name)
+			if before == nil {
+				continue
+			}
+			value := producerValue(changed, key)
+			if producerValue(before, key) == value {
+				continue
+			}
+			if config := key + "=" + value; !slices.Contains(configs, config) {
+				configs = append(configs, config)
+			}
+		}
+	}
+	return configs
+}
+
+// configs are those that the change sets in a scope.
+func (c Change) configs(in scope) []lesson.Setting {
+	const strategy = "partition.assignment.strategy"
+	classic := lesson.Setting{Name: protocolKey, Value: "classic"}
+	switch {
+	case c.Remedy != nil:
+		return remedyConfigs(c.Remedy, in)
+	case c.Setting == nil || c.Setting.scope != in:
+		return nil
+	case c.Setting.Key == autoCommitKey: // without it, the application has to commit
+		return []lesson.Setting{{Name: autoCommitKey, Value: c.Value},
+			{Name: "highwater.commit.sync", Value: strconv.FormatBool(c.Value == "false")}}
+	case c.Setting.Key == sessionKey: // under KIP-848, the broker decides it
+		return []lesson.Setting{classic, {Name: sessionKey, Value: c.Value}}
+	case c.Setting.Key == protocolKey && c.Value == "eager":
+		return []lesson.Setting{classic, {Name: strategy, Value: "RangeAssignor"}}
+	case c.Setting.Key == protocolKey && c.Value == "cooperative":
+		return []lesson.Setting{classic, {Name: strategy, Value: "CooperativeStickyAssignor"}}
+	}
+	return []lesson.Setting{{Name: c.Setting.Key, Value: c.Value}}
+}
+
+// remedyConfigs returns the configs that a remedy sets in a scope. A remedy sets no configs of
+// consumers or of MirrorMaker.
+func remedyConfigs(remedy *lesson.Remedy, in scope) []lesson.Setting {
+	switch in {
+	case ofCluster:
+		return remedy.Cluster
+	case ofTopic:
+		return remedy.Topic
+	case ofProducer:
+		return remedy.Producer
+	}
+	return nil
+}
+
+// apply returns a command with the change's configs in place of those that conflict with them. A
+// command that changes configs keeps its other effects, but cannot undo the change.
+func (c Change) apply(w *world.World, l line.Line) line.Line {
+	var configs []lesson.Setting
+	switch l.Verb {
+	case "cluster":
+		configs = c.configs(ofCluster)
+	case "topic", "alter":
+		configs = c.configs(ofTopic)
+	case "producer":
+		configs = c.configs(ofProducer)
+	case "consumer", "restart-group":
+		configs = c.configs(ofConsumer)
+	case "mirrormaker":
+		configs = c.configs(ofMaker)
+	case "restart":
+		switch name := l.Value("client"); {
+		case len(l.Extra()) == 0: // it keeps its configs
+		case w.Producer(name) != nil:
+			configs = c.configs(ofProducer)
+		case w.Member(name) != nil:
+			configs = c.configs(ofConsumer)
+		}
+	}
+	l.Args = slices.Clone(l.Args)
+	for _, s := range configs {
+		switch {
+		case !takes(l, s):
+		case s.Name == factorKey:
+			l.Args = withFactor(w, l, s.Value)
+		default:
+			l.Args = slices.DeleteFunc(l.Args,
+				func(a line.Arg) bool { return !a.Word() && conflicts(s, a.Key, a.Text()) })
+			l.Args = append(l.Args, line.Arg{Key: s.Name, Vals: []string{s.Value}})
+		}
+	}
+	return l
+}
+
+// takes reports whether a config belongs in a command of the config's scope, by three rules:
+//   - An alter command takes only a config that the command already sets or deletes.
+//   - A topic command takes every config, unless the topic holds the consumers' offsets.
+//   - Any other command takes every config, except that a transactional producer stays idempotent.
+func takes(l line.Line, s lesson.Setting) bool {
+	switch l.Verb {
+	case "alter":
+		_, given := l.Get(s.Name)
+		deleted, _ := l.Get("delete")
+		return given || slices.Contains(deleted.Vals, s.Name)
+	case "topic":
+		return l.Value("topic") != metadata.ConsumerOffsets
+	}
+	_, transactional := l.Get("transactional.id")
+	return !transactional || !endsIdempotence(s)
+}
+
+// endsIdempotence reports whether a config turns idempotence off, or has a value that Kafka rejects
+// in an idempotent producer.
+func endsIdempotence(s lesson.Setting) bool {
+	if s.Name == "enable.idempotence" {
+		return s.Value == "false"
+	}
+	return actions.Displaces("enable.idempotence", "true", s.Name, s.Value)
+}
+
+// conflicts reports whether a command's config, given as key and value, has to make way for s. The
+// config makes way if both set the same key, or if Kafka rejects the pair.
+func conflicts(s lesson.Setting, key, value string) bool {
+	switch {
+	case key == "enable.idempotence" && value == "true" && endsIdempotence(s):
+		return true
+	case s.Name == groupSyncKey: // it may have the prefix of a flow
+		return strings.HasSuffix(key, groupSyncKey)
+	case s.Name == protocolKey && s.Value == "consumer":
+		return slices.Contains([]string{protocolKey, "partition.assignment.strategy", sessionKey,
+			"heartbeat.interval.ms"}, key)
+	}
+	return actions.Displaces(s.Name, s.Value, key, value)
+}
+
+// withFactor returns the arguments of a topic with another replication factor. An assignment keeps
+// its first brokers, and gets those that follow its last one.
+func withFactor(w *world.World, l line.Line, value string) []line.Arg {
+	args := slices.DeleteFunc(l.Args, func(a line.Arg) bool { return a.Key == "replicas" })
+	at := slices.IndexFunc(args, func(a line.Arg) bool { return a.Key == "assignment" })
+	if at < 0 {
+		return append(args, line.Arg{Key: "replicas", Vals: []string{value}})
+	}
+	factor, _ := strconv.Atoi(value) // it is one of the setting's values
+	var brokers, partitions []string
+	for _, b := range cluster.BrokerList(w, 0) {
+		brokers = append(brokers, b.ID.String())
+	}
+	for _, partition := range args[at].Vals {
+		replicas := strings.Split(partition, ":")
+		next := slices.Index(brokers, replicas[len(replicas)-1]) + 1
+		for _, id := range slices.Concat(brokers[next:], brokers[:next]) {
+			if !slices.Contains(replicas, id) {
+				replicas = append(replicas, id)
+			}
+		}
+		partitions = append(partitions, strings.Join(replicas[:min(factor, len(replicas))], ":"))
+	}
+	args[at].Vals = partitions
+	return args
+}

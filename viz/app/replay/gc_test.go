@@ -1,0 +1,3 @@
+package replay
+
+import _ "highwater/tests/support/lessgc"

@@ -1,0 +1,31 @@
+package stepper
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/text/i18n"
+)
+
+func TestThreeFaultsCanBeLaidOnTopOfEachOther(t *testing.T) {
+	s := stepsOf(t, "cluster brokers=3; topic orders replicas=3; producer shop"+
+		strings.Repeat("; produce shop orders count=1", 3))
+	for count := range faultsMax + 1 {
+		s.GoTo(slices.IndexFunc(s.presses, func(p *press) bool { return p.Faults != nil }))
+		require.Positive(t, s.at)
+		require.Len(t, s.Faults(), count)
+		assert.Equal(t, count < faultsMax, s.offers(i18n.EN) != nil)
+		branch, err := s.WhatIf(len(s.current().Faults))
+		if count == faultsMax {
+			assert.ErrorIs(t, err, ErrNoFault)
+			return
+		}
+		require.NoError(t, err)
+		assert.Equal(t, count, strings.Count(branch.WhatIfQuestion(i18n.EN), " and "))
+		s = branch
+	}
+}

@@ -1,3 +1,0 @@
-package i18n_test
-
-import _ "highwater/internal/testutil/fixedseed"

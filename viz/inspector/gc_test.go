@@ -1,3 +1,0 @@
-package inspector_test
-
-import _ "highwater/internal/testutil/lessgc"

@@ -1,3 +1,0 @@
-package incident_test
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package planner
-
-import _ "highwater/internal/testutil/fixedseed"

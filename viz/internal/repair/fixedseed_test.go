@@ -1,3 +1,0 @@
-package repair_test
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package replay
-
-import _ "highwater/internal/testutil/lessgc"

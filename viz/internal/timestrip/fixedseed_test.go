@@ -1,3 +1,0 @@
-package timestrip
-
-import _ "highwater/internal/testutil/fixedseed"

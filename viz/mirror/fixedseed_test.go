@@ -1,3 +1,0 @@
-package mirror
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package raster_test
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,3 @@
+package soft_test
+
+import _ "highwater/tests/support/fixedseed"

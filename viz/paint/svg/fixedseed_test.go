@@ -1,0 +1,3 @@
+package svg_test
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,195 @@
+package historyview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/text/markup"
+	"highwater/viz/draw"
+	"highwater/viz/parts/column"
+	"highwater/viz/parts/fateview"
+)
+
+// Summary is a history in one language. Whatever it leaves out of a long one, it says so in that
+// place. Its texts have the markup of lessons, unless they are said to be plain.
+type Summary struct {
+	Title string
+	// Note is the author's, and Text has the lines with their comments. Both are plain.
+	Note, Text string
+	// Commands are plain too.
+	Commands []string
+	// Remarks say how a command was read, or what it has printed.
+	Remarks []Remark
+	Table   *fateview.Table
+	// Scope says how the rest differs from the end of the commands: it may be an earlier moment, a
+	// comparison or a "What if". It is empty if it does not.
+	Scope string
+	// Verdict is nil if there is nothing to say.
+	Verdict *column.Verdict
+	// Picture is only for the image.
+	Picture *draw.Frame
+	// FollowedRow counts the table's rows from 1. It is 0 if the steps are the whole history's.
+	FollowedRow int
+	// Question is about the followed record, or empty.
+	Question string
+	// Steps are in their order, and end with the last one, but may have gaps in their numbers.
+	Steps []Step
+	// LacksSteps says that the history is too long to wait for them.
+	LacksSteps bool
+	Say        func(key string, args ...any) string
+}
+
+// Remark belongs to a command. All its texts are plain, and Output may be empty. An output was
+// printed TimeMS after the start.
+type Remark struct {
+	Command, Text, Output string
+	TimeMS                int64
+}
+
+// shortRemarks has the first remarks, each as a sentence and some lines of output.
+func (s *Summary) shortRemarks(yield func(sentence string, output []string) bool) {
+	const remarksMax, linesMax, commandMax, textMax = 5, 12, 100, 400
+	for _, r := range s.Remarks[:min(len(s.Remarks), remarksMax)] {
+		var output []string
+		if r.Output != "" {
+			output = strings.Split(r.Output, "\n")
+		}
+		if len(output) > linesMax {
+			output = append(output[:linesMax], "…")
+		}
+		key := "summary.line"
+		if r.Output != "" {
+			key = "summary.line-at"
+		}
+		about := s.Say(key, "command", shortened(r.Command, commandMax), "time", r.TimeMS)
+		if !yield(about+" "+shortened(r.Text, textMax), output) {
+			return
+		}
+	}
+	if n := len(s.Remarks) - remarksMax; n > 0 {
+		yield(s.Say("summary.more-notes", "n", n), nil)
+	}
+}
+
+// Step is one press, for a reader who has no picture.
+type Step struct {
+	Number int
+	// Time is the simulator's. It is empty if it has not changed since the step before.
+	Time             string
+	Headline, Detail string
+	// Numbers is the comparison that decides it, or else an error code that the words lack.
+	Numbers string
+	// IsFailure marks a message that is lost or has an error code.
+	IsFailure bool
+	// Command is the one in whose time it happens, counted from 1. It is 0 if there is none.
+	Command int
+}
+
+// Text has all its words in one paragraph.
+func (s Step) Text() string {
+	text := strings.TrimSpace(s.Headline + " " + s.Detail)
+	if s.Numbers != "" {
+		text += " (" + s.Numbers + ")"
+	}
+	return text
+}
+
+// Choose lists up to most of the indexes below count, in their order. It prefers a higher weight,
+// and then those near either end, because a story is set up at one and decided at the other.
+func Choose(count, most int, weight func(index int) int) []int {
+	indexes, weights := make([]int, count), make([]int, count)
+	for i := range indexes {
+		indexes[i], weights[i] = i, weight(i)
+	}
+	slices.SortStableFunc(indexes, func(a, b int) int {
+		return cmp.Or(weights[b]-weights[a], min(a, count-1-a)-min(b, count-1-b))
+	})
+	indexes = indexes[:min(count, most)]
+	slices.Sort(indexes)
+	return indexes
+}
+
+// shortTable keeps the first notes, and up to a number of rows: the followed row, and then those
+// that show a harm or a warning. It returns a sentence on the other rows, if there are any.
+func (s *Summary) shortTable(notesMax, rowsMax int) (short *fateview.Table, rest string) {
+	var rows []fateview.Row
+	var sectionOf []int
+	for i, section := range s.Table.Sections {
+		for _, row := range section.Rows {
+			rows, sectionOf = append(rows, row), append(sectionOf, i)
+		}
+	}
+	weights := map[fateview.Tone]int{fateview.Warn: 1, fateview.Bad: 2}
+	chosen := Choose(len(rows), rowsMax, func(i int) (weight int) {
+		if i+1 == s.FollowedRow {
+			return weights[fateview.Bad] + 1
+		}
+		for _, c := range rows[i].Cells {
+			weight = max(weight, weights[c.Tone])
+		}
+		return weight
+	})
+	short = &fateview.Table{Title: s.Table.Title, Moment: s.Table.Moment}
+	for n, i := range chosen {
+		if n == 0 || sectionOf[i] != sectionOf[chosen[n-1]] {
+			short.Sections = append(short.Sections,
+				fateview.Section{Head: s.Table.Sections[sectionOf[i]].Head})
+		}
+		last := &short.Sections[len(short.Sections)-1]
+		last.Rows = append(last.Rows, fateview.Row{Cells: rows[i].Cells})
+	}
+	notes := slices.DeleteFunc(slices.Clone(s.Table.Notes), s.verdictRepeats)
+	// What makes the simulator differ from Kafka stands first, and so is kept.
+	for i := range min(len(notes), notesMax) {
+		short.Notes = append(short.Notes,
+			fateview.Note{Text: notes[i].Text, Detail: notes[i].Detail, Tone: notes[i].Tone})
+	}
+	if n := len(notes) - len(short.Notes); n > 0 {
+		short.Notes = append(short.Notes, fateview.Note{Text: s.Say("summary.more-notes", "n", n)})
+	}
+	if n := len(rows) - len(chosen); n > 0 {
+		rest = s.Say("summary.more-rows", "n", n)
+	}
+	return short, rest
+}
+
+func (s *Summary) hasHeadline() bool { return s.Verdict != nil && s.Verdict.Headline != "" }
+
+// verdictRepeats reports whether the verdict says what a note of the table does.
+func (s *Summary) verdictRepeats(note fateview.Note) bool {
+	return s.hasHeadline() && strings.HasPrefix(note.Text, s.Verdict.Headline) ||
+		s.Verdict != nil && note.Detail == "" && strings.Contains(s.Verdict.News, note.Text)
+}
+
+// stepsHeading is what stands above the steps. The remark may be empty.
+func (s *Summary) stepsHeading() (heading, remark string) {
+	if slices.ContainsFunc(s.Steps, func(step Step) bool { return step.Time != "" }) {
+		remark = s.Say("summary.time")
+	} else if s.LacksSteps {
+		remark = s.Say("summary.no-steps")
+	} else if len(s.Steps) == 0 {
+		remark = s.Say("steps.none")
+	}
+	return cmp.Or(s.Question, s.Say("summary.steps")), remark
+}
+
+// stepsLeftOutBefore is the sentence on the gap before one of the Steps, or empty.
+func (s *Summary) stepsLeftOutBefore(index int) string {
+	count := s.Steps[index].Number - 1
+	if index > 0 {
+		count -= s.Steps[index-1].Number
+	}
+	if count == 0 {
+		return ""
+	}
+	return s.Say("summary.more-steps", "n", count)
+}
+
+// shortened makes markup of a plain text, and cuts that after a number of characters.
+func shortened(text string, most int) string {
+	if letters := []rune(text); len(letters) > most {
+		text = string(letters[:most]) + "…"
+	}
+	return markup.Escape(text)
+}

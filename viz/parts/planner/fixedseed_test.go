@@ -1,0 +1,3 @@
+package planner
+
+import _ "highwater/tests/support/fixedseed"

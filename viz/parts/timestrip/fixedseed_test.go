@@ -1,0 +1,3 @@
+package timestrip
+
+import _ "highwater/tests/support/fixedseed"

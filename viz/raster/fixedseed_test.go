@@ -1,3 +1,0 @@
-package raster_test
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package mirror
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,0 +1,124 @@
+package mirror
+
+import (
+	"highwater/sim/world"
+	"highwater/viz/parts/logrow"
+	"highwater/viz/parts/strip"
+	"highwater/viz/view"
+)
+
+// goneFrom lists the lost records that no site has, and their offsets. They are shown where they
+// were truncated, or else in the cluster that lost them.
+func (s *scene) goneFrom(l *lane) (list []world.DamagedRecord, offsets strip.Column) {
+	showsLosses := !s.in.Cue.Question && s.in.Cue.Parts.Shows(partLosses) && !s.divergenceAhead()
+	if !showsLosses || l.source != nil || s.in.Machine != nil { // whose card counts them
+		return nil, offsets
+	}
+	var m mark
+	for _, lost := range logrow.Lost(s.in, s.topic, s.part) {
+		for _, r := range lost.Records {
+			if s.siteOfLoss(&lost, r.Offset) == l.at {
+				m.extend(strip.Column{From: max(r.Offset, 0), To: r.Offset + 1})
+				list = append(list, r)
+			}
+		}
+	}
+	return list, m.Column
+}
+
+// goneMarks counts those, unless they have a row of their own.
+func (s *scene) goneMarks(l *lane) []mark {
+	gone, offsets := s.goneFrom(l)
+	if gone == nil || s.listsReplaced(l) {
+		return nil
+	}
+	m, records := mark{Column: offsets, id: "gone", tone: view.ToneGone}, int64(len(gone))*s.scale()
+	switch {
+	case l.hasReplaced(m.From):
+		m.text = s.in.Say("sites.replaced", "n", records)
+	case l.hasTruncated(m.From):
+		m.text = s.in.Say("sites.deleted", "n", records)
+	default:
+		m.text = s.in.Say("sites.lost", "n", records)
+	}
+	return []mark{m}
+}
+
+func (l *lane) hasTruncated(offset int64) bool { return l.cutTo <= offset && offset < l.cutFrom }
+
+// hasReplaced reports whether another record has taken a truncated offset.
+func (l *lane) hasReplaced(offset int64) bool {
+	return l.hasTruncated(offset) && offset < l.Before.EndOffset && l.cutTo < l.After.EndOffset
+}
+
+// staysFree reports whether a truncated offset lies beyond all that the log has or is to copy.
+func (s *scene) staysFree(l *lane, offset int64) bool {
+	source := s.sourceOf(l)
+	return l.hasTruncated(offset) && offset >= max(l.Before.EndOffset, l.After.EndOffset) &&
+		(source == nil || offset >= source.After.EndOffset)
+}
+
+// isOnDisk reports whether some site still has a lost record.
+func (s *scene) isOnDisk(lost *world.DamagedRun, offset int64) bool {
+	for i := range s.lanes {
+		if l := &s.lanes[i]; lost.Covers(l.Node, l.Before, offset) {
+			return true
+		}
+	}
+	return false
+}
+
+// siteOfLoss is the site in which a lost record is counted. It is -1 if one still has the record,
+// or if the loss belongs to an earlier truncation or failover.
+func (s *scene) siteOfLoss(lost *world.DamagedRun, offset int64) int {
+	if s.isOnDisk(lost, offset) {
+		return -1
+	}
+	site := lost.Cluster
+	for i := 0; i < len(s.lanes) && !s.isLive(); i++ {
+		l := &s.lanes[i]
+		if ever, lately := s.in.Mirrors.Removed(l.Node, lost, offset, s.in.Step.N); lately {
+			return l.at
+		} else if ever {
+			site = -1
+		}
+	}
+	return site
+}
+
+// doomedMarks brackets the lost records that an offline follower still has on its disk. It
+// gives way to the mark of a conflict that the mirror has yet to settle.
+func (s *scene) doomedMarks(l *lane) []mark {
+	if l.up || !s.lanes[l.at].up || !s.in.Cue.Parts.Shows(partLosses) {
+		return nil
+	}
+	m := mark{id: "doomed", shape: bracketed, tone: view.ToneGone,
+		text: s.in.Say("sites.doomed", "n", int(l.Node.Local()))}
+	for _, lost := range logrow.Lost(s.in, s.topic, s.part) {
+		for _, r := range lost.Records {
+			if lost.Covers(l.Node, l.Before, r.Offset) {
+				m.extend(strip.Column{From: r.Offset, To: r.Offset + 1})
+			}
+		}
+	}
+	if m.To == 0 || s.isTruncatingCopy() ||
+		s.conflictAt(&s.lanes[l.at], m.From) != "" && !s.hasTruncatedCopy() {
+		return nil
+	}
+	return []mark{m}
+}
+
+// isTruncatingCopy reports whether the step that plays removes the end of the mirror's log.
+func (s *scene) isTruncatingCopy() bool {
+	if s.link == nil {
+		return false
+	}
+	l := &s.lanes[s.link.To]
+	return l.Before != nil && l.After.EndOffset < l.Before.EndOffset
+}
+
+// hasTruncatedCopy reports whether the mirror has removed the end of its log.
+func (s *scene) hasTruncatedCopy() bool {
+	l := &s.lanes[s.link.To]
+	return l.cutTo < l.cutFrom
+}

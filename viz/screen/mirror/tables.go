@@ -1,0 +1,107 @@
+package mirror
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/explain/subject"
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/parts/logview"
+	"highwater/viz/theme"
+)
+
+// metadata compares the topics, the recently set configs and the ACLs of the two clusters.
+func (s *scene) metadata(b draw.Box) {
+	rows, earlier := s.metadataRows(s.in.After), s.metadataRows(s.in.Before)
+	size := draw.P(b.W/float32(len(rows[0])), b.H/float32(len(rows)))
+	cell := func(row, column int) draw.Box {
+		return draw.B(b.X+float32(column)*size.X, b.Y+float32(row)*size.Y, size.X-framePadding,
+			size.Y)
+	}
+	words := s.T.Words(theme.Lead)
+	if b.W < wideLeast {
+		words = words.Size(theme.Body)
+	}
+	for i := 1; i < len(rows); i++ {
+		s.wrapped(cell(i, 0), words, rows[i][0])
+	}
+	for j := 1; j < len(rows[0]); j++ {
+		site := []int{s.link.From, s.link.To}[j-1]
+		s.server(site, cell(0, j).Join(cell(len(rows)-1, j)), cell(0, j), rows[0][j], func() {
+			for i := 1; i < len(rows); i++ {
+				s.metadataValue(cell(i, j).Inset(logMargin), words, rows[i], j, earlier[i][j])
+			}
+		})
+	}
+}
+
+// metadataValue draws one of a row of a label, the source's value and the destination's. It is
+// highlighted if it differs from the source's, and flashes when it changes.
+func (s *scene) metadataValue(b draw.Box, words draw.Words, row []string, column int, was string) {
+	label, source, value := row[0], row[1], row[column]
+	ground := s.T.Card
+	if value != source {
+		words, ground = words.Bold().In(s.T.Wait.Edge), s.T.Wait.Fill
+	}
+	s.Group(draw.Group{ID: label, Role: draw.RoleNote, Say: label + " " + value, Box: b,
+		Names: subject.PartPrefix + "metadata"}, func() {
+		s.At(draw.Boxes, func() { s.Rect(b, draw.Fill(ground).Round(sitePadding)) })
+		s.wrapped(b.Pad(logMargin, 0), words.At(draw.Middle), value)
+		if value != was && !s.in.Reduced {
+			logview.Flash(s.Kit, b, s.play.T)
+		}
+	})
+}
+
+func (s *scene) metadataRows(w *cluster.World) (rows [][]string) {
+	say := s.in.Say
+	add := func(label string, value func(in int) string) {
+		rows = append(rows, []string{label, cmp.Or(value(s.link.From), "—"),
+			cmp.Or(value(s.link.To), "—")})
+	}
+	add("", func(in int) string { return say("mirror.cluster", "n", cluster.Letter(in)) })
+	add(say("mirror.row-topics"), func(in int) string {
+		var names []string
+		for n := range int32(cluster.Topics(w)) {
+			if t := cluster.TopicIn(w, in, n); t != nil && !t.Internal() {
+				names = append(names, t.Name)
+			}
+		}
+		return strings.Join(names, ", ")
+	})
+	stops := s.in.Stops() // a config has its row before it is set
+	if end := cluster.TopicIn(stops[len(stops)-1].After, s.link.From, s.topic); end != nil {
+		for _, setting := range end.Settings[max(len(end.Settings)-2, 0):] {
+			add(setting.Key, func(in int) string { return s.config(w, in, setting.Key) })
+		}
+	}
+	add(say("mirror.row-denied"), func(in int) string {
+		var names []string
+		if t := cluster.TopicIn(w, in, s.topic); t != nil {
+			for _, id := range t.Denied {
+				names = append(names, w.Name(id))
+			}
+		}
+		return strings.Join(names, ", ")
+	})
+	return rows
+}
+
+// config is the topic's own value of a config in a cluster, or else the default that applies.
+func (s *scene) config(w *cluster.World, in int, key string) string {
+	t := cluster.TopicIn(w, in, s.topic)
+	if t == nil {
+		return ""
+	}
+	for _, setting := range slices.Backward(t.Settings) {
+		if setting.Key == key {
+			return setting.Value
+		}
+	}
+	if value, known := t.Config.Get(key); known {
+		return s.in.Say("mirror.by-default", "value", value)
+	}
+	return ""
+}

@@ -1,0 +1,90 @@
+package replicas
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/parts/logview"
+	"highwater/viz/parts/node"
+	"highwater/viz/parts/nodeview"
+	"highwater/viz/theme"
+)
+
+// label names a seat's brokers, with their state and what is wrong with them.
+func (s *scene) label(seat *seat) nodeview.Label {
+	l := s.laneIn(seat)
+	var replicas []node.Replica
+	for _, id := range s.shownIn(seat) {
+		status := node.Replica{ID: id}
+		if i := s.laneAt(id); i >= 0 {
+			status = s.lanes[i].status
+		} else if s.actorOf(seat).Down() {
+			status.Condition = node.Offline
+		}
+		replicas = append(replicas, status)
+	}
+	label := node.Merged(s.in, replicas, nodeview.NameSize)
+	if l != nil {
+		label.Note = s.remark(l, len(replicas) > 1)
+	} else if !s.actorOf(seat).Down() {
+		label.State = nil
+	}
+	if l != nil && l.state == node.InSync && s.stepsImply(partISR) {
+		label.State = []string{s.in.Say(l.state.Key())}
+	}
+	if l != nil && l.state == leads && slices.Contains(s.in.Cue.Parts.Hidden, partLeader) {
+		label.State = nil
+	}
+	return label
+}
+
+// remark is what a replica's state leaves unsaid. Only compaction makes an outage's length matter.
+func (s *scene) remark(l *lane, isSeveral bool) nodeview.Text {
+	if l.state == down && !l.After.Config.Compact && !s.in.Cue.Subject.HasAll() {
+		return nodeview.Text{}
+	}
+	if l.state == paused && s.in.Cue.Scene.Control != "" { // its slider tells the time
+		return nodeview.Text{}
+	}
+	if l.status.Condition == node.Online && !l.deposed && len(l.stale) > 0 &&
+		s.in.Outage(l.Node) != "" {
+		text := s.in.Say("replicas.was-offline")
+		if isSeveral {
+			text = s.in.Say("replicas.all-were-offline")
+		}
+		return nodeview.Text{Forms: []string{text}, Words: s.T.Words(theme.Body)}
+	}
+	start := s.in.Cue.Start
+	wasDown := start != nil && cluster.HasBroker(start, l.Node) && !cluster.Up(start, l.Node)
+	if l.status.Condition == node.Online && wasDown && s.showsCleaner() {
+		return nodeview.Text{Forms: []string{s.in.Say("replicas.back")},
+			Words: s.T.Words(theme.Body).Bold().In(s.T.Live.Edge)}
+	}
+	status := l.status
+	status.IsSeveral = isSeveral
+	return status.Remark(s.in, theme.Body)
+}
+
+func sentenceOf(label nodeview.Label) string {
+	state := strings.Trim(cmp.Or(label.State...)+", "+cmp.Or(label.Note.Forms...), ", ")
+	if state == "" {
+		return label.Name
+	}
+	return label.Name + " (" + state + ")"
+}
+
+// drawMemory writes after a broker's label which producer epoch it remembers.
+func (b *broker) drawMemory(afterName draw.Box) {
+	const line = 16
+	if !b.seat.NameInLine {
+		afterName.H = min(afterName.H, line)
+	}
+	memory := b.memory(b.lane, b.words.T)
+	if memory.Forms != nil && (b.Name > 0 || !b.hasReports()) {
+		logview.Note(b.words, "producer epoch", afterName,
+			func() { memory.Write(b.words, afterName) })
+	}
+}

@@ -1,3 +1,0 @@
-package soft_test
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package svg_test
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,3 +1,0 @@
-package wire
-
-import _ "highwater/internal/testutil/fixedseed"

@@ -1,0 +1,3 @@
+package incident_test
+
+import _ "highwater/tests/support/fixedseed"
