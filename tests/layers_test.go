@@ -2,41 +2,82 @@ package tests
 
 import (
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
-// rowOf finds a package in the diagram, by the longest name that covers it. It is -1 without one.
-func rowOf(diagram []string, pkg string) int {
-	found, longest := -1, 0
-	for row, line := range diagram {
-		names, _, _ := strings.Cut(line, "  ")
-		for name := range strings.SplitSeq(names, ", ") {
-			if strings.HasPrefix(pkg+"/", name+"/") && len(name) > longest {
-				found, longest = row, len(name)
+func folderOf(pkg string) string {
+	folder, _, _ := strings.Cut(pkg, "/")
+	return folder
+}
+
+// eachImport calls visit for the imports of every file that is no test. A package of this module is
+// named by its directory.
+func eachImport(t *testing.T, visit func(pkg, imported string, isOurs bool)) {
+	for _, dir := range goDirs(t) {
+		for _, imports := range importsOf(t, dir) {
+			for _, path := range imports {
+				imported, isOurs := strings.CutPrefix(path, module)
+				visit(filepath.ToSlash(dir), imported, isOurs)
 			}
 		}
 	}
-	return found
 }
 
-func TestImportsPointDownInTheDiagramOfLayers(t *testing.T) {
-	diagram := strings.Split(strings.Split(page(t, "ARCHITECTURE.md"), "```\n")[1], "\n")
+func TestAFolderImportsOnlyThoseBelowItInTheArchitecturesTree(t *testing.T) {
+	tree := strings.Split(page(t, "ARCHITECTURE.md"), "```\n")[1]
+	rows := map[string]int{}
+	for row, match := range regexp.MustCompile(`(?m)^(\w+)/`).FindAllStringSubmatch(tree, -1) {
+		rows[match[1]] = row
+	}
 	for _, dir := range goDirs(t) {
-		pkg := filepath.ToSlash(dir)
-		if rowOf([]string{"tests, tests/support"}, pkg) == 0 {
-			continue
+		require.Contains(t, rows, folderOf(filepath.ToSlash(dir)), "the tree lacks a folder")
+	}
+	eachImport(t, func(pkg, imported string, isOurs bool) {
+		if isOurs && rows[folderOf(imported)] < rows[folderOf(pkg)] {
+			t.Errorf("%s imports %s, which stands above it", pkg, imported)
 		}
-		own := rowOf(diagram, pkg)
-		assert.NotEqual(t, -1, own, "%s has no row", pkg)
-		for file, imports := range importsOf(t, dir) {
-			for _, path := range imports {
-				if imported, isOurs := strings.CutPrefix(path, module); isOurs {
-					assert.LessOrEqual(t, own, rowOf(diagram, imported), "%s: %s", file, path)
-				}
+	})
+}
+
+func TestTheRulesInsideTheFolders(t *testing.T) {
+	const library = `[^/]*\..*` // its path begins with a host
+	for _, c := range []struct{ rule, packages, mayNotImport, but string }{
+		{rule: "The simulator needs no library but Kafka's codecs.",
+			packages: `(text|core|sim|explain)/.*|sim|book/(lesson|gameplay)`, mayNotImport: library,
+			but: `.* github.com/(klauspost/compress|pierrec/lz4)/.*`},
+		{rule: "It has no clock and no randomness of its own.",
+			packages: `(text|core|sim|explain|book)/.*|sim`, mayNotImport: `time|(math|crypto)/rand.*`},
+		{rule: "Files, sockets and processes begin with the operators' tools.",
+			packages:     `(text|core|sim|explain|book|viz)/.*|sim`,
+			mayNotImport: `os(/.*)?|net|net/http|syscall`,
+			but:          `(core/eventview/gen|viz/viewtest) os`},
+		{rule: "Only a program opens a window.",
+			packages: `.*`, mayNotImport: `viz/paint/ebit|github.com/hajimehoshi/ebiten/.*`,
+			but: `(cmd/.*|viz/paint/ebit) .*`},
+		{rule: "A picture draws what it is given, and plays nothing.",
+			packages: `viz/(screen|parts)/.*`, mayNotImport: `sim|book/.*|viz/app(/.*)?`},
+		{rule: "Shapes, colours and widgets know no Kafka.",
+			packages: `viz/(draw|font|theme|ui|paint/.*)`, mayNotImport: `(core|sim|book)(/.*)?`},
+	} {
+		whole := func(pattern string) func(string) bool {
+			return regexp.MustCompile(`^(` + pattern + `)$`).MatchString
+		}
+		isBound, isBarred, isExcepted := whole(c.packages), whole(c.mayNotImport), whole(c.but)
+		bound := 0
+		eachImport(t, func(pkg, imported string, _ bool) {
+			if !isBound(pkg) {
+				return
 			}
-		}
+			bound++
+			if isBarred(imported) && !isExcepted(pkg+" "+imported) {
+				t.Errorf("%s imports %s. %s", pkg, imported, c.rule)
+			}
+		})
+		assert.Positive(t, bound, c.rule)
 	}
 }
