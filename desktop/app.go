@@ -155,7 +155,7 @@ func (a *App) newSession() (*app.Session, error) {
 	s := &a.settings
 	session, err := app.New(app.Options{Lessons: a.sources, Texts: assets.Texts, Chrome: app.Full,
 		Start: course.DefaultLesson, DeferParsing: true, Lang: s.Lang, Theme: s.Theme,
-		Motion: s.Motion, Workbench: true})
+		Motion: s.Motion, Sandbox: true})
 	if err == nil {
 		session.DeferSlider(true) // each value costs a run, and the lesson may never be shown
 	}

@@ -34,7 +34,7 @@ func TestWheelAndScrollBarReachTheWholeContents(t *testing.T) {
 	assert.Contains(t, u.text(), sections[0].Title.EN)
 	u.press("Escape")
 	u.click("Open the sandbox")
-	assert.NotNil(t, u.session.Status().Workbench)
+	assert.NotNil(t, u.session.Status().Sandbox)
 	u.press("Space")
 	assert.False(t, u.Idle())
 	u.click("Menu", "Home")

@@ -177,7 +177,7 @@ func TestEveryFigureOpensAsLinesThatLeadToTheSameWorld(t *testing.T) {
 				view.column, view.page = &column{App: u.App}, p
 				u.showMenu("", draw.Pt{}, view.menuItems())
 				u.click("Open as lines")
-				if assert.NotNil(t, u.session.Status().Workbench, link) {
+				if assert.NotNil(t, u.session.Status().Sandbox, link) {
 					assert.Equal(t, want.Now, shown().Now, link)
 					assert.Equal(t, want.Counters(), shown().Counters(), link)
 					assert.Equal(t, want.Hash(), shown().Hash(), link)

@@ -15,7 +15,7 @@ import (
 
 // sandboxControls lists all that can be pressed, except the cluster's objects and the incidents.
 func (u *user) sandboxControls() (lines []string) {
-	presses := u.session.Status().Workbench.Presses
+	presses := u.session.Status().Sandbox.Buttons
 	for _, hit := range u.look().Hits {
 		ofPicture := strings.HasPrefix(hit.Line, "select ") ||
 			slices.ContainsFunc(presses, func(p app.Control) bool { return p.Line == hit.Line })
@@ -43,7 +43,7 @@ func TestFirstScreenOfTheSandbox(t *testing.T) {
 			u.do("wait 15s")
 			assert.Regexp(t, `slow b2 by=5s\nslow b3 by=5s\n.*\nkill b1\n`, u.pictured())
 			assert.Contains(t, plainWords(u.text()),
-				plainWords(u.session.Status().Workbench.Verdict))
+				plainWords(u.session.Status().Sandbox.Verdict))
 			assert.LessOrEqual(t, len(u.sandboxControls()), len(controls)+5)
 			assert.Empty(t, draw.Check(u.look()), "%s, %v", lang, size)
 		}

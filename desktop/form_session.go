@@ -99,7 +99,7 @@ func (a *App) placeForm(l *layout) {
 	case s == nil || l.content.Empty():
 	case s.answer != nil:
 		l.form, l.content = l.content, draw.Box{}
-	case a.ownValue || l.content.W >= columnBesideFrom && a.session.Status().Workbench == nil:
+	case a.ownValue || l.content.W >= columnBesideFrom && a.session.Status().Sandbox == nil:
 		l.formInColumn = true
 	case l.content.W >= formBesideFrom:
 		l.form, l.content = l.content.CutLeft(formWidth(l.content), 0)

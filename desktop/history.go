@@ -197,8 +197,8 @@ func (a *App) linesChanged() {
 	a.keepDraft()
 }
 
-// openWorkbench opens its start. The drafts are in the list of examples.
-func (a *App) openWorkbench() {
+// openSandbox opens its start. The drafts are in the list of examples.
+func (a *App) openSandbox() {
 	if a.needHistory() {
 		a.openExample(a.session.Status().History.Examples[0].Text)
 		a.panel = panel{tab: historyTab}
@@ -379,7 +379,7 @@ func (a *App) historyKey(chord string) bool {
 	return true
 }
 
-// escapeHistory closes what is open in the workbench's picture, or else goes to the screen before.
+// escapeHistory closes what is open in the sandbox's picture, or else goes to the screen before.
 func (a *App) escapeHistory() {
 	if !a.session.Key("Escape") {
 		a.leaveHistory()

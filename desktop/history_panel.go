@@ -102,8 +102,8 @@ func (a *App) drawLinesField(b draw.Box) draw.Box {
 	return rest
 }
 
-// benchAction is a control of the workbench. It acts in the picture, so that must be in view.
-func (a *App) benchAction(control app.Control) action {
+// sandboxAction is a control of the sandbox. It acts in the picture, so that must be in view.
+func (a *App) sandboxAction(control app.Control) action {
 	return action{label: font.Plain(control.Label), off: control.Off, run: func() {
 		a.runEdits()
 		a.history.focused, a.history.yields = false, true
@@ -117,9 +117,9 @@ func (c *column) historyButtons() {
 	var list []action
 	if h.isEdited() {
 		list = append(list, action{label: c.say("page.run"), run: c.runLines, on: true})
-	} else if bench := c.session.Status().Workbench; bench != nil { // a bare figure has none
-		for _, tool := range bench.Tools {
-			list = append(list, c.benchAction(tool))
+	} else if sandbox := c.session.Status().Sandbox; sandbox != nil { // a bare figure has none
+		for _, tool := range sandbox.Tools {
+			list = append(list, c.sandboxAction(tool))
 		}
 	}
 	if last := len(drafts) - 1; last >= 0 && h.draft == "" && drafts[last] != h.lines.String() {
@@ -147,8 +147,8 @@ func (a *App) showExamples() {
 		items = append(items,
 			action{label: example.Title, run: func() { a.openExample(example.Text) }})
 	}
-	for i, scenario := range cmp.Or(status.Workbench, new(app.Workbench)).Scenarios {
-		open := a.benchAction(scenario)
+	for i, scenario := range cmp.Or(status.Sandbox, new(app.Sandbox)).Scenarios {
+		open := a.sandboxAction(scenario)
 		items = append(items, action{label: open.label, apart: i == 0, run: func() {
 			a.keepPresses()
 			open.run()

@@ -68,7 +68,7 @@ func (a *App) fileMenu() []action {
 		{label: a.say("desktop.open-folder") + "…", keys: "Ctrl Shift O",
 			run: func() { a.chooseAndOpen(OpenFolder) }},
 		{label: a.say("desktop.open-link") + "…", keys: "Ctrl L", run: a.showOpenLink},
-		{label: a.say("front.sandbox-open"), run: a.openWorkbench},
+		{label: a.say("front.sandbox-open"), run: a.openSandbox},
 	}
 	if a.hasLink() {
 		items = append(items,

@@ -15,7 +15,7 @@ const (
 	stateTab   = "page.state"
 	stepsTab   = "page.steps" // it takes the whole window
 	notesTab   = "desktop.notes"
-	historyTab = "page.history-lines" // only the workbench has it
+	historyTab = "page.history-lines" // only the sandbox has it
 )
 
 var tabs = []string{consoleTab, stateTab, stepsTab, notesTab}

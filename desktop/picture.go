@@ -66,7 +66,7 @@ func formatOf(path string) string {
 
 func (m snapshot) write(path string) error {
 	s, err := app.New(app.Options{Lessons: m.builtIn, Texts: assets.Texts, Start: m.lesson,
-		Chrome: app.Plate, Workbench: true})
+		Chrome: app.Plate, Sandbox: true})
 	if err != nil {
 		return err
 	}

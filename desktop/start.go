@@ -159,7 +159,7 @@ func (a *App) chapterCard(r *course.Route) card {
 
 func (a *App) sandboxCard() card {
 	return card{title: a.say("front.sandbox-open"), detail: a.say("front.sandbox-about"),
-		open: a.openWorkbench}
+		open: a.openSandbox}
 }
 
 // showMore lists what the start screen leaves out.

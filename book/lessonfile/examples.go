@@ -37,7 +37,7 @@ var ExampleLessons = sync.OnceValue(func() (list []*lesson.Lesson) {
 	return list
 })
 
-// Examples returns their lines, under titles in a language. The workbench starts with the first.
+// Examples returns their lines, under titles in a language. The sandbox starts with the first.
 func Examples(lang string) (list []Example) {
 	for _, l := range ExampleLessons() {
 		lines := []string{"# " + l.Title.In(lang)}

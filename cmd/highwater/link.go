@@ -52,7 +52,7 @@ type linkRequest struct {
 func (r linkRequest) open() (*app.Session, error) {
 	isHistory := r.link.Get("lesson") == lesson.LinesID
 	hasLines := isHistory && r.link.Has("history")
-	options := app.Options{Chrome: r.chrome, Workbench: hasLines || !isHistory}
+	options := app.Options{Chrome: r.chrome, Sandbox: hasLines || !isHistory}
 	s, err := newSessionWith(r.file, options)
 	if err != nil {
 		return nil, err

@@ -117,10 +117,10 @@ func (r reader) pickControl(controls ...[]app.Control) string {
 func (r reader) act() {
 	status := r.page.Status()
 	line := r.pick("steps off", "steps next", "steps next", "steps records")
-	bench := status.Workbench
+	sandbox := status.Sandbox
 	if status.Turn == nil {
-		line = r.pick(r.pickControl(bench.Presses), r.pickControl(bench.Presses),
-			r.pickControl(bench.Offers), r.pickControl(bench.Bar, bench.Tools), "do kill b1",
+		line = r.pick(r.pickControl(sandbox.Buttons), r.pickControl(sandbox.Buttons),
+			r.pickControl(sandbox.Offers), r.pickControl(sandbox.Bar, sandbox.Tools), "do kill b1",
 			"wait 12s", fmt.Sprint("rewind share=", r.dice.Float32()), "again acks=1", "guess on",
 			"steps records", "type")
 	}
@@ -149,7 +149,7 @@ func TestSeededLinksOfTheSandboxOpenAtTheirMoment(t *testing.T) {
 		"#lesson=sandbox&variant=defaults"}
 	for seed := range uint64(games) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			page, err := newSessionWith("", app.Options{Chrome: app.Canvas, Workbench: true})
+			page, err := newSessionWith("", app.Options{Chrome: app.Canvas, Sandbox: true})
 			require.NoError(t, err)
 			require.NoError(t, page.OpenLink(starts[int(seed)%len(starts)]))
 			r := reader{t, page, rand.New(rand.NewPCG(seed, 3))}
@@ -181,11 +181,11 @@ func TestSeededLinksOfTheSandboxOpenAtTheirMoment(t *testing.T) {
 }
 
 func TestAReleasedLinkToAReplayOpensInThePagesSessionAndGainsAVersion(t *testing.T) {
-	page, err := newSessionWith("", app.Options{Chrome: app.Canvas, Workbench: true})
+	page, err := newSessionWith("", app.Options{Chrome: app.Canvas, Sandbox: true})
 	require.NoError(t, err)
 	require.NoError(t, page.OpenLink(released.ReadBrowser(t, released.Dir63d0f311).Again))
 	assert.True(t, page.Status().Compare)
 	assert.Regexp(t, `&v=\d+&at=end&.*&again=acks%3Dall$`, page.Link())
 	assert.Equal(t, "28s", shownTime(t, page).Since().String())
-	assert.Contains(t, page.Status().Workbench.Verdict, "lost")
+	assert.Contains(t, page.Status().Sandbox.Verdict, "lost")
 }

@@ -37,14 +37,14 @@ func TestReleasedDataGivesItsFrozenValues(t *testing.T) {
 		name, _, _ := strings.Cut(row, " ")
 		frozen[name] += row
 	}
-	shared := workbenchSession(t, "")
+	shared := sandboxSession(t, "")
 	for _, stored := range released.AllStored(t) {
 		want, isFrozen := frozen[stored.Name]
 		delete(frozen, stored.Name)
 		t.Run(stored.Name, func(t *testing.T) {
 			s := shared
 			if stored.File != "" {
-				s = workbenchSession(t, stored.File)
+				s = sandboxSession(t, stored.File)
 			}
 			got := storedValues(t, s, stored)
 			if !isFrozen && *rewrite {
@@ -62,8 +62,8 @@ func TestReleasedDataGivesItsFrozenValues(t *testing.T) {
 	assert.Empty(t, frozen, "these rows have lost their data")
 }
 
-func workbenchSession(t *testing.T, file string) *app.Session {
-	s, err := newSessionWith(file, app.Options{Chrome: app.Canvas, Workbench: true})
+func sandboxSession(t *testing.T, file string) *app.Session {
+	s, err := newSessionWith(file, app.Options{Chrome: app.Canvas, Sandbox: true})
 	require.NoError(t, err)
 	return s
 }

@@ -64,7 +64,7 @@ func TestReleasedRunFields(t *testing.T) {
 // A link may hold any value that a parameter's range has had.
 func TestReleasedRanges(t *testing.T) {
 	type valueRange struct{ Lesson, Param, Low, High string }
-	s := workbenchSession(t, "")
+	s := sandboxSession(t, "")
 	for _, want := range released.Read[valueRange](t, "ranges.json",
 		released.Dir1ce5c472, released.Dir26caff11, released.Dir8989d5c7, released.Dir67625bfe) {
 		t.Run(want.Lesson, func(t *testing.T) {

@@ -249,7 +249,7 @@ func TestReleasedNames(t *testing.T) {
 	}
 	for id, links := range byLesson {
 		t.Run(id, func(t *testing.T) {
-			s, tried := workbenchSession(t, ""), map[string]bool{}
+			s, tried := sandboxSession(t, ""), map[string]bool{}
 			for _, l := range links {
 				if !tried[l.String()] {
 					assert.NoError(t, s.OpenLink(l.With("ui", "player").String()), l.String())

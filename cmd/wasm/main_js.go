@@ -39,7 +39,7 @@ func newSession(ask js.Value) (*app.Session, error) {
 		Lessons: lessons(ask.Get("lessons")), Texts: assets.Texts, Chrome: app.Canvas,
 		Start: text("lesson"), DeferParsing: true, // the site's builder has checked them
 		Lang: text("lang"), Theme: text("theme"), Motion: text("motion"), UI: text("ui"),
-		Workbench:      true,
+		Sandbox:        true,
 		SystemDark:     ask.Get("dark").Bool(),
 		SystemReduced:  ask.Get("reduced").Bool(),
 		SystemContrast: ask.Get("contrast").Bool(),

@@ -10,8 +10,8 @@ import (
 	"highwater/sim/trace"
 )
 
-// index adds a happening to those in which explain/chain looks for causes, and notes which turn tells
-// each of its events.
+// index adds a happening to those in which explain/chain looks for causes, and notes which turn
+// tells each of its events.
 func (r *reader) index(h *trace.Happening, turns []*Turn) {
 	n := len(r.happenings) + 1
 	events := r.indexOwnEvents(n, slices.Clip(h.Events), turns)

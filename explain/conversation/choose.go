@@ -49,7 +49,7 @@ func (r *reader) answer(c *Conversation) {
 	ch.applyEdits()
 	ch.bringMessages()
 	ch.mentionFolded()
-	c.Turns = ch.presses(c, last, tellsRest)
+	c.Turns = ch.toldTurns(c, last, tellsRest)
 }
 
 // isInScene reports whether a scene's subject=, play= or why= asks for a turn.
@@ -162,14 +162,14 @@ func (t *Turn) place() place {
 func (ch *chooser) tellNews(isAsked func(*Turn) bool) {
 	asked := slices.DeleteFunc(slices.Clone(ch.turns),
 		func(t *Turn) bool { return t.partOf != nil || t.has(forgotten) || !isAsked(t) })
-	type deed struct {
+	type effect struct {
 		pattern
 		place
 	}
-	byLeader, done := map[deed]bool{}, map[deed]bool{}
+	byLeader, done := map[effect]bool{}, map[effect]bool{}
 	for _, t := range asked {
 		if t.IsAtLeader() {
-			byLeader[deed{t.pattern(), t.place()}] = true
+			byLeader[effect{t.pattern(), t.place()}] = true
 		}
 	}
 	seen, stop := tally{used: map[pattern]int{}}, 0
@@ -178,7 +178,7 @@ func (ch *chooser) tellNews(isAsked func(*Turn) bool) {
 			stop = now
 			seen.refresh(t.Name == Down)
 		}
-		d := deed{t.pattern(), t.place()}
+		d := effect{t.pattern(), t.place()}
 		isToldOfAnother := done[d] || byLeader[d] && !t.IsAtLeader()
 		isEcho := t.From.IsBroker() && t.Kind == Decision && isToldOfAnother
 		if t.role != move {

@@ -138,10 +138,10 @@ func (e *Edit) holdsOf(t *Turn) bool { return e.Holds == nil || e.Holds(t) }
 // only fit. They count as Matched too, since they may meet the condition in another run.
 func (ch *chooser) candidates(e *Edit) (turns []*Turn, onlyFitting int) {
 	for _, t := range ch.turns {
-		lacksPress := e.OnlyWords && !ch.told[t]
+		isUntold := e.OnlyWords && !ch.told[t]
 		goesWrongInBranch := ch.Branch != nil && t.role >= mishap
 		switch {
-		case lacksPress, !e.fits(t, ch.Question):
+		case isUntold, !e.fits(t, ch.Question):
 		case !e.holdsOf(t):
 			onlyFitting++
 		case !goesWrongInBranch:
@@ -220,12 +220,12 @@ func (t *Turn) isFoldedByAuthor() bool { return t.whole().Edit != nil && t.whole
 func (ch *chooser) applyEditsTo(t *Turn) {
 	for _, e := range ch.Edits {
 		countsOtherTurns := e.Nth != 0 && e.Kinds == nil // applyEdits has found its nth already
-		lacksPress := e.OnlyWords && t.isFoldedByAuthor()
+		isUntold := e.OnlyWords && t.isFoldedByAuthor()
 		switch {
 		case !e.fits(t, ch.Question):
 		case !e.holdsOf(t):
 			e.Matched++ // it may hold in another run
-		case !countsOtherTurns && !lacksPress:
+		case !countsOtherTurns && !isUntold:
 			e.met++
 			if e.Nth == 0 || e.Nth == e.met {
 				t.Edit = e
@@ -254,7 +254,7 @@ func (f *folder) sumUp(untold []*Turn) []*Turn {
 		if !slices.ContainsFunc(f.happeningOf(t), func(o *Turn) bool { return f.told[o] }) {
 			sum.After = t.World // no other press will show the rest of this happening
 		}
-		f.press(sum)
+		f.tell(sum)
 		start = i + 1
 	}
 	return untold[start:]

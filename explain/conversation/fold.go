@@ -30,7 +30,7 @@ const groupsMax = 8
 
 // Opened lists the presses of a turn's fold. More than groupsMax turns are divided into groups of
 // about equal size, which are folds again. Each border lies at the longest pause near it.
-func (t *Turn) Opened() (presses []*Turn) {
+func (t *Turn) Opened() (toldTurns []*Turn) {
 	turns := t.Folded
 	if len(turns) <= groupsMax {
 		return turns
@@ -45,9 +45,9 @@ func (t *Turn) Opened() (presses []*Turn) {
 		to := slices.MaxFunc(starts, func(i, j int) int {
 			return cmp.Compare(turns[i].At-turns[i-1].At, turns[j].At-turns[j-1].At)
 		})
-		presses, from = append(presses, groupOf(turns[from:to])), to
+		toldTurns, from = append(toldTurns, groupOf(turns[from:to])), to
 	}
-	return append(presses, groupOf(turns[from:]))
+	return append(toldTurns, groupOf(turns[from:]))
 }
 
 func groupOf(turns []*Turn) *Turn {

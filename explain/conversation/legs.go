@@ -55,7 +55,7 @@ func (ch *chooser) findSplits() (splits []split) {
 	told := ch.toldWithDepartures()
 	for i, t := range ch.turns {
 		if t.Kind == Message && !ch.staysWhole(t, ch.turns[:i], told) {
-			splits = append(splits, split{arrival: t, left: ch.pressOfLeaving(t, told)})
+			splits = append(splits, split{arrival: t, left: ch.turnOfLeaving(t, told)})
 		}
 	}
 	return splits
@@ -107,10 +107,10 @@ func (ch *chooser) beginsAmongOthers(message *Turn) bool {
 	})
 }
 
-// pressOfLeaving is the turn whose press shows a split message leave, or nil. A told request gets
+// turnOfLeaving is the turn whose press shows a split message leave, or nil. A told request gets
 // a press for its departure. A response needs none if the decision that sends it has a press, or if
 // nothing goes wrong on its way.
-func (ch *chooser) pressOfLeaving(message *Turn, told []*Turn) *Turn {
+func (ch *chooser) turnOfLeaving(message *Turn, told []*Turn) *Turn {
 	departure := message.departure
 	if departure == nil || !ch.told[message] {
 		return nil

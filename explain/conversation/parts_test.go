@@ -47,13 +47,13 @@ func TestAFoldOpensIntoGroupsThatPartAtTheLongestPauses(t *testing.T) {
 			at = at.Add(api.Span(slices.Index(row.pauses, i)+2) * api.Second)
 			fold.Folded = append(fold.Folded, &conversation.Turn{At: at})
 		}
-		assert.Equal(t, row.want, each(fold.Opened(), func(press *conversation.Turn) string {
-			if press.Kind != conversation.Fold {
+		assert.Equal(t, row.want, each(fold.Opened(), func(toldTurn *conversation.Turn) string {
+			if toldTurn.Kind != conversation.Fold {
 				return "1"
 			}
-			require.Greater(t, len(press.Folded), 1, row.rule)
-			assert.Equal(t, api.Span(press.At-press.Folded[0].At), press.Span, row.rule)
-			return fmt.Sprint(len(press.Folded))
+			require.Greater(t, len(toldTurn.Folded), 1, row.rule)
+			assert.Equal(t, api.Span(toldTurn.At-toldTurn.Folded[0].At), toldTurn.Span, row.rule)
+			return fmt.Sprint(len(toldTurn.Folded))
 		}), row.rule)
 	}
 }
@@ -226,8 +226,8 @@ func TestTheOmittedWritesOfEachLogAreCountedApart(t *testing.T) {
 		"produce p u partition=0 count=7 every=10ms; produce p u partition=1 count=3 every=10ms").
 		read(conversation.Question{})
 	written := map[string]int64{}
-	for _, press := range c.Turns {
-		for _, turn := range append(slices.Clone(press.Folded), press) {
+	for _, toldTurn := range c.Turns {
+		for _, turn := range append(slices.Clone(toldTurn.Folded), toldTurn) {
 			if turn.Name == conversation.Append {
 				written[partition(turn)] += turn.Records.Count + turn.Omitted.Records
 			}

@@ -223,9 +223,9 @@ func (s story) scene(t *testing.T, args arguments) *conversation.Scene {
 }
 
 func (s story) branch(t *testing.T, args arguments) *conversation.Branch {
-	for _, press := range s.read(conversation.Question{}).Turns {
-		for _, fault := range press.Faults {
-			if string(press.Name) == args.value("at") && fault.Name == args.value("fault") {
+	for _, toldTurn := range s.read(conversation.Question{}).Turns {
+		for _, fault := range toldTurn.Faults {
+			if string(toldTurn.Name) == args.value("at") && fault.Name == args.value("fault") {
 				branch, err := fault.Try(s.timeline, s.timeline.Len())
 				require.NoError(t, err)
 				return branch
@@ -240,16 +240,16 @@ func (s story) branch(t *testing.T, args arguments) *conversation.Branch {
 // that each rests only on earlier ones, and that no message arrives before it has left.
 func requireUnbroken(t *testing.T, story string, c *conversation.Conversation, end *world.World) {
 	w := c.Start
-	for i, press := range c.Turns {
-		require.Same(t, w, press.Before, story)
-		require.Equal(t, i, c.Find(press.Address), "%s: %s", story, press.Address)
-		for _, cause := range press.Causes {
-			require.Negative(t, cause.Compare(press.Address), story)
+	for i, toldTurn := range c.Turns {
+		require.Same(t, w, toldTurn.Before, story)
+		require.Equal(t, i, c.Find(toldTurn.Address), "%s: %s", story, toldTurn.Address)
+		for _, cause := range toldTurn.Causes {
+			require.Negative(t, cause.Compare(toldTurn.Address), story)
 		}
-		if press.Kind == conversation.Message && press.Leg != conversation.Departure {
-			require.GreaterOrEqual(t, press.After.Now, press.Wire.Sent, story)
+		if toldTurn.Kind == conversation.Message && toldTurn.Leg != conversation.Departure {
+			require.GreaterOrEqual(t, toldTurn.After.Now, toldTurn.Wire.Sent, story)
 		}
-		w = press.After
+		w = toldTurn.After
 	}
 	require.Equal(t, end.Hash(), w.Hash(), story)
 }

@@ -17,7 +17,7 @@ type account struct {
 	Moments                 []moment
 	Places                  map[lessonsearch.Place]bool // every stop in every variant
 	Experimenting, Incident bool                        // at the first stop
-	Workbench               bool
+	Sandbox                 bool
 	Wide, Tall, Card        picture // only a partial site has cards
 	lesson                  *lesson.Lesson
 	runs                    []contactsheet.Run // of each variant
@@ -60,7 +60,7 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 	st := session.Status()
 	a = account{ID: st.Lesson, Part: st.Part, Title: st.Title, Claim: st.Claim,
 		Alt: st.Description, Experimenting: st.Experimenting, Incident: st.Incident != nil,
-		Workbench: st.Workbench != nil}
+		Sandbox: st.Sandbox != nil}
 	a.lesson = session.History().Lesson
 	err = s.addStills(draw, p, &a)
 	if err != nil {

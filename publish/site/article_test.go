@@ -37,7 +37,7 @@ func stubBundle(t testing.TB) []byte {
 	return bundle
 }
 
-func TestAnEssayIsPreviewedByItsFirstParagraph(t *testing.T) {
+func TestAChapterIsPreviewedByItsFirstParagraph(t *testing.T) {
 	p := documentPage{Body: "<h1>A</h1>\n<p>One <em>&lt;b&gt;</em>\ntwo.</p><p>Three.</p>"}
 	assert.Equal(t, "One <b> two.", p.Summary())
 }
@@ -53,14 +53,14 @@ func TestOnlyAPostWithASandboxGetsTheExporter(t *testing.T) {
 	}
 }
 
-// BenchmarkArticle does what `highwater article` does in a release, for an essay.
+// BenchmarkArticle does what `highwater article` does in a release, for a chapter.
 func BenchmarkArticle(b *testing.B) {
 	bundle, err := MakeBundle(nil)
 	require.NoError(b, err)
-	essay, err := os.ReadFile("../../web/articles/compaction-bug.en.md")
+	chapter, err := os.ReadFile("../../web/articles/compaction-bug.en.md")
 	require.NoError(b, err)
 	for b.Loop() {
-		doc := playedArticle(b, "post.md", string(essay))
+		doc := playedArticle(b, "post.md", string(chapter))
 		require.NoError(b, WriteArticle(doc, outputIn(b.TempDir(), bundle)))
 		b.ReportMetric(float64(len(doc.Figures)), "figures")
 	}

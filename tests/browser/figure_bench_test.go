@@ -69,14 +69,14 @@ func rendererMemory(b *testing.B) (total float64) {
 	return total
 }
 
-// benchmarkEssay publishes one of the site's essays, and returns a function that serves it afresh.
-// With stills, the page has no script.
-func benchmarkEssay(b *testing.B, name string, sent *atomic.Int64) func(stills bool) string {
-	essay, err := os.ReadFile("../../web/articles/" + name + ".en.md")
+// publishedChapter publishes one of the site's chapters, and returns a function that serves it
+// afresh. With stills, the page has no script.
+func publishedChapter(b *testing.B, name string, sent *atomic.Int64) func(stills bool) string {
+	chapter, err := os.ReadFile("../../web/articles/" + name + ".en.md")
 	require.NoError(b, err)
 	const placeholder = "/assets/"
 	var assets string
-	post := convertArticle(b, string(essay), func(dir string) string {
+	post := convertArticle(b, string(chapter), func(dir string) string {
 		assets = dir
 		return placeholder
 	})
@@ -144,13 +144,13 @@ func (p *tab) dragSlider(figure string) {
 	p.await("every value", figure+`.view.prepare().then(() => true)`)
 }
 
-// BenchmarkEssay reads each essay on a phone: what it downloads, and its memory above the same page
-// with stills.
-func BenchmarkEssay(b *testing.B) {
+// BenchmarkPost reads each chapter as a post on a phone: what it downloads, and its memory above
+// the same page with stills.
+func BenchmarkPost(b *testing.B) {
 	for _, name := range []string{"compaction-bug", "storage", "producer", "mirroring"} {
 		b.Run(name, func(b *testing.B) {
 			var sent atomic.Int64
-			serve := benchmarkEssay(b, name, &sent)
+			serve := publishedChapter(b, name, &sent)
 			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, pixels: true})
 			for b.Loop() {
 				memory := map[bool]float64{}
@@ -199,9 +199,9 @@ const timeFirstFigure = `
 	};
 	requestAnimationFrame(count);`
 
-// BenchmarkFirstFigureOnSlowPhone opens an essay with empty caches.
+// BenchmarkFirstFigureOnSlowPhone opens a chapter with empty caches.
 func BenchmarkFirstFigureOnSlowPhone(b *testing.B) {
-	serve, p := benchmarkEssay(b, "compaction-bug", new(atomic.Int64)), slowPhone(b)
+	serve, p := publishedChapter(b, "compaction-bug", new(atomic.Int64)), slowPhone(b)
 	call(p, page.AddScriptToEvaluateOnNewDocument,
 		page.AddScriptToEvaluateOnNewDocumentParams{Source: timeFirstFigure})
 	var started, rate float64

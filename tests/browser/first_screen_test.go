@@ -22,13 +22,13 @@ import (
 const otherControls = `[...document.querySelectorAll(
 		"button, select, input, textarea, summary, a[href]")]
 	.filter((e) => e.checkVisibility({ visibilityProperty: true }) &&
-		!e.closest("#presses, #history-back, #console [type=submit]") &&
+		!e.closest("#sandbox-buttons, #history-back, #console [type=submit]") &&
 		e.getBoundingClientRect().top < innerHeight)
 	.map((e) => e.id || e.textContent || e.ariaLabel)`
 
 // pressByKeyboard presses the twin of a button in the picture.
 func (p *tab) pressByKeyboard(line string) {
-	button := fmt.Sprintf(`document.querySelector('#presses [data-say=%q]')`, line)
+	button := fmt.Sprintf(`document.querySelector('#sandbox-buttons [data-say=%q]')`, line)
 	p.await(line, button)
 	p.do(button + ".focus()")
 	p.press(kb.Enter)
@@ -43,7 +43,7 @@ func TestARecordIsLostFromTheFirstScreenOfTheSandbox(t *testing.T) {
 		v.axe("the sandbox's start")
 
 		v.tap("do slow b2 by=5s")
-		v.awaitText("#presses", "Broker 2: Speed up")
+		v.awaitText("#sandbox-buttons", "Broker 2: Speed up")
 		v.pressByKeyboard("do slow b3 by=5s")
 		v.skip("10s")
 		v.pressByKeyboard("do kill b1")
@@ -70,7 +70,7 @@ func TestAnEditPlaysAgainAndSkipsTheLineThatItMakesImpossible(t *testing.T) {
 	p.writeLines(strings.Replace(pressed, "kill b3", "kill b2", 1))
 	p.press(kb.Enter)
 	p.awaitText("#history .skipped", "start b3")
-	p.awaitText("#presses", "Broker 2: Switch on")
+	p.awaitText("#sandbox-buttons", "Broker 2: Switch on")
 	p.click("#history-tools [data-id=undo]")
 	p.awaitLines(pressed)
 }

@@ -33,7 +33,7 @@ func TestIncidentPanelByPointer(t *testing.T) {
 	v.await("a second of routine steps",
 		fmt.Sprint("highwater.last.step > 10 + ", status[int](v.tab, "step")))
 	assert.Contains(t, v.text("#live"), "kill b1", "routine steps are not announced")
-	v.click("#bench-bar [data-id=time]")
+	v.click("#sandbox-bar [data-id=time]")
 	v.clickMenuItem("due-0")
 	v.awaitText("#live", "leader")
 

@@ -22,7 +22,7 @@ func mirror(t testing.TB, lines ...string) *app.Session {
 	sources, err := parity.Sources()
 	require.NoError(t, err)
 	s, err := app.New(app.Options{Lessons: sources, Texts: assets.Texts, Lang: "ru",
-		Chrome: app.Canvas, Motion: "none", DeferParsing: true, Workbench: true})
+		Chrome: app.Canvas, Motion: "none", DeferParsing: true, Sandbox: true})
 	require.NoError(t, err)
 	for _, l := range lines {
 		require.NoError(t, s.Do(l), l)

@@ -27,7 +27,7 @@ const visibleControls = `[...document.querySelectorAll("a[href], button, select,
 const cutText = `["now", "deeds"].filter((id) => {
 	const e = document.getElementById(id);
 	const bar = document.getElementById("transport").getBoundingClientRect();
-	const [words, limit] = highwater.last.workbench ?
+	const [words, limit] = highwater.last.sandbox ?
 		[document.getElementById("caption"), innerHeight] : [e, bar.top];
 	return e.scrollHeight > e.clientHeight + 1 ||
 		id === "now" && words.getBoundingClientRect().bottom > limit + 1;

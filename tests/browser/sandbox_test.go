@@ -81,7 +81,7 @@ func (v visitor) skip(spans ...string) {
 	for _, span := range spans {
 		v.frame()
 		link := status[string](v.tab, "link")
-		v.click("#bench-bar [data-id=time]")
+		v.click("#sandbox-bar [data-id=time]")
 		v.clickMenuItem("wait-" + span)
 		v.await("the jump", fmt.Sprintf("!highwater.last.menu && highwater.last.link !== %q", link))
 	}
@@ -155,7 +155,7 @@ func (v visitor) runAgain(setting, verdict string) {
 	v.axe("the outcome")
 	v.click(choice)
 	v.await("the comparison", "highwater.last.incident.table")
-	v.assertOnScreen("#bench-bar [data-say=fix]")
+	v.assertOnScreen("#sandbox-bar [data-say=fix]")
 	v.axe("the comparison")
 	v.await("the verdict", fmt.Sprintf("highwater.last.caption.includes(%q)", verdict))
 	v.look("sandbox-again-" + status[string](v.tab, "variant"))

@@ -52,14 +52,14 @@ const openAsides = `;new MutationObserver(() => {
 }).observe(document, { childList: true, subtree: true });`
 
 func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
-	essays := suite.Sample([]string{"storage", "producer", "compaction-bug", "mirroring"}, 1, 2)
+	chapters := suite.Sample([]string{"storage", "producer", "compaction-bug", "mirroring"}, 1, 2)
 	w, figures := newWorkspace(t), map[string]int{}
-	for _, name := range essays {
-		essay, err := os.ReadFile("../../web/articles/" + name + ".en.md")
+	for _, name := range chapters {
+		chapter, err := os.ReadFile("../../web/articles/" + name + ".en.md")
 		require.NoError(t, err)
-		figures[name] = strings.Count(string(essay), "\nlesson: ")
+		figures[name] = strings.Count(string(chapter), "\nlesson: ")
 		require.GreaterOrEqual(t, figures[name], 7)
-		w.write(name+".md", "---\ntitle: Essay\n---\n"+string(essay))
+		w.write(name+".md", "---\ntitle: Chapter\n---\n"+string(chapter))
 		w.run(fmt.Sprintf("highwater article %[1]s.md -o content/%[1]s -assets static/highwater "+
 			"-url /highwater/ -site %[2]s", name, siteURL))
 	}
@@ -73,7 +73,7 @@ func TestTheSeriesPlaysUnderAStrictPolicy(t *testing.T) {
 		size.before += openAsides
 		p, host := newTab(t, size), strictHost(t, w.path(dir))
 		p.expect("'data:,'") // the theme's icon
-		for _, name := range essays {
+		for _, name := range chapters {
 			p.visit(host + name + "/")
 			assert.Equal(t, figures[name], p.showEveryFigure(), name)
 			assert.Empty(t, eval[[]string](p, "shifts"), name)

@@ -9,7 +9,7 @@ import (
 
 const (
 	browserTests = "tests/browser"
-	chapterTests = "publish/essays"
+	chapterTests = "publish/chapters"
 )
 
 // mainParts together have every test with the tag full.

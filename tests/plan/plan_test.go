@@ -65,7 +65,7 @@ func TestALessonRunsItsOwnChecksAndItsChapters(t *testing.T) {
 	require.NoError(t, err)
 	all := strings.Join(lines, "\n")
 	assert.Contains(t, all, "^TestEveryLesson$/^(reorder)(_|$)")
-	assert.Contains(t, all, "^TestEssayNumbersAreClaimed$/^(producer)(_|$)")
+	assert.Contains(t, all, "^TestChapterNumbersAreClaimed$/^(producer)(_|$)")
 	assert.NotContains(t, all, browserTests)
 }
 

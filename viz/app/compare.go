@@ -77,16 +77,16 @@ func (s *snapshot) addTwin(in *view.Input, other *player.Run, beat float32) {
 	}
 }
 
-// addComparison gives the workbench the words of two runs, and the way back to one.
-func (s *snapshot) addComparison(bench *Workbench) {
-	bench.Bar = []Control{*s.closeControl()}
+// addComparison gives the sandbox the words of two runs, and the way back to one.
+func (s *snapshot) addComparison(sandbox *Sandbox) {
+	sandbox.Bar = []Control{*s.closeControl()}
 	if !s.replaying() || s.menu.problem != "" {
 		return
 	}
 	verdict := s.replayVerdict()
-	bench.Verdict, bench.Text, bench.News = verdict.Headline, verdict.Text, verdict.News
+	sandbox.Verdict, sandbox.Text, sandbox.News = verdict.Headline, verdict.Text, verdict.News
 	if s.comparison.Hidden {
-		bench.Offers = []Control{{ID: "reveal", Label: s.say("again.reveal"), Line: "guess reveal"}}
+		sandbox.Offers = []Control{{ID: "reveal", Label: s.say("again.reveal"), Line: "guess reveal"}}
 	}
 }
 

@@ -24,13 +24,13 @@
 //	figure       an author's range and parts    a lesson is opened        links and commands
 //	preferences  language, theme, stops visited the session ends          commands, the front end
 //	library      lessons, and their played runs the session ends          OpenLesson and links
-//	bench        the sandbox behind its steps   those steps are closed    workbench.go
+//	sandbox        the sandbox behind its steps   those steps are closed    sandbox.go
 //	column       how far the text is scrolled   it has another topic      the front end, frames
 //	notices      the console's last answer      the next replaces it      commands and links
 //
 // A figure keeps its layout, colours, caption and extent, which are the page's or the reader's.
 // Everything else is a cache, under a key that names all that it depends on: layouts, terms,
-// output, prepared, ahead, and the lines and stages of bench.
+// output, prepared, ahead, and the lines and stages of sandbox.
 //
 // A command is a method of Session, with a row in commands.go. A method of snapshot draws or
 // describes, and writes only to caches. There is one exception: listing the goals or making a link
@@ -47,7 +47,7 @@
 //	notes    chooses a picture's notes and countdowns
 //	reasons  answers "Why?"
 //
-// The steps, the menus, the workbench and the incident stay, since each needs most of the session.
+// The steps, the menus, the sandbox and the incident stay, since each needs most of the session.
 // The package knows no window, browser, clock or file, and no rule of Kafka: core decides what
 // happens in the log, and the screens and viz/scene how it looks.
 package app

@@ -29,7 +29,7 @@ func (s *Session) playExample() error {
 
 // addAnswer says what the goal of an example makes of the moment, unless a record is damaged. Under
 // a verdict that only tells of a wait, it is the news.
-func (s *snapshot) addAnswer(bench *Workbench) {
+func (s *snapshot) addAnswer(sandbox *Sandbox) {
 	r, step := s.run(), s.playhead.Told()
 	if r.GoalRun().Live() || len(s.account().damage) > 0 || s.closeControl() != nil ||
 		s.caption() != s.runningCaption() || s.zoomLevel() != levelCluster {
@@ -39,10 +39,10 @@ func (s *snapshot) addAnswer(bench *Workbench) {
 	answer, because := stop.AnswerAt(s.playhead.World(), r.Timeline, step, string(s.lang))
 	switch {
 	case answer == "":
-	case bench.Verdict == "":
-		bench.Verdict, bench.Text = answer, because
+	case sandbox.Verdict == "":
+		sandbox.Verdict, sandbox.Text = answer, because
 	default:
-		bench.News = because
+		sandbox.News = because
 	}
 }
 

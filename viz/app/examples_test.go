@@ -26,8 +26,8 @@ func exampleWithGoal(t testing.TB, name string) string {
 }
 
 func verdictWithText(s *Session) string {
-	bench := s.Status().Workbench
-	return spaced(bench.Verdict + ". " + bench.Text)
+	sandbox := s.Status().Sandbox
+	return spaced(sandbox.Verdict + ". " + sandbox.Text)
 }
 
 func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
@@ -43,10 +43,10 @@ func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 		{"order", "placed", "out of order"},
 	} {
 		t.Run(row.goal, func(t *testing.T) {
-			s, text := atWorkbench(t), exampleWithGoal(t, row.goal)
+			s, text := atSandbox(t), exampleWithGoal(t, row.goal)
 			edit(t, s, text)
 			assert.True(t, s.Status().Playing)
-			assert.Empty(t, s.Status().Workbench.Verdict)
+			assert.Empty(t, s.Status().Sandbox.Verdict)
 			assert.Equal(t, strings.TrimSpace(text), linesOf(s))
 			assert.Empty(t, s.Status().History.Notes)
 			assert.Contains(t, offered(s), "records")
@@ -61,7 +61,7 @@ func TestAnExamplePlaysFromItsGoalToItsAnswerInTwentySeconds(t *testing.T) {
 }
 
 func TestTheFirstExampleSaysWhatToTryAndWhyNothingWasLost(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	letRun(s, 20)
 	assert.Contains(t, verdictWithText(s), "slow both followers down")
 	pressOn(t, s, "Broker 2: Slow down")
@@ -69,14 +69,14 @@ func TestTheFirstExampleSaysWhatToTryAndWhyNothingWasLost(t *testing.T) {
 	pressOn(t, s, "Broker 3: Slow down")
 	assert.Contains(t, verdictWithText(s), "switch broker 1 off")
 	letRun(s, 5)
-	assert.Contains(t, s.Status().Workbench.Verdict, "cannot be read")
-	assert.Contains(t, s.Status().Workbench.News, "switch broker 1 off")
+	assert.Contains(t, s.Status().Sandbox.Verdict, "cannot be read")
+	assert.Contains(t, s.Status().Sandbox.News, "switch broker 1 off")
 	pressOn(t, s, "Broker 1: Switch off")
 	letRun(s, 6)
-	assert.NotContains(t, s.Status().Workbench.Verdict, "nothing was lost")
-	assert.Regexp(t, `only one broker has: [1-9]`, s.Status().Workbench.News)
+	assert.NotContains(t, s.Status().Sandbox.Verdict, "nothing was lost")
+	assert.Regexp(t, `only one broker has: [1-9]`, s.Status().Sandbox.News)
 
-	s = atWorkbench(t)
+	s = atSandbox(t)
 	pressOn(t, s, "Broker 1: Switch off")
 	letRun(s, 20)
 	assert.Contains(t, verdictWithText(s), "broker 2 had every acknowledged record")
@@ -86,11 +86,11 @@ func TestAnExampleHoldsItsTurningPointLongEnoughToRead(t *testing.T) {
 	const leastSeconds = 5
 	for goal, verdict := range map[string]string{"replica": "The tombstone waits for broker 3",
 		"mirror": "A's epoch rises, and B's is still 10"} {
-		s, held := atWorkbench(t), 0
+		s, held := atSandbox(t), 0
 		edit(t, s, exampleWithGoal(t, goal))
 		for range 20 {
 			letRun(s, 1)
-			if spaced(s.Status().Workbench.Verdict) == verdict {
+			if spaced(s.Status().Sandbox.Verdict) == verdict {
 				held++
 			}
 		}
@@ -100,25 +100,25 @@ func TestAnExampleHoldsItsTurningPointLongEnoughToRead(t *testing.T) {
 
 func TestADrillKeepsItsTaskAndEndsOnItsCost(t *testing.T) {
 	const stepsMax = 20
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	do(t, s, "link #lesson=sandbox&variant=drill")
 	do(t, s, s.drillControls()[0].Line) // a peak
-	assert.Contains(t, spaced(s.Status().Workbench.Text), "One simulated record stands for 1000")
-	assert.Contains(t, s.Status().Workbench.News, "bring them home")
+	assert.Contains(t, spaced(s.Status().Sandbox.Text), "One simulated record stands for 1000")
+	assert.Contains(t, s.Status().Sandbox.News, "bring them home")
 	assert.Contains(t, offered(s), "more", "the task names it")
 	for range stepsMax {
 		next := slices.Index(offered(s), "repair")
 		if next < 0 {
 			break
 		}
-		offer := s.Status().Workbench.Offers[next]
+		offer := s.Status().Sandbox.Offers[next]
 		assert.Contains(t, offer.Label, "Next step: ")
-		assert.NotContains(t, s.Status().Workbench.News, "The drill is over")
+		assert.NotContains(t, s.Status().Sandbox.News, "The drill is over")
 		do(t, s, offer.Line, "wait 2s")
 	}
 	assert.Regexp(t, `The drill is over.*From A to B: .*From B to A: .*\d reread`,
-		spaced(s.Status().Workbench.News))
-	assert.NotContains(t, s.Status().Workbench.News, "bring them home")
+		spaced(s.Status().Sandbox.News))
+	assert.NotContains(t, s.Status().Sandbox.News, "bring them home")
 	assert.Contains(t, verdictWithText(s), "process ended", "a harm keeps its cause")
 }
 
@@ -137,14 +137,14 @@ func TestAnExamplesAnswerFollowsAnEdit(t *testing.T) {
 		{"transaction", "=read_uncommitted", "=read_committed", "1 by `audit`"},
 		{"order", "idempotence=false", "idempotence=true", "the order has held"},
 	} {
-		s := atWorkbench(t)
+		s := atSandbox(t)
 		edit(t, s, strings.Replace(exampleWithGoal(t, row.goal), row.old, row.new, 1))
 		assert.Contains(t, verdictWithText(s), row.answer, row.new)
 	}
 }
 
 func TestRedpandasExampleNamesTheBrokerThatIsOff(t *testing.T) {
-	s, text := atWorkbench(t), exampleWithGoal(t, "replica")
+	s, text := atSandbox(t), exampleWithGoal(t, "replica")
 	edit(t, s, strings.NewReplacer("stop b3", "stop b2", "start b3 async\n", "").Replace(text))
 	assert.Contains(t, verdictWithText(s), "The tombstone waits for broker 2")
 	edit(t, s, strings.NewReplacer("stop b3\n", "", "start b3 async\n", "").Replace(text))
@@ -153,7 +153,7 @@ func TestRedpandasExampleNamesTheBrokerThatIsOff(t *testing.T) {
 
 func TestRedpandasRuleIsNotToldOfKafkasCleaner(t *testing.T) {
 	const rule = "Every replica has got the tombstone"
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	kept := strings.Replace(exampleWithGoal(t, "replica"), "ms=2000", "ms=600000", 1)
 	edit(t, s, kept)
 	assert.Contains(t, verdictWithText(s), rule)
@@ -162,7 +162,7 @@ func TestRedpandasRuleIsNotToldOfKafkasCleaner(t *testing.T) {
 }
 
 func TestAReplayOfAnExampleHasThePartsOfItsPicture(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, exampleWithGoal(t, "order"))
 	do(t, s, "end", "again enable.idempotence=true", "end")
 	assert.Len(t, labelsLike(s.Frame(1200, 700), "remembers .*"), 2)
@@ -170,17 +170,17 @@ func TestAReplayOfAnExampleHasThePartsOfItsPicture(t *testing.T) {
 
 func TestAChallengeKeepsItsGoalThroughAnEditOfItsSceneADraftAndALink(t *testing.T) {
 	s, start := inChallenge(t)
-	goals, caption := s.Status().Goals, s.Status().Workbench.Text
+	goals, caption := s.Status().Goals, s.Status().Sandbox.Text
 	edit(t, s, start+"\n# a note")
-	assert.Equal(t, caption, s.Status().Workbench.Text)
+	assert.Equal(t, caption, s.Status().Sandbox.Text)
 
 	draft := strings.Replace(start, "every=1s", "every=2s", 1)
 	edit(t, s, draft)
 	assert.Equal(t, goals, s.Status().Goals)
-	assert.NotEqual(t, caption, s.Status().Workbench.Text, "it describes the unchanged scene")
+	assert.NotEqual(t, caption, s.Status().Sandbox.Text, "it describes the unchanged scene")
 	assert.Equal(t, goals, reopened(t, s).Status().Goals)
 
-	other := atWorkbench(t)
+	other := atSandbox(t)
 	edit(t, other, draft)
 	assert.Equal(t, goals, other.Status().Goals)
 	do(t, other, "do split brokers=(b1)", "wait 20s")
@@ -194,7 +194,7 @@ func TestAChallengeKeepsItsGoalThroughAnEditOfItsSceneADraftAndALink(t *testing.
 func TestAnHourUnderWaitExpiresAScenariosTombstoneAsItsHintSays(t *testing.T) {
 	for variant, presses := range map[string][]string{"compaction-bug": nil,
 		"challenge-deleted-key": {"Broker 3: Switch off", "shop: Delete carol"}} {
-		s := atWorkbench(t)
+		s := atSandbox(t)
 		do(t, s, "link #lesson=sandbox&variant="+variant)
 		for _, label := range presses {
 			pressOn(t, s, label)
@@ -209,7 +209,7 @@ func TestAnHourUnderWaitExpiresAScenariosTombstoneAsItsHintSays(t *testing.T) {
 }
 
 func TestAnEditedDrillKeepsItsWorkloadAndItsForm(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	do(t, s, "link #lesson=sandbox&variant=drill", "drill rate=500 bandwidth=1Gbit", "drill off",
 		"pause")
 	workload := s.drill().Workload
@@ -220,7 +220,7 @@ func TestAnEditedDrillKeepsItsWorkloadAndItsForm(t *testing.T) {
 }
 
 func TestAGoalThatNamesNothingGetsANoteAndASecondOneIsRefused(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	for line, want := range map[string]string{"goal challenge-los": "challenge-loss",
 		"goal lesson=segments": "segments", "goal drill pace=5": "pace",
 		"goal retry pace=5": "pace"} {
@@ -238,7 +238,7 @@ func TestAGoalThatNamesNothingGetsANoteAndASecondOneIsRefused(t *testing.T) {
 
 func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 	var listed []string
-	for _, scenario := range atWorkbench(t).Status().Workbench.Scenarios {
+	for _, scenario := range atSandbox(t).Status().Sandbox.Scenarios {
 		listed = append(listed, scenario.ID)
 	}
 	link := regexp.MustCompile(course.Sandbox + `/#\S*variant=([a-z-]+)`)
@@ -253,7 +253,7 @@ func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 			linked = append(linked, string(match[1]))
 		}
 		for _, match := range history.FindAllSubmatch(text, -1) {
-			s := atWorkbench(t)
+			s := atSandbox(t)
 			require.NoError(t, s.OpenLink(string(match[1])))
 			assert.True(t, isExample(linesOf(s)), name)
 			assert.NotContains(t, linesOf(s), "goal start", name)
@@ -266,7 +266,7 @@ func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 }
 
 func TestAHistorysMenuHasTheListedScenarios(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	do(t, s, "menu * scenarios")
 	isFailover := func(i MenuItem) bool { return strings.Contains(i.Line, "challenge-failover") }
 	assert.True(t, slices.ContainsFunc(s.Status().Menu.Items, isFailover))

@@ -12,7 +12,7 @@ import (
 	"highwater/viz/view"
 )
 
-// onPaper is the moment on display, with its comparison, on a workbench of its own on which nothing
+// onPaper is the moment on display, with its comparison, in a sandbox of its own on which nothing
 // can be pressed. For open steps, that is the moment at which they end.
 func (s *snapshot) onPaper() *snapshot {
 	head := s.playhead
@@ -27,7 +27,7 @@ func (s *snapshot) onPaper() *snapshot {
 	}
 	still := &snapshot{opened: newOpened(r.Lesson, 0), library: s.library,
 		preferences: preferences{chrome: Plate, texts: s.texts, lang: s.lang, display: s.display},
-		figure:      new(player.Figure), terms: s.terms, layouts: new(layouts), bench: new(bench)}
+		figure:      new(player.Figure), terms: s.terms, layouts: new(layouts), sandbox: new(sandboxState)}
 	still.comparison, still.incident.whatIf = s.comparison, s.incident.whatIf
 	still.playhead = player.NewPlayhead(still.figure)
 	still.playhead.Run = r
@@ -35,10 +35,10 @@ func (s *snapshot) onPaper() *snapshot {
 	return still
 }
 
-// verdictOnPaper has the words of the workbench's card, or is nil. Without a headline, the card's
+// verdictOnPaper has the words of the sandbox's card, or is nil. Without a headline, the card's
 // text only invites a press or repeats the last one. The news is added on request.
 func (s *snapshot) verdictOnPaper(hasNews bool) *column.Verdict {
-	var card Workbench
+	var card Sandbox
 	s.addCard(&card)
 	if card.Verdict == "" && s.comparison.Beside() != nil && !s.comparison.Hidden {
 		own, other := s.sideNames()

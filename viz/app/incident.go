@@ -237,7 +237,7 @@ func (s *Session) skipWait(kind string) error {
 
 // openingCaption is what a scenario says before the first press.
 func (s *snapshot) openingCaption() string {
-	return cmp.Or(s.run().Home().Stops[0].Say.In(string(s.lang)), s.say("workbench.invitation"))
+	return cmp.Or(s.run().Home().Stops[0].Say.In(string(s.lang)), s.say("sandbox.invitation"))
 }
 
 // quietCaption is the caption of a run in which nothing is worth telling.

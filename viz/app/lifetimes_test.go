@@ -48,7 +48,7 @@ type reading struct {
 
 // readings returns a function that begins one. They all share their runs.
 func readings(t *testing.T) func(start string) reading {
-	options := Options{Motion: "none", Workbench: true}
+	options := Options{Motion: "none", Sandbox: true}
 	options.SharesWith = open(t, options)
 	return func(start string) reading {
 		r := reading{start: start, newcomer: func() *Session { return open(t, options) }}
@@ -135,7 +135,7 @@ func TestAStudyOfSettingsEndsWithItsRunAndGuessingDoesNot(t *testing.T) {
 }
 
 func TestAHistoryOffersTheVariantsOfItsChallengeAndNotOfItsExample(t *testing.T) {
-	s := open(t, Options{Motion: "none", Workbench: true})
+	s := open(t, Options{Motion: "none", Sandbox: true})
 	require.NoError(t, s.OpenLesson(Source{Name: "h.txt", Text: "cluster\ngoal retry\n"}))
 	do(t, s, "variant")
 	assert.Equal(t, "lines", s.Status().Lesson)

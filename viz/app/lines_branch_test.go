@@ -15,7 +15,7 @@ func TestTheLinesOfAWrittenBranchAreThatBranch(t *testing.T) {
 	do(t, figure, "steps on", "steps whatif=one-copied", "end")
 	address := link.MustParse(figure.Link()).Without("ui", "scene", "from", "to")
 
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	require.NoError(t,
 		s.OpenLink(address.With("lesson", "lines").With("of", address.Get("lesson")).String()))
 	assert.Regexp(t, `(?s)slow b3 by=0s.*kill b1`, linesOf(s))
@@ -24,7 +24,7 @@ func TestTheLinesOfAWrittenBranchAreThatBranch(t *testing.T) {
 }
 
 func TestTheLinesOfAFaultAreThoseOfItsBranch(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, "cluster brokers=2\ntopic t replicas=2\nproducer p\nproduce p t records=(a=1)")
 	do(t, s, "steps on", "steps next", "steps if=1", "steps to=1000")
 	branch := s.steps.Head.Run.World(s.steps.State().Step).Hash()

@@ -36,7 +36,7 @@ func (s *snapshot) panelOf() *view.Panel {
 		if !s.run().Live() {
 			s.addStory(p)
 		}
-		s.addWorkbench(p)
+		s.addSandbox(p)
 		p.Slide = s.slideLine(p)
 	}
 	return p

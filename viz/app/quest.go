@@ -7,8 +7,8 @@ import (
 
 // Quest is a search that the learner has asked for: the shortest schedule in which what the lesson
 // is about goes wrong. The session does not search. Whoever runs it, the page or the window, finds
-// the quest in Status, lets explain/search work where it disturbs nobody, and tells with Searched how
-// far it is.
+// the quest in Status, lets explain/search work where it disturbs nobody, and tells with Searched
+// how far it is.
 type Quest struct {
 	ID        int      `json:"id"` // tells it from the one before
 	Invariant string   `json:"invariant"`

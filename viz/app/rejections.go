@@ -20,7 +20,7 @@ type rejections struct {
 // rejectedLines has a note for each line of the history on screen that Kafka has answered with an
 // error. Such a line has played, so it is neither refused nor skipped.
 func (s *snapshot) rejectedLines() []lessonfile.Note {
-	r, kept := s.run().Written, &s.bench.rejections
+	r, kept := s.run().Written, &s.sandbox.rejections
 	if r == nil {
 		r = s.run().Home()
 	}

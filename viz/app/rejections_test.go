@@ -24,7 +24,7 @@ func TestALineThatKafkaRejectsHasANoteWithTheCause(t *testing.T) {
 		"topic other segment.bytes=100":                 "INVALID_CONFIG.*at least",
 		"delete-records orders partition=0 before=1000": "OFFSET_OUT_OF_RANGE",
 	} {
-		s := atWorkbench(t)
+		s := atSandbox(t)
 		edit(t, s, beforeRejection+rejected+"\nproduce shop orders records=(alice=paid)\nwait 10s")
 		notes := notesOfLine(s, 4)
 		require.Len(t, notes, 1, rejected)
@@ -37,16 +37,16 @@ func TestALineThatKafkaRejectsHasANoteWithTheCause(t *testing.T) {
 }
 
 func TestARejectedTopicThatALaterLineNeedsHasOneNote(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, beforeRejection+"topic other retention.ms=1h\nproduce shop other\nwait 1s")
 	assert.Len(t, notesOfLine(s, 4), 1)
 }
 
 func TestTheCardTellsOfARejectedConfigFromItsMomentOn(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, beforeRejection+"clock 5s\nalter orders cleanup.policy=compacted\n"+
 		"produce shop orders records=(alice=paid)\nwait 10s")
-	assert.Regexp(t, "cleanup.policy=compacted.*INVALID_CONFIG", s.Status().Workbench.News)
+	assert.Regexp(t, "cleanup.policy=compacted.*INVALID_CONFIG", s.Status().Sandbox.News)
 	do(t, s, "rewind 2s")
-	assert.NotContains(t, s.Status().Workbench.News, "INVALID_CONFIG")
+	assert.NotContains(t, s.Status().Sandbox.News, "INVALID_CONFIG")
 }

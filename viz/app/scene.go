@@ -6,7 +6,7 @@ import (
 	"highwater/sim/trace"
 	"highwater/text/i18n"
 	"highwater/viz/app/player"
-	"highwater/viz/app/workbench"
+	"highwater/viz/app/sandbox"
 	"highwater/viz/draw"
 	"highwater/viz/screen/topology"
 	"highwater/viz/view"
@@ -26,7 +26,7 @@ type sceneKey struct {
 	selected view.Selection
 	figure   player.Framing
 	turns    turns.Range
-	stage    *workbench.Stage
+	stage    *sandbox.Stage
 	// The modes that add to the stage, or take from it.
 	deferred, experimenting, stepping bool
 	compared                          player.ComparisonKind

@@ -6,7 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/explain/subject"
 	"highwater/viz/app/player"
-	"highwater/viz/app/workbench"
+	"highwater/viz/app/sandbox"
 	"highwater/viz/cluster"
 	pictures "highwater/viz/screen/mirror"
 	"highwater/viz/view"
@@ -37,13 +37,13 @@ func (s *snapshot) otherViewControl() Control {
 // tells its own story needs the room.
 func (s *snapshot) siteControls() (list []Control) {
 	hasRoom := s.drill() == nil && !s.followsExample() && !s.figure.IsBare() && s.steps == nil
-	if !s.onWorkbench() || !s.showsSites() || !s.offersPresses() || !hasRoom {
+	if !s.onSandbox() || !s.showsSites() || !s.offersButtons() || !hasRoom {
 		return nil
 	}
-	moves := workbench.SiteMoves(s.playhead.World(), s.say)
+	moves := sandbox.SiteMoves(s.playhead.World(), s.say)
 	if command, hasMirror := s.actionContext().StopMirror(); hasMirror && moves != nil {
-		moves = append(moves, workbench.SiteMove{ID: "stop-mirror",
-			Label: s.say("workbench.stop-mirror"), Command: command})
+		moves = append(moves, sandbox.SiteMove{ID: "stop-mirror",
+			Label: s.say("sandbox.stop-mirror"), Command: command})
 	}
 	for _, move := range moves {
 		list = append(list, Control{ID: "site-" + move.ID, Label: move.Label, Short: move.Label,

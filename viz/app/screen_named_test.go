@@ -17,7 +17,7 @@ var stageSizes = []draw.Pt{{X: 1440, Y: 560}, {X: 760, Y: 250}, {X: 390, Y: 440}
 func checkNamed(t *testing.T, s *Session, where string) {
 	for _, size := range stageSizes {
 		if s.drawsTimeBar() {
-			size.Y += machine.BarRow // the workbench's page gives its stage that much more
+			size.Y += machine.BarRow // the sandbox's page gives its stage that much more
 		}
 		f, cue := stageFrame(s, size), s.cue(s.run(), s.playhead.Beat)
 		for _, subject := range cue.Subjects {

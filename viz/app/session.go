@@ -41,10 +41,10 @@ type Options struct {
 	Motion  string // "full", "none" or "auto"
 	UI      string // "", "figure", "player", "lab" or "bare"
 
-	// Workbench opens a history on its picture, where its clock can go on and a press adds a line.
+	// Sandbox opens a history on its picture, where its clock can go on and a press adds a line.
 	// A line that its cluster cannot take is then skipped. Without it, a history opens on its
 	// table, and such a line is an error.
-	Workbench bool
+	Sandbox bool
 
 	// DeferParsing starts faster: each lesson is parsed, and its errors found, when it is opened.
 	DeferParsing bool
@@ -103,7 +103,7 @@ func newSession(o Options, library player.Library) (*Session, error) {
 	s.snapshot = snapshot{terms: map[i18n.Lang]glossary.Glossary{},
 		preferences: preferences{chrome: o.Chrome, display: newDisplay(o)}, library: &library,
 		figure: &player.Figure{Layout: o.UI}, column: &column.Column{},
-		layouts: &layouts{}, bench: &bench{runsHistories: o.Workbench}}
+		layouts: &layouts{}, sandbox: &sandboxState{runsHistories: o.Sandbox}}
 	if o.SharesWith != nil {
 		s.layouts = o.SharesWith.layouts
 	}

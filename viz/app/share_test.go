@@ -26,7 +26,7 @@ clock 30s`
 
 // exporterOf opens a session's link as the page does for an image.
 func exporterOf(t *testing.T, s *Session) *Session {
-	exporter := open(t, Options{Workbench: true, Chrome: Plate, Lang: "en", Motion: "full"})
+	exporter := open(t, Options{Sandbox: true, Chrome: Plate, Lang: "en", Motion: "full"})
 	require.NoError(t, exporter.OpenLink(s.Link()))
 	return exporter
 }
@@ -47,10 +47,10 @@ func letters(text string) string {
 func TestShareHasTheCardOfEveryExample(t *testing.T) {
 	answered := 0
 	for _, example := range lessonfile.Examples("en") {
-		s := atWorkbench(t)
+		s := atSandbox(t)
 		edit(t, s, example.Text)
 		do(t, s, "end")
-		card := s.Status().Workbench
+		card := s.Status().Sandbox
 		if card.Verdict == "" {
 			continue
 		}
@@ -63,9 +63,9 @@ func TestShareHasTheCardOfEveryExample(t *testing.T) {
 }
 
 func TestShareTellsTheMomentOnDisplay(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, lostWrite)
-	harm := letters(s.Status().Workbench.Verdict)
+	harm := letters(s.Status().Sandbox.Verdict)
 	require.NotEmpty(t, harm)
 	for form, words := range sharedWords(t, s) {
 		assert.Contains(t, words, harm, form)
@@ -89,40 +89,40 @@ func TestShareTellsTheMomentOnDisplay(t *testing.T) {
 }
 
 func TestShareHasAnOpenComparisonAtItsMoment(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, lostWrite)
 	do(t, s, "again acks=all")
 	letRun(s, 30)
 	var headlines []string
 	for _, move := range []string{"pause", "rewind 4s"} {
 		do(t, s, move)
-		card := s.Status().Workbench
+		card := s.Status().Sandbox
 		headlines = append(headlines, card.Verdict)
 		require.Contains(t, card.Verdict, "acks=all")
 		for form, words := range sharedWords(t, s) {
 			assert.Contains(t, words, letters(card.Verdict+card.Text+card.News), form)
 			assert.Contains(t, words, letters("Two runs are compared"), form)
 		}
-		assert.Equal(t, card.Verdict, exporterOf(t, s).Status().Workbench.Verdict)
+		assert.Equal(t, card.Verdict, exporterOf(t, s).Status().Sandbox.Verdict)
 		assert.Empty(t, draw.Check(exporterOf(t, s).HistoryImage(720)))
 	}
 	assert.Len(t, slices.Compact(headlines), 2)
 }
 
 func TestShareKeepsTheSecretOfAComparisonThatIsToBeGuessed(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, lostWrite)
 	do(t, s, "again acks=all")
-	result := letters(s.Status().Workbench.News)
+	result := letters(s.Status().Sandbox.News)
 	do(t, s, "guess on")
 	for form, words := range sharedWords(t, s) {
-		assert.Contains(t, words, letters(s.Status().Workbench.Text), form)
+		assert.Contains(t, words, letters(s.Status().Sandbox.Text), form)
 		assert.NotContains(t, words, result, form)
 	}
 }
 
 func TestShareOfAScenarioHasItsMomentAndItsOpenSteps(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	do(t, s, "link #lesson=sandbox&variant=challenge-loss", "wait 6s", "kill b1", "wait 20s",
 		"rewind 21s")
 	for form, words := range sharedWords(t, s) {
@@ -135,7 +135,7 @@ func TestShareOfAScenarioHasItsMomentAndItsOpenSteps(t *testing.T) {
 }
 
 func TestShareHasTheTableOfAnOpenBranch(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, "cluster brokers=1\ntopic t\nproducer p retries=0 enable.idempotence=false\n"+
 		"produce p t records=(a=1)\nwait 1m")
 	const failed = "|error"
@@ -151,7 +151,7 @@ func TestShareHasTheTableOfAnOpenBranch(t *testing.T) {
 }
 
 func TestSharedTextWithAVerdictOpensAsTheSameLines(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, lostWrite)
 	do(t, s, "again acks=all")
 	edit(t, s, s.HistoryMarkdown("https://example.org/"))

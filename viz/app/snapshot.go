@@ -34,7 +34,7 @@ type snapshot struct {
 	column  *column.Column
 	terms   map[i18n.Lang]glossary.Glossary
 	layouts *layouts
-	bench   *bench
+	sandbox *sandboxState
 }
 
 // preferences is what belongs to the reader or to the front end, such as the language and the

@@ -133,9 +133,9 @@ type Status struct {
 	// HasNoSteps says that the present scene offers none.
 	HasNoSteps bool `json:"hasNoSteps,omitempty"`
 
-	// History has the lines of a file of commands, or of the run on the workbench.
-	History   *lessonfile.Editor `json:"history,omitempty"`
-	Workbench *Workbench         `json:"workbench,omitempty"`
+	// History has the lines of a file of commands, or of the run in the sandbox.
+	History *lessonfile.Editor `json:"history,omitempty"`
+	Sandbox *Sandbox           `json:"sandbox,omitempty"`
 
 	Transcript []TranscriptItem `json:"transcript"`
 	Fork       *Fork            `json:"fork,omitempty"` // the learner's own future, if he made one

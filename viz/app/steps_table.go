@@ -14,7 +14,7 @@ import (
 // them.
 func (s *snapshot) opensOnTable() bool {
 	return !s.figure.IsBare() &&
-		(s.run().Lesson.History != nil || s.onWorkbench() && s.runsHistories())
+		(s.run().Lesson.History != nil || s.onSandbox() && s.runsHistories())
 }
 
 // useTable performs those forms of steps that concern the table of fates, and reports whether the

@@ -14,7 +14,7 @@ func offersTombstoneWait(s *Session) bool {
 }
 
 func TestAnExpiredTombstoneIsWaitedForOnlyIfAPassBegins(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, `cluster brokers=1
 topic users cleanup.policy=compact
 producer app
@@ -27,15 +27,15 @@ wait 1min`)
 	do(t, s, "skip tombstone")
 	assert.False(t, offersTombstoneWait(s))
 	assert.Regexp(t, "tombstone at offset 1.*No pass begins until another segment has rolled",
-		spaced(s.Status().Workbench.News))
+		spaced(s.Status().Sandbox.News))
 
 	do(t, s, "jump 8d", "produce app users records=(carol=3)")
 	assert.False(t, offersTombstoneWait(s))
-	assert.Contains(t, s.Status().Workbench.News, "min.cleanable.dirty.ratio")
+	assert.Contains(t, s.Status().Sandbox.News, "min.cleanable.dirty.ratio")
 
 	do(t, s, "alter users min.cleanable.dirty.ratio=0.01")
 	require.True(t, offersTombstoneWait(s))
 	do(t, s, "skip tombstone")
 	assert.False(t, offersTombstoneWait(s))
-	assert.NotContains(t, s.Status().Workbench.News, "tombstone at offset")
+	assert.NotContains(t, s.Status().Sandbox.News, "tombstone at offset")
 }

@@ -105,7 +105,7 @@ traffic shop orders every=2s customers keys=3
 }
 
 func harmed(t testing.TB, lines string) *Session {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	edit(t, s, "# A harm\n"+lines)
 	for s.Study(100) {
 	}
@@ -114,9 +114,9 @@ func harmed(t testing.TB, lines string) *Session {
 
 // replayOffered presses "Replay with", and lets the replay come to rest.
 func replayOffered(t testing.TB, s *Session) {
-	offers := s.Status().Workbench.Offers
+	offers := s.Status().Sandbox.Offers
 	i := slices.IndexFunc(offers, func(c Control) bool { return c.ID == "replay" })
-	require.GreaterOrEqual(t, i, 0, s.Status().Workbench.Verdict)
+	require.GreaterOrEqual(t, i, 0, s.Status().Sandbox.Verdict)
 	perform(t, s, offers[i].Line+"; 7s")
 }
 
@@ -191,8 +191,8 @@ func TestAReplaysVerdictFollowsTheMomentAndKeepsScoresAndPrice(t *testing.T) {
 	s := harmed(t, harms["lost"].lines)
 	replayOffered(t, s)
 	said := func() string {
-		bench := s.Status().Workbench
-		return spaced(fmt.Sprintln(bench.Verdict, bench.Text, bench.News))
+		sandbox := s.Status().Sandbox
+		return spaced(fmt.Sprintln(sandbox.Verdict, sandbox.Text, sandbox.News))
 	}
 	assert.Regexp(t, "1 record lost. With `acks=all`.*: nothing lost.", said())
 	assert.Contains(t, said(), "the leader has `carol=#6` at offset 5")
@@ -211,12 +211,12 @@ func TestEscapeAndAButtonCloseOnlyTheReplay(t *testing.T) {
 	link, lines := s.Link(), linesOf(s)
 	for _, leave := range []func(){
 		func() { require.True(t, s.Key("Escape")) },
-		func() { do(t, s, s.Status().Workbench.Bar[0].Line) },
+		func() { do(t, s, s.Status().Sandbox.Bar[0].Line) },
 	} {
 		replayOffered(t, s)
 		require.NotNil(t, s.Status().Slider)
 		assert.Equal(t, lines, linesOf(s))
-		assert.Empty(t, s.Status().Workbench.Presses)
+		assert.Empty(t, s.Status().Sandbox.Buttons)
 		leave()
 		assert.Equal(t, link, s.Link())
 		for s.Study(100) {

@@ -8,7 +8,7 @@ import (
 )
 
 func TestNothingIsWrittenIntoThePictureWhileItsLinesAreRefused(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	do(t, s, "kill b1", "pause")
 	pictured := linesOf(s)
 	err := s.OpenLesson(Source{Name: "typed", Text: pictured + "\nkil b2"})
@@ -20,7 +20,7 @@ func TestNothingIsWrittenIntoThePictureWhileItsLinesAreRefused(t *testing.T) {
 		"kafka-topics --create --topic other"} {
 		assert.Error(t, s.Do(press), press)
 		assert.Equal(t, pictured, linesOf(s), press)
-		assert.Equal(t, s.Unplayed(), s.Status().Workbench.Text, press)
+		assert.Equal(t, s.Unplayed(), s.Status().Sandbox.Text, press)
 	}
 
 	edit(t, s, pictured+"\nkill b2")
@@ -30,10 +30,10 @@ func TestNothingIsWrittenIntoThePictureWhileItsLinesAreRefused(t *testing.T) {
 }
 
 func TestTakingAnEditBackFreesThePicture(t *testing.T) {
-	s := atWorkbench(t)
+	s := atSandbox(t)
 	s.NoteEdits(true, nil)
 	assert.ErrorContains(t, s.Do("do kill b3"), "have not run yet")
 	s.NoteEdits(false, nil)
-	assert.NotContains(t, s.Status().Workbench.Text, "have not run yet")
+	assert.NotContains(t, s.Status().Sandbox.Text, "have not run yet")
 	do(t, s, "do kill b3")
 }

@@ -61,8 +61,8 @@ func content(k ui.Kit, in *view.Input) {
 			slide(k, in)
 			break
 		}
-		if onWorkbench(in) {
-			workbench(k, in)
+		if onSandbox(in) {
+			sandbox(k, in)
 			break
 		}
 		p := arrange(k, in)

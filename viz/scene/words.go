@@ -80,8 +80,8 @@ func (c panel) content(top float32) float32 {
 	switch {
 	case c.in.Dialog != nil:
 		c.dialog(c.in.Dialog)
-	case onWorkbench(c.in):
-		c.benchWords()
+	case onSandbox(c.in):
+		c.sandboxWords()
 	case c.Paper || covered(c.in):
 		c.incident()
 	default:

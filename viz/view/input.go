@@ -100,7 +100,7 @@ type Input struct {
 	Moves invite.Moves
 	// Machine is what stands under the picture of a machine, or nil.
 	Machine *machine.Panel
-	// TimeBar stands under the picture of the workbench. It is nil elsewhere.
+	// TimeBar stands under the picture of the sandbox. It is nil elsewhere.
 	TimeBar *machine.Bar
 
 	// Steps is what stands around the picture of a turn of "Step by step", or nil.

@@ -66,9 +66,9 @@ type Panel struct {
 	// that is on.
 	Incident       Screen
 	IncidentButton Button
-	// OnWorkbench marks free play, which shows Incident only while IncidentButton is on. Its
+	// OnSandbox marks free play, which shows Incident only while IncidentButton is on. Its
 	// verdict is Outcome, in the tone OutcomeTone, with Caption, News and Offers.
-	OnWorkbench bool
+	OnSandbox   bool
 	OutcomeTone string
 	Offers      []Button
 }

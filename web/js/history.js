@@ -1,4 +1,4 @@
-// The lines of the workbench. Presses and the clock write them, and the reader may edit them.
+// The lines of the sandbox. Presses and the clock write them, and the reader may edit them.
 import { byID, el, part, text as setText } from "./dom.js";
 import { drafts, hasUnstoredDraft, heldID, hold, isOvertaken, noteOpened, release, saveDraft } from "./history-drafts.js";
 import { followEdits, listNotes } from "./history-notes.js";
@@ -10,7 +10,7 @@ import { t } from "./say.js";
 /**
  * @typedef {import("./history-drafts.js").Draft} Draft
  * @typedef {import("./history-notes.js").Note} Note
- * @typedef {import("./workbench.js").Control} Control
+ * @typedef {import("./sandbox.js").Control} Control
  * @typedef {{text: string, opened?: string, remarks: string, credit: string, line: number, notes: Note[],
  *   examples: {title: string, text: string}[]}} History
  */
@@ -168,12 +168,12 @@ function followPicture(before, now) {
   if (showsEnd && document.activeElement !== input) editor.reveal(now.split("\n").length);
 }
 
-/** @param {{history?: History, workbench?: {scenarios: Control[]}, canUndo: boolean, turn?: object}} status */
-export function showHistory({ history, workbench, canUndo, turn }) {
+/** @param {{history?: History, sandbox?: {scenarios: Control[]}, canUndo: boolean, turn?: object}} status */
+export function showHistory({ history, sandbox, canUndo, turn }) {
   const before = shown;
   shown = history;
   const readsLayouts = !!document.documentElement.dataset.exporter;
-  scenarios = (workbench?.scenarios ?? []).filter(({ id }) => readsLayouts || id !== "layout");
+  scenarios = (sandbox?.scenarios ?? []).filter(({ id }) => readsLayouts || id !== "layout");
   isChanged = canUndo || isChanged && !!turn;
   document.documentElement.toggleAttribute("data-history", !!history);
   byID("history").hidden = !history;

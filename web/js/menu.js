@@ -130,7 +130,7 @@ function place() {
   const stage = find("#stage")?.getBoundingClientRect();
   if (!shown || !stage) return;
   const [x, y, w, h] = shown.anchor;
-  const button = find(opener === "#stage" ? "#bench-bar button, html:not([data-workbench]) #action-bar button" : opener);
+  const button = find(opener === "#stage" ? "#sandbox-bar button, html:not([data-sandbox]) #action-bar button" : opener);
   const object = w > 0 ? new DOMRect(stage.x + x, stage.y + y, w, h)
     : (button?.offsetParent ? button : find("#experiment"))?.getBoundingClientRect() ?? stage;
   const maxLeft = document.documentElement.clientWidth - popup.offsetWidth - margin;

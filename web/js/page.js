@@ -22,7 +22,7 @@ import { showSteps, wireSteps } from "./steps.js";
 import { showTask } from "./task.js";
 import { hideDefinition, wireTerms, withTerms } from "./terms.js";
 import { dragged, navigation, scrubbing, transport } from "./transport.js";
-import { showWorkbench } from "./workbench.js";
+import { showSandbox } from "./sandbox.js";
 
 let before = null;
 
@@ -84,7 +84,7 @@ export function show(s) {
   showActionBar(s.actionBar);
   showMenu(s.menu);
   showSteps(s);
-  showWorkbench(s.workbench);
+  showSandbox(s.sandbox);
   showHistory(s);
   keepFocus(focused);
   if (before && !s.turn && !scrubbing()) tell(s, before); // the playhead tells its own moves
@@ -143,7 +143,7 @@ function select(node, value) {
 }
 
 function now(status) {
-  const s = { ...status, caption: status.workbench?.text || status.caption };
+  const s = { ...status, caption: status.sandbox?.text || status.caption };
   // After an answer the explanation is what there is to read.
   const reply = s.question?.answers.find((a) => a.chosen)?.reply;
   const sentence = s.question?.answered && [reply, s.question.reveal].filter(Boolean).join("\n") ||

@@ -15,7 +15,7 @@ func TestThreeFaultsCanBeLaidOnTopOfEachOther(t *testing.T) {
 	s := stepsOf(t, "cluster brokers=3; topic orders replicas=3; producer shop"+
 		strings.Repeat("; produce shop orders count=1", 3))
 	for count := range faultsMax + 1 {
-		s.GoTo(slices.IndexFunc(s.presses, func(p *press) bool { return p.Faults != nil }))
+		s.GoTo(slices.IndexFunc(s.toldTurns, func(p *toldTurn) bool { return p.Faults != nil }))
 		require.Positive(t, s.at)
 		require.Len(t, s.Faults(), count)
 		assert.Equal(t, count < faultsMax, s.offers(i18n.EN) != nil)

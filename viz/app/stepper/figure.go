@@ -13,31 +13,31 @@ import (
 	"highwater/viz/view"
 )
 
-// The player of a bare figure sees each press as a stop at which it waits. These stops are one beat
-// apart.
+// The player of a bare figure sees each told turn as a stop at which it waits. These stops are one
+// beat apart.
 
 // FigureMax is the most turns that a block of steps can have. Up to this number, every row of the
 // block's diagram has its words.
 const FigureMax = wordedMax
 
 // Count is the number of turns.
-func (s *Stepper) Count() int { return len(s.presses) - 1 }
+func (s *Stepper) Count() int { return len(s.toldTurns) - 1 }
 
-// Stops lists the presses.
+// Stops lists the told turns.
 func (s *Stepper) Stops(lang i18n.Lang) (stops []bare.Stop) {
-	for i, p := range s.presses {
+	for i, p := range s.toldTurns {
 		stops = append(stops, bare.Stop{ID: "step-" + strconv.Itoa(i), Beat: float32(i),
-			Title: markup.Plain(s.wordsOf(p, lang).Headline), Waits: i < len(s.presses)-1})
+			Title: markup.Plain(s.wordsOf(p, lang).Headline), Waits: i < len(s.toldTurns)-1})
 	}
 	return stops
 }
 
-// Script returns the words of the presses in the picture's language. It returns nil while the
+// Script returns the words of the told turns in the picture's language. It returns nil while the
 // conversation is still being read.
 func (s *Stepper) Script(in *view.Input) *stepview.Script {
 	if s.scripts[in.Lang] == nil && !s.IsReading() {
 		var all []stepview.Said
-		for _, p := range s.presses[:min(len(s.presses), wordedMax)] {
+		for _, p := range s.toldTurns[:min(len(s.toldTurns), wordedMax)] {
 			all = append(all, writer{Stepper: s, in: in}.said(p))
 		}
 		s.scripts[in.Lang] = stepview.NewScript(all)
@@ -48,7 +48,7 @@ func (s *Stepper) Script(in *view.Input) *stepview.Script {
 // ShowsList reports whether the reader has opened the diagram.
 func (s *Stepper) ShowsList() bool { return s.sheet == stepview.List }
 
-// RestingAt returns a copy at another press.
+// RestingAt returns a copy at another told turn.
 func (s *Stepper) RestingAt(index int) *Stepper {
 	other := *s
 	other.GoTo(index)
@@ -67,24 +67,24 @@ func (s *Stepper) Report(closes bool) *bare.Steps {
 
 // Continue carries the reader's place over from other, which tells the same scene with another
 // value of a parameter. A reader at the end of other goes to the end. Any other reader goes to the
-// same press, or to the first press whose headline differs, if that comes earlier.
+// same press, or to the first told turn whose headline differs, if that comes earlier.
 func (s *Stepper) Continue(other *Stepper, lang i18n.Lang) {
 	other = other.Root()
 	if other.at > 0 && other.isAtEnd() {
 		s.GoTo(s.Count())
 		return
 	}
-	s.goWhile(func(*press) bool {
+	s.goWhile(func(*toldTurn) bool {
 		return s.at < other.at && (s.at == 0 || s.wordsOf(s.current(), lang).Headline ==
-			other.wordsOf(other.presses[s.at], lang).Headline)
+			other.wordsOf(other.toldTurns[s.at], lang).Headline)
 	})
 }
 
-// addAccount replaces the words of the last press with a game's line and its reason, because only
-// the last picture shows what they describe. The words stay if the author wrote them, or if the
-// verdict differs from the game's line.
-func (s *Stepper) addAccount(p *press, lang i18n.Lang) {
-	if !s.tellsGame() || p != s.presses[s.Count()] || p.words.IsAuthors {
+// addAccount replaces the words of the last told turn with a game's line and its reason, because
+// only the last picture shows what they describe. The words stay if the author wrote them, or if
+// the verdict differs from the game's line.
+func (s *Stepper) addAccount(p *toldTurn, lang i18n.Lang) {
+	if !s.tellsGame() || p != s.toldTurns[s.Count()] || p.words.IsAuthors {
 		return
 	}
 	line, because := s.Account(lang)
@@ -107,14 +107,14 @@ func (s *Stepper) IsAtFirstStart() bool {
 // Exchange is the whole conversation, with its folds closed.
 func (s *Stepper) Exchange(in *view.Input) *stepview.Exchange {
 	whole := *s
-	whole.presses = s.presses[:1:1]
-	for _, p := range s.presses[1:] {
+	whole.toldTurns = s.toldTurns[:1:1]
+	for _, p := range s.toldTurns[1:] {
 		for p.outer != nil {
 			p = p.outer
 		}
-		whole.presses = append(whole.presses, p)
+		whole.toldTurns = append(whole.toldTurns, p)
 	}
-	whole.presses = slices.Compact(whole.presses)
+	whole.toldTurns = slices.Compact(whole.toldTurns)
 	whole.GoTo(whole.Count())
 	v := whole.View(in)
 	whole.FitForImage(v, in.Lang)
@@ -134,7 +134,7 @@ func (s *Stepper) Exchange(in *view.Input) *stepview.Exchange {
 // FitForImage removes the links and buttons from the stepper's view, since an image cannot be
 // pressed. The headline gets the step's number, because an image has no bar.
 func (s *Stepper) FitForImage(v *stepview.View, lang i18n.Lang) {
-	for i, p := range s.presses[:s.at+1] {
+	for i, p := range s.toldTurns[:s.at+1] {
 		v.Rows[i].Label, v.Rows[i].Press = markup.Plain(s.wordsOf(p, lang).Label), ui.Say{}
 	}
 	if v.Card != nil && v.Sheet != stepview.Fields {

@@ -129,7 +129,7 @@ func TestAnImageInvitesNoPress(t *testing.T) {
 
 func TestOnlyTheRowsThatADiagramCanShowAreWorded(t *testing.T) {
 	s := stepsOf(t, oneWrite)
-	s.presses = append(s.presses, slices.Repeat(s.presses[2:3], 3*wordedMax)...)
+	s.toldTurns = append(s.toldTurns, slices.Repeat(s.toldTurns[2:3], 3*wordedMax)...)
 	worded := func() string {
 		rows := slices.DeleteFunc(s.View(inputOf(s)).Rows,
 			func(r stepview.Row) bool { return r.Press == ui.Say{} })
@@ -147,7 +147,7 @@ func TestASummaryPrefersTheEndThenNewsThenFailures(t *testing.T) {
 	summary := func(most int) string {
 		var f facts
 		for _, step := range s.Worded(i18n.EN, most) {
-			f.add(true, "%d %s %s", step.Number, s.presses[step.Number].Name, step.Time)
+			f.add(true, "%d %s %s", step.Number, s.toldTurns[step.Number].Name, step.Time)
 			f.add(step.IsFailure, "fails")
 		}
 		return f.String()
@@ -156,7 +156,7 @@ func TestASummaryPrefersTheEndThenNewsThenFailures(t *testing.T) {
 	assert.Equal(t, "4 lost 1000ms; fails; 11 result 31000ms", summary(2))
 	assert.Equal(t, "1 command 1000ms; 4 lost; fails; 11 result 31000ms", summary(3),
 		"a time is in whole seconds, and is given when it changes")
-	s.presses[1].Repeats, s.presses[4].Repeats = 1, 1
+	s.toldTurns[1].Repeats, s.toldTurns[4].Repeats = 1, 1
 	assert.Equal(t, "2 produce-numbered 1000ms; 11 result 31000ms", summary(2))
 }
 

@@ -47,7 +47,7 @@ var gauges = map[decision.Rule][]string{
 }
 
 // addGauges highlights the parts of the picture that show what a turn's test compares.
-func (w writer) addGauges(v *stepview.View, p *press) {
+func (w writer) addGauges(v *stepview.View, p *toldTurn) {
 	decides := w.node(p, p.From)
 	if p.Stay != nil {
 		decides = w.node(p, p.Stay.From)
@@ -77,7 +77,7 @@ func light(v *stepview.View, n stepview.Node, names ...string) {
 }
 
 // lightTested highlights what a rule compares on other nodes, or at an offset.
-func (w writer) lightTested(v *stepview.View, p *press, decides stepview.Node) {
+func (w writer) lightTested(v *stepview.View, p *toldTurn, decides stepview.Node) {
 	switch p.Test.Rule {
 	case decision.Session:
 		light(v, w.node(p, p.Event.Node), wholeNode)

@@ -35,7 +35,7 @@ func (s *Stepper) KeyLine(chord string) string {
 	if n, isDigit := strings.CutPrefix(chord, "Digit"); isDigit && s.sheet == stepview.Records {
 		return "steps record=" + n
 	}
-	if s.isTable && s.FromWorkbench && chord == "Escape" {
+	if s.isTable && s.FromSandbox && chord == "Escape" {
 		return offLine
 	}
 	if s.isTable && chord != "ArrowRight" && chord != "Space" {
@@ -49,7 +49,7 @@ func (s *Stepper) KeyLine(chord string) string {
 	case "Home":
 		return lineTo(0)
 	case "End":
-		return lineTo(len(s.presses) - 1)
+		return lineTo(len(s.toldTurns) - 1)
 	case "Enter":
 		if s.current().Message == nil {
 			return unfoldLine

@@ -25,9 +25,10 @@ func (s *Stepper) State() *player.State {
 	return p.state
 }
 
-// AwaitsResult reports whether everything has happened, and the next press only states the result.
+// AwaitsResult reports whether everything has happened, and the next told turn only states the
+// result.
 func (s *Stepper) AwaitsResult() bool {
-	return !s.isAtEnd() && s.presses[s.at+1].Kind == conversation.Result
+	return !s.isAtEnd() && s.toldTurns[s.at+1].Kind == conversation.Result
 }
 
 // SavedMarks is nil except at the last step of a game that has avoided a harm.
@@ -47,16 +48,16 @@ func (s *Stepper) Outcomes(owner string, lang i18n.Lang) []subject.Outcome {
 	}
 	for _, i := range slices.Backward(r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name)) {
 		stop, step := &r.Stops[i], r.Steps[i]
-		if step >= s.presses[s.at+1].Address.Step || !player.InStory(stop) {
+		if step >= s.toldTurns[s.at+1].Address.Step || !player.InStory(stop) {
 			continue
 		}
 		// Once the owner sends another request, the stop's outcome is out of date.
-		sendsAgain := func(p *press) bool {
+		sendsAgain := func(p *toldTurn) bool {
 			return p.Address.Step > step && p.Message != nil && p.From.IsClient() &&
 				p.After.Name(p.From) == owner
 		}
 		if stop.Outcome == "" || stop.Picture.Owner != owner ||
-			slices.ContainsFunc(s.presses[:s.at+1], sendsAgain) {
+			slices.ContainsFunc(s.toldTurns[:s.at+1], sendsAgain) {
 			return nil
 		}
 		now := stop.OutcomesAt(p.After, r.Timeline, s.toldStep(), string(lang))
@@ -75,7 +76,7 @@ func (s *Stepper) toldStep() int {
 	if s.isAtEnd() || s.current().Kind == conversation.Result {
 		return s.steps.Last
 	}
-	next := s.presses[s.at+1]
+	next := s.toldTurns[s.at+1]
 	untold := next.Address.Step
 	if s.AwaitsResult() {
 		untold++
@@ -88,10 +89,10 @@ func (s *Stepper) toldStep() int {
 	return min(s.current().Address.Step, untold-1)
 }
 
-// Ahead lists the events of the presses that lie beyond toldStep.
+// Ahead lists the events of the told turns that lie beyond toldStep.
 func (s *Stepper) Ahead() (events []*event.Event) {
 	told := s.toldStep()
-	for _, p := range s.presses[1 : s.at+1] {
+	for _, p := range s.toldTurns[1 : s.at+1] {
 		if p.Address.Step > told && p.Event.Kind != event.None {
 			events = append(events, &p.Event)
 		}

@@ -5,18 +5,18 @@ import (
 	"highwater/viz/parts/stepview"
 )
 
-// motion is the animation that brings the picture to the present press. The reader is at that press
-// as soon as the animation begins, so a further Next or Back counts from there.
+// motion is the animation that brings the picture to the present told turn. The reader is at that
+// press as soon as the animation begins, so a further Next or Back counts from there.
 type motion struct {
 	// progress is the share of the way that has been shown, and 1 at rest.
 	progress float32
-	// isReversed says that the reader has gone back, so the motion of the next press plays
+	// isReversed says that the reader has gone back, so the motion of the next told turn plays
 	// backwards.
 	isReversed bool
 	pace       stepview.Pace
 }
 
-// Next goes on by one press. The change is animated unless jumps is set.
+// Next goes on by one told turn. The change is animated unless jumps is set.
 func (s *Stepper) Next(jumps bool) {
 	if !s.isAtEnd() {
 		s.move(1, jumps)
@@ -53,10 +53,10 @@ func (s *Stepper) laterEnd() int {
 	return s.at
 }
 
-// paceOf returns how long each phase of the motion to a press lasts.
+// paceOf returns how long each phase of the motion to a told turn lasts.
 func (s *Stepper) paceOf(index int) (pace stepview.Pace) {
 	const brief, usual, long = 0.3, 0.5, 0.7 // seconds
-	p := s.presses[index]
+	p := s.toldTurns[index]
 	pace[stepview.Effect] = usual
 	if p.accepts() {
 		pace[stepview.Effect] = long
@@ -83,9 +83,9 @@ func (s *Stepper) paceOf(index int) (pace stepview.Pace) {
 	return pace
 }
 
-// Way describes the motion under way, from the earlier press to the later in either direction.
+// Way describes the motion under way, from the earlier told turn to the later in either direction.
 type Way struct {
-	// Middle is the moment just before the later press's message arrives. It may be the same as
+	// Middle is the moment just before the later told turn's message arrives. It may be the same as
 	// From or To.
 	From, Middle, To *Stepper
 	Pace             stepview.Pace

@@ -63,7 +63,7 @@ func TestATestLightsItsGauges(t *testing.T) {
 		turn.Test = decision.Test{Rule: row.test, Limit: 5}
 		var v stepview.View
 		var got facts
-		writerOf(s).addGauges(&v, &press{Turn: &turn})
+		writerOf(s).addGauges(&v, &toldTurn{Turn: &turn})
 		markFacts(&got, nil, &v)
 		assert.Equal(t, row.want, got.String(), row.rule)
 	}
@@ -72,7 +72,7 @@ func TestATestLightsItsGauges(t *testing.T) {
 func TestANodeHasTheNameOfItsGroupInThePicture(t *testing.T) {
 	nodesOf := func(history string) (nodes []stepview.Node) {
 		s := stepsOf(t, history)
-		last := s.presses[s.Count()]
+		last := s.toldTurns[s.Count()]
 		for b := range last.After.AllBrokers() {
 			node := writerOf(s).node(last, b.ID)
 			node.Title = ""
@@ -122,7 +122,7 @@ func TestAMessageIsLabelledWithItsRecords(t *testing.T) {
 			want: "6 records", isTinted: true},
 	} {
 		s := stepsOf(t, "cluster; topic orders; producer shop; produce shop orders "+row.records)
-		m := writerOf(s).message(s.presses[1], stepview.Travelling)
+		m := writerOf(s).message(s.toldTurns[1], stepview.Travelling)
 		assert.Equal(t, row.want, strings.Join(m.Labels, "|"), row.rule)
 		assert.Equal(t, row.isTinted, m.Tint.Edge.A > 0, row.rule)
 	}

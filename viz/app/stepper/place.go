@@ -42,7 +42,7 @@ func (s *Stepper) Place() string {
 	return place
 }
 
-func (p *press) depth() int {
+func (p *toldTurn) depth() int {
 	if p.outer == nil {
 		return 0
 	}
@@ -55,7 +55,7 @@ func (s *Stepper) Open(place string) error {
 	if place == Start || place == Here || place == AtTable {
 		s.GoTo(0)
 		if place == Here && s.isUnderWay() {
-			s.goWhile(func(next *press) bool { return next.Address.Step <= s.Head.Told() })
+			s.goWhile(func(next *toldTurn) bool { return next.Address.Step <= s.Head.Told() })
 		}
 		return nil
 	}
@@ -67,11 +67,11 @@ func (s *Stepper) Open(place string) error {
 	s.Finish()
 	address, err := s.addressOf(place)
 	if s.told.Reveal(address) {
-		// A fold that is open already has no press for the turn that was just revealed.
+		// A fold that is open already has no told turn for the turn that was just revealed.
 		s.closeFolds()
 	}
 	for err == nil {
-		s.goWhile(func(*press) bool { return s.current().Address.Compare(address) < 0 })
+		s.goWhile(func(*toldTurn) bool { return s.current().Address.Compare(address) < 0 })
 		p := s.current()
 		if isFold && p.depth() >= depth || p.isOpen || !slices.ContainsFunc(p.Folded,
 			func(t *conversation.Turn) bool { return t.Address == address }) {
@@ -83,9 +83,9 @@ func (s *Stepper) Open(place string) error {
 }
 
 func (s *Stepper) closeFolds() {
-	isInner := func(p *press) bool { return p.outer != nil }
-	for slices.ContainsFunc(s.presses, isInner) {
-		s.GoTo(slices.IndexFunc(s.presses, isInner))
+	isInner := func(p *toldTurn) bool { return p.outer != nil }
+	for slices.ContainsFunc(s.toldTurns, isInner) {
+		s.GoTo(slices.IndexFunc(s.toldTurns, isInner))
 		s.Fold()
 	}
 }
@@ -96,9 +96,9 @@ func (s *Stepper) isUnderWay() bool {
 	return !r.Live() && r.Complete(s.Beat()) < s.Head.Told() && s.Head.Told() < s.steps.Last
 }
 
-// goWhile goes on from the start for as long as the next press is wanted.
-func (s *Stepper) goWhile(wanted func(next *press) bool) {
-	for s.GoTo(0); !s.isAtEnd() && wanted(s.presses[s.at+1]); {
+// goWhile goes on from the start for as long as the next told turn is wanted.
+func (s *Stepper) goWhile(wanted func(next *toldTurn) bool) {
+	for s.GoTo(0); !s.isAtEnd() && wanted(s.toldTurns[s.at+1]); {
 		s.GoTo(s.at + 1)
 	}
 }
@@ -114,7 +114,7 @@ func (s *Stepper) addressOf(place string) (conversation.Address, error) {
 		return conversation.Address{}, cmp.Or(clockErr, err)
 	}
 	at := api.Start.Add(since)
-	s.goWhile(func(next *press) bool { return next.At <= at })
+	s.goWhile(func(next *toldTurn) bool { return next.At <= at })
 	if list := s.told.TurnsAt(at); earlier < uint(len(list)) {
 		return list[earlier], nil
 	}

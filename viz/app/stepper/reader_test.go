@@ -93,7 +93,7 @@ func TestStories(t *testing.T) {
 				r = reader{Stepper: stepsOf(t, d.Input), t: t}
 				return r.list()
 			case "each":
-				for i := range r.presses {
+				for i := range r.toldTurns {
 					r.GoTo(i)
 					if text := r.describe(d.CmdArgs); text != "" {
 						fmt.Fprintln(&out, i, text)
@@ -116,7 +116,7 @@ func TestStories(t *testing.T) {
 
 // list has the index, the place and the name of each press.
 func (r *reader) list() (text string) {
-	for i, p := range r.presses[1:] {
+	for i, p := range r.toldTurns[1:] {
 		text += fmt.Sprintln(i+1, r.RestingAt(i+1).Place(), p.Name)
 	}
 	return text
@@ -166,7 +166,7 @@ func (r *reader) do(verb, argument string) (err error) {
 		r.subject, err = subject.Parse(strings.Fields(argument))
 	case "from":
 		r.FromText, r.FromTable = argument == "text", strings.Contains(argument, "table")
-		r.FromWorkbench = strings.Contains(argument, "workbench")
+		r.FromSandbox = strings.Contains(argument, "sandbox")
 	default:
 		next = New(r.texts, r.movedHead(verb, argument), &player.Figure{}, "", player.Verdict{})
 	}

@@ -21,7 +21,7 @@ type reading struct {
 	told    *turns.Told
 	fates   *turns.Fates
 	percent int
-	// leadsToEnd says that the reader waits for the last press.
+	// leadsToEnd says that the reader waits for the last told turn.
 	leadsToEnd bool
 	place      string // that the reader waits for, or empty
 }
@@ -44,7 +44,7 @@ func (s *Stepper) isLong() bool {
 	for step := first; step <= s.steps.Last; step++ {
 		clock += r.Timeline.ClockSpan(step)
 	}
-	for _, p := range s.presses[len(s.presses)-1].After.Producers {
+	for _, p := range s.toldTurns[len(s.toldTurns)-1].After.Producers {
 		sent += p.Sent
 	}
 	return clock >= longClock ||
@@ -69,7 +69,7 @@ func (s *Stepper) readOn() {
 	const callsPerPiece = 4
 	for i := 0; i < callsPerPiece && s.reading != nil; i++ {
 		percent, goesOn := s.reading.next()
-		s.reading.percent, s.presses[0].lang = percent, ""
+		s.reading.percent, s.toldTurns[0].lang = percent, ""
 		if !goesOn {
 			s.take()
 		}
@@ -83,7 +83,7 @@ func (s *Stepper) Finish() {
 	}
 }
 
-// GoToEnd jumps to the last press, as soon as that has been read.
+// GoToEnd jumps to the last told turn, as soon as that has been read.
 func (s *Stepper) GoToEnd() {
 	s.GoTo(s.Count())
 	if s.reading != nil {
@@ -111,11 +111,11 @@ func (s *Stepper) Close() {
 	}
 }
 
-// IsReading reports whether the presses or the table are still to come.
+// IsReading reports whether the told turns or the table are still to come.
 func (s *Stepper) IsReading() bool { return s.reading != nil }
 
 func (s *Stepper) take() {
-	start, told, place := s.presses[0], s.reading.told, s.reading.place
+	start, told, place := s.toldTurns[0], s.reading.told, s.reading.place
 	if told == nil {
 		s.steps.Fates, s.reading = s.reading.fates, nil
 		return
@@ -123,7 +123,7 @@ func (s *Stepper) take() {
 	start.Address.Step, start.state = min(told.First-1, told.Last), nil
 	start.After, start.World = told.Start, told.Start
 	for _, t := range told.Turns {
-		s.presses = append(s.presses, &press{Turn: t})
+		s.toldTurns = append(s.toldTurns, &toldTurn{Turn: t})
 	}
 	if s.reading.leadsToEnd {
 		s.GoTo(s.Count())

@@ -20,7 +20,7 @@ import (
 // cellsMax is the most records that a card has room for.
 const cellsMax = 6
 
-func (w writer) card(p *press, title string) *stepview.Card {
+func (w writer) card(p *toldTurn, title string) *stepview.Card {
 	c := &stepview.Card{Title: markup.Plain(title)}
 	add := func(name, value string, isDeciding bool) {
 		c.Add(stepview.Field{Name: name, Value: value, Meaning: w.told.Meaning(name)},
@@ -48,7 +48,7 @@ func (w writer) card(p *press, title string) *stepview.Card {
 
 // numberedBatch returns the first batch of a request if it has a sequence number, as those of an
 // idempotent producer do. Otherwise it returns nil.
-func (p *press) numberedBatch() *record.Batch {
+func (p *toldTurn) numberedBatch() *record.Batch {
 	if all := p.Batches(); len(all) > 0 && !p.Message.Response && all[0].BaseSequence >= 0 {
 		return &all[0]
 	}
@@ -56,14 +56,14 @@ func (p *press) numberedBatch() *record.Batch {
 }
 
 // isUndrawn reports whether a response has a record that neither its scene nor its words show.
-func (w writer) isUndrawn(p *press, offset int64) bool {
+func (w writer) isUndrawn(p *toldTurn, offset int64) bool {
 	return p.Message.Response && len(p.Batches()) > 0 && w.wordsOf(p, w.in.Lang).IsAuthors &&
 		slices.ContainsFunc(p.Records.Named, func(r conversation.Record) bool {
 			return r.Offset == offset && r.Marker == "" && !w.in.Cue.Subject.HasRecord(r.Record)
 		})
 }
 
-func (w writer) cells(p *press) (cells []logview.Cell) {
+func (w writer) cells(p *toldTurn) (cells []logview.Cell) {
 	batches := p.Batches()
 	for i := 0; i < len(batches) && len(cells) < cellsMax; i++ {
 		records := w.in.Cache.Batch(&batches[i]).Records
@@ -81,11 +81,11 @@ func (w writer) cells(p *press) (cells []logview.Cell) {
 	return cells
 }
 
-// arrival returns the press of the message that arrives in the current turn, or of the message
+// arrival returns the told turn of the message that arrives in the current turn, or of the message
 // whose arrival has directly led to the turn's decision. It returns nil if there is neither.
-func (s *Stepper) arrival() *press {
+func (s *Stepper) arrival() *toldTurn {
 	at := s.current().Address
-	for _, p := range slices.Backward(s.presses[:s.at+1]) {
+	for _, p := range slices.Backward(s.toldTurns[:s.at+1]) {
 		if p.Address.Step != at.Step || p.Address.Happening != at.Happening {
 			break
 		}
@@ -93,8 +93,8 @@ func (s *Stepper) arrival() *press {
 			return p
 		}
 		if n := len(p.Folded) - 1; n >= 0 && p.Folded[n].Message != nil &&
-			p.Folded[n].Address.SharesHappening(at) { // its arrival has no press
-			return &press{Turn: p.Folded[n]}
+			p.Folded[n].Address.SharesHappening(at) { // its arrival has no told turn
+			return &toldTurn{Turn: p.Folded[n]}
 		}
 	}
 	return nil
@@ -102,19 +102,19 @@ func (s *Stepper) arrival() *press {
 
 // mapped is the offset map that has been told since the world last changed, or nil.
 func (s *Stepper) mapped() *event.Event {
-	for i := s.at; i > 0 && s.presses[i].After == s.current().After; i-- {
-		if e := &s.presses[i].Event; e.Kind == event.MapBuilt {
+	for i := s.at; i > 0 && s.toldTurns[i].After == s.current().After; i-- {
+		if e := &s.toldTurns[i].Event; e.Kind == event.MapBuilt {
 			return e
 		}
 	}
 	return nil
 }
 
-// Dropped lists the records that the current cleaner pass has dropped so far. They stay in the world
-// until the pass ends.
+// Dropped lists the records that the current cleaner pass has dropped so far. They stay in the
+// world until the pass ends.
 func (s *Stepper) Dropped() (list []view.Selection) {
-	for i := s.at; i > 0 && s.presses[i].After == s.current().After; i-- {
-		if p := s.presses[i]; p.Event.Kind == event.RecordRemoved && p.Events == nil {
+	for i := s.at; i > 0 && s.toldTurns[i].After == s.current().After; i-- {
+		if p := s.toldTurns[i]; p.Event.Kind == event.RecordRemoved && p.Events == nil {
 			for _, r := range p.Records.Named {
 				list = append(list, view.Selection{Kind: view.SelectRecord, Node: p.From,
 					Topic: p.Event.Topic, Part: p.Event.Part, ID: r.Offset})
@@ -126,7 +126,7 @@ func (s *Stepper) Dropped() (list []view.Selection) {
 
 // lit returns the objects that a turn compares. For a fold, it returns the records that the folded
 // turns change, or nothing if there are more than ringsMax.
-func (p *press) lit() (list []conversation.Object) {
+func (p *toldTurn) lit() (list []conversation.Object) {
 	const ringsMax = 6
 	if p.Kind != conversation.Fold {
 		return p.Lit
@@ -145,7 +145,7 @@ func (p *press) lit() (list []conversation.Object) {
 }
 
 // addMarks lights what the turn compares. A batch that is being tested stays beside its test.
-func (w writer) addMarks(v *stepview.View, p *press) {
+func (w writer) addMarks(v *stepview.View, p *toldTurn) {
 	if e := &p.Event; e.Topic >= 0 {
 		v.Partition = p.After.PartName(e.Topic, e.Part)
 	}
@@ -175,7 +175,7 @@ func (w writer) addMarks(v *stepview.View, p *press) {
 // list as left out.
 const fillersMax = 4
 
-// appended lists the records that the presses are said to write or copy.
+// appended lists the records that the told turns are said to write or copy.
 func (s *Stepper) appended() (list []conversation.Record) {
 	add := func(t *conversation.Turn) {
 		e := &t.Event
@@ -188,7 +188,7 @@ func (s *Stepper) appended() (list []conversation.Record) {
 			}
 		}
 	}
-	for _, p := range s.presses {
+	for _, p := range s.toldTurns {
 		for i := 0; i < len(p.Folded) && p.Kind == conversation.Fold; i++ {
 			add(p.Folded[i])
 		}
@@ -237,7 +237,7 @@ func (s *Stepper) keepFollowedInView(cue *view.Cue) {
 }
 
 // leftOut names the few records that are read or fetched, and that the scene does not draw.
-func (w writer) leftOut(p *press) string {
+func (w writer) leftOut(p *toldTurn) string {
 	isFetched := p.Message != nil && p.Message.Response && len(p.Batches()) > 0
 	if p.Name != conversation.Consume && p.Name != conversation.Poll && !isFetched ||
 		w.in.Cue.Subject.HasAll() {

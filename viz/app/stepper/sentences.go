@@ -12,7 +12,7 @@ import (
 	"highwater/viz/parts/historyview"
 )
 
-// Source is the step of the run in which the press happens, or 0 for the start and the result.
+// Source is the step of the run in which the told turn happens, or 0 for the start and the result.
 func (s *Stepper) Source() int {
 	if s.at == 0 || s.current().Kind == conversation.Result {
 		return 0
@@ -20,18 +20,18 @@ func (s *Stepper) Source() int {
 	p := s.current()
 	// A wait has the address of the turn after it, so its step is found by its middle time.
 	if p.Kind == conversation.Time {
-		return min(s.Head.Run.Timeline.StepAt((s.presses[s.at-1].At+p.At)/2), p.Address.Step)
+		return min(s.Head.Run.Timeline.StepAt((s.toldTurns[s.at-1].At+p.At)/2), p.Address.Step)
 	}
 	return p.Address.Step
 }
 
-// Worded describes the presses in words, for a reader who has no picture. If there are more than
-// most, it keeps the last press, and prefers failures and what has not been told before.
+// Worded describes the told turns in words, for a reader who has no picture. If there are more than
+// most, it keeps the last told turn, and prefers failures and what has not been told before.
 func (s *Stepper) Worded(lang i18n.Lang, most int) (steps []historyview.Step) {
 	s.Finish()
-	presses, shownTime := s.presses[1:], int64(0)
-	for _, i := range historyview.Choose(len(presses), most, s.weightAfterStart) {
-		p := presses[i]
+	toldTurns, shownTime := s.toldTurns[1:], int64(0)
+	for _, i := range historyview.Choose(len(toldTurns), most, s.weightAfterStart) {
+		p := toldTurns[i]
 		words := s.wordsOf(p, lang)
 		step := historyview.Step{Number: i + 1, Headline: words.Headline, Numbers: words.Formula,
 			Detail: s.sentencesOf(p, lang).Detail, IsFailure: p.isFailure()}
@@ -50,7 +50,7 @@ func (s *Stepper) Worded(lang i18n.Lang, most int) (steps []historyview.Step) {
 
 func (s *Stepper) weightAfterStart(index int) (weight int) {
 	const failure, news, last = 1, 2, 4
-	p := s.presses[index+1]
+	p := s.toldTurns[index+1]
 	if index+1 == s.Count() {
 		return last
 	}
@@ -63,15 +63,15 @@ func (s *Stepper) weightAfterStart(index int) (weight int) {
 	return weight
 }
 
-// errorCode returns the error code of a response, or "" if the press has none.
-func (p *press) errorCode() string {
+// errorCode returns the error code of a response, or "" if the told turn has none.
+func (p *toldTurn) errorCode() string {
 	if p.Message == nil || !p.Message.Response {
 		return ""
 	}
 	return p.Field("errorCode")
 }
 
-func (p *press) isFailure() bool { return p.Name == conversation.Lost || p.errorCode() != "" }
+func (p *toldTurn) isFailure() bool { return p.Name == conversation.Lost || p.errorCode() != "" }
 
 // Question returns the heading of a followed record's steps, and the number of the record's row in
 // the table of fates. It returns "" and 0 if the steps tell of more than one record.

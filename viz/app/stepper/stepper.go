@@ -15,13 +15,13 @@ import (
 // in a write with acks=all, it may stand at the follower's Fetch, and know the way back.
 //
 // The playhead stays at the moment at which the steps were opened, so its link and Place together
-// name a turn. Press 0 is the world before the first turn.
+// name a turn. Told turn 0 is the world before the first turn.
 type Stepper struct {
 	// FromText says that a link in the text opened the steps, so leaving them leads back to the
 	// text.
 	FromText bool
-	// FromWorkbench says that leaving the steps leads back to a running picture.
-	FromWorkbench bool
+	// FromSandbox says that leaving the steps leads back to a running picture.
+	FromSandbox bool
 	// FromTable says that a row of the table opened the steps, so leaving them leads back to the
 	// table.
 	FromTable bool
@@ -32,19 +32,19 @@ type Stepper struct {
 	// Head is the playhead at which the stepper was opened.
 	Head player.Playhead
 
-	texts   *i18n.Texts
-	steps   turns.Range
-	told    *turns.Told // nil while it is being read
-	reading *reading
-	fault   addedFault // zero outside a general branch
-	presses []*press
-	written []conversation.Record
-	at      int
-	// asked are the presses that the reader has left by "Why?", the latest last.
-	asked []*press
+	texts     *i18n.Texts
+	steps     turns.Range
+	told      *turns.Told // nil while it is being read
+	reading   *reading
+	fault     addedFault // zero outside a general branch
+	toldTurns []*toldTurn
+	written   []conversation.Record
+	at        int
+	// asked are the told turns that the reader has left by "Why?", the latest last.
+	asked []*toldTurn
 	sheet stepview.Sheet
 	// firstRow is the first row shown of the table of fates. isTable says that the stepper has only
-	// that table, and no presses.
+	// that table, and no told turns.
 	firstRow int
 	isTable  bool
 	motion
@@ -53,12 +53,13 @@ type Stepper struct {
 	scripts         map[i18n.Lang]*stepview.Script
 }
 
-// press is a turn, with what has been worked out for it.
-type press struct {
+// toldTurn is a turn, with what has been worked out for it.
+type toldTurn struct {
 	*conversation.Turn
-	// outer is the press whose opened fold contains this press, or nil.
-	outer *press
-	// isOpen says that the press's fold is open, so its folded turns are the presses before it.
+	// outer is the told turn whose opened fold contains this press, or nil.
+	outer *toldTurn
+	// isOpen says that the told turn's fold is open, so its folded turns are the told turns before
+	// it.
 	isOpen bool
 
 	state *player.State
@@ -85,27 +86,27 @@ func open(texts *i18n.Texts, head player.Playhead, steps turns.Range) *Stepper {
 	return s
 }
 
-// unread returns a stepper that has only its start press. Until the turns have been read, that
-// press shows the last world of the range.
+// unread returns a stepper that has only its start told turn. Until the turns have been read, that
+// toldTurn shows the last world of the range.
 func unread(texts *i18n.Texts, head player.Playhead, steps turns.Range) *Stepper {
 	w := head.Run.World(steps.Last)
 	start := &conversation.Turn{Address: conversation.Address{Step: steps.Last}, After: w, World: w,
 		Event: event.Event{Topic: -1}}
-	return &Stepper{Head: head, texts: texts, steps: steps, presses: []*press{{Turn: start}},
+	return &Stepper{Head: head, texts: texts, steps: steps, toldTurns: []*toldTurn{{Turn: start}},
 		motion: motion{progress: 1}, scripts: map[i18n.Lang]*stepview.Script{}}
 }
 
 // Range returns the part of the run that the stepper tells.
 func (s *Stepper) Range() turns.Range { return s.steps }
 
-func (s *Stepper) current() *press { return s.presses[s.at] }
+func (s *Stepper) current() *toldTurn { return s.toldTurns[s.at] }
 
-func (s *Stepper) isAtEnd() bool { return s.at == len(s.presses)-1 }
+func (s *Stepper) isAtEnd() bool { return s.at == len(s.toldTurns)-1 }
 
-// GoTo jumps to a press, or to the nearest one if the index is out of range. It closes the open
+// GoTo jumps to a told turn, or to the nearest one if the index is out of range. It closes the open
 // sheet, unless that is the list or the stepper has only a table.
 func (s *Stepper) GoTo(index int) {
-	s.at, s.progress = min(max(index, 0), len(s.presses)-1), 1
+	s.at, s.progress = min(max(index, 0), len(s.toldTurns)-1), 1
 	for len(s.asked) > 0 && s.wayBack() <= s.at {
 		s.asked = s.asked[:len(s.asked)-1]
 	}
@@ -127,7 +128,7 @@ func (s *Stepper) Toggle(sheet stepview.Sheet) {
 }
 
 // isEmpty reports whether a sheet would have nothing to show for a turn.
-func (s *Stepper) isEmpty(sheet stepview.Sheet, t *press) bool {
+func (s *Stepper) isEmpty(sheet stepview.Sheet, t *toldTurn) bool {
 	switch sheet {
 	case stepview.Fields:
 		return t.Message == nil
@@ -139,57 +140,58 @@ func (s *Stepper) isEmpty(sheet stepview.Sheet, t *press) bool {
 	return false
 }
 
-func (p *press) hasFold() bool { return len(p.Folded) > 0 && !p.isOpen }
+func (p *toldTurn) hasFold() bool { return len(p.Folded) > 0 && !p.isOpen }
 
-// Unfold gives presses to the turn's folded ones, or to groups of them, and goes to the first.
+// Unfold gives told turns to the turn's folded ones, or to groups of them, and goes to the first.
 func (s *Stepper) Unfold() {
 	p := s.current()
 	if !p.hasFold() {
 		return
 	}
-	var opened []*press
+	var opened []*toldTurn
 	for _, t := range p.Opened() {
-		opened = append(opened, &press{Turn: t, outer: p})
+		opened = append(opened, &toldTurn{Turn: t, outer: p})
 	}
 	p.isOpen = true
 	if p.Kind != conversation.Fold {
 		opened = append(opened, p)
 	}
-	s.presses = slices.Concat(s.presses[:s.at], opened, s.presses[s.at+1:])
+	s.toldTurns = slices.Concat(s.toldTurns[:s.at], opened, s.toldTurns[s.at+1:])
 	s.GoTo(s.at)
 }
 
-// openFold is the press whose fold the present one can close, or nil.
-func (s *Stepper) openFold() *press {
+// openFold is the told turn whose fold the present one can close, or nil.
+func (s *Stepper) openFold() *toldTurn {
 	if p := s.current(); p.isOpen {
 		return p
 	}
 	return s.current().outer
 }
 
-func (p *press) isWithin(outer *press) bool {
+func (p *toldTurn) isWithin(outer *toldTurn) bool {
 	return p != nil && (p == outer || p.outer.isWithin(outer))
 }
 
-// Fold closes the fold that the present press belongs to, and goes to that fold.
+// Fold closes the fold that the present told turn belongs to, and goes to that fold.
 func (s *Stepper) Fold() {
 	outer := s.openFold()
 	if outer == nil {
 		return
 	}
-	isInside := func(p *press) bool { return p.isWithin(outer) }
-	at := slices.IndexFunc(s.presses, isInside)
-	s.presses = slices.Insert(slices.DeleteFunc(slices.Clone(s.presses), isInside), at, outer)
+	isInside := func(p *toldTurn) bool { return p.isWithin(outer) }
+	at := slices.IndexFunc(s.toldTurns, isInside)
+	s.toldTurns = slices.Insert(slices.DeleteFunc(slices.Clone(s.toldTurns), isInside), at, outer)
 	outer.isOpen = false
 	s.GoTo(at)
 }
 
-// indexOf is the press of a turn that is told, or 0.
+// indexOf is the told turn of a turn that is told, or 0.
 func (s *Stepper) indexOf(a conversation.Address) int {
-	return max(slices.IndexFunc(s.presses, func(p *press) bool { return p.Address == a }), 0)
+	return max(slices.IndexFunc(s.toldTurns, func(p *toldTurn) bool { return p.Address == a }), 0)
 }
 
-// Why goes to one of the presses that explain this one, counted from 1, if there is such a press.
+// Why goes to one of the told turns that explain this one, counted from 1, if there is such a told
+// turn.
 func (s *Stepper) Why(n int) {
 	if p := s.current(); 1 <= n && n <= len(p.Causes) {
 		s.asked = append(slices.Clip(s.asked), p)
@@ -197,7 +199,7 @@ func (s *Stepper) Why(n int) {
 	}
 }
 
-// GoToCause goes to the first press that explains this one, or else to the start, which has the
+// GoToCause goes to the first told turn that explains this one, or else to the start, which has the
 // question and the whole exchange.
 func (s *Stepper) GoToCause() {
 	if causes := s.current().Causes; len(causes) > 0 {
@@ -207,10 +209,10 @@ func (s *Stepper) GoToCause() {
 	}
 }
 
-// wayBack is the press at which the reader has last asked "Why?", or -1.
+// wayBack is the told turn at which the reader has last asked "Why?", or -1.
 func (s *Stepper) wayBack() int {
 	if len(s.asked) == 0 {
 		return -1
 	}
-	return slices.Index(s.presses, s.asked[len(s.asked)-1])
+	return slices.Index(s.toldTurns, s.asked[len(s.asked)-1])
 }

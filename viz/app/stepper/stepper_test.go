@@ -45,7 +45,7 @@ func atSceneWithout(t *testing.T, name string, verbs ...string) *Stepper {
 }
 
 func (s *Stepper) goToFirst(t *testing.T, name conversation.Name) {
-	i := slices.IndexFunc(s.presses, func(p *press) bool { return p.Name == name })
+	i := slices.IndexFunc(s.toldTurns, func(p *toldTurn) bool { return p.Name == name })
 	require.Positive(t, i, name)
 	s.GoTo(i)
 }
@@ -81,11 +81,11 @@ func TestEveryStepOfAWhatIfNamesItsFaults(t *testing.T) {
 	s.GoTo(0)
 	assert.Regexp(t, `^What if broker.1 is switched off\?`, branch.Caption(i18n.EN))
 	assert.Regexp(t, `^Что, если брокер.1 выключится\?`, branch.Caption(i18n.RU))
-	for _, p := range branch.presses[1:] {
+	for _, p := range branch.toldTurns[1:] {
 		assert.Regexp(t, `^What if broker.1 is`, branch.sentencesOf(p, i18n.EN).Heading)
 	}
 
-	branch.GoTo(slices.IndexFunc(branch.presses, func(p *press) bool { return p.Faults != nil }))
+	branch.GoTo(slices.IndexFunc(branch.toldTurns, func(p *toldTurn) bool { return p.Faults != nil }))
 	second, err := branch.WhatIf(1)
 	require.NoError(t, err)
 	assert.Regexp(t, `^What if broker.1 is switched off, and .+\?`, second.Caption(i18n.EN))
@@ -143,7 +143,7 @@ func TestWhyHasTwoCausesAndLeadsBackOneByOne(t *testing.T) {
 
 func TestTheWayToTheEndWaitsForALongReading(t *testing.T) {
 	s := atScene(t, "basics/log")
-	s.presses = s.presses[:1]
+	s.toldTurns = s.toldTurns[:1]
 	s.reading = &reading{told: s.told, next: func() (int, bool) { return 100, false }}
 	s.GoToEnd()
 	s.Advance(1)

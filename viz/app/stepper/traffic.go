@@ -18,11 +18,12 @@ import (
 	"highwater/viz/words/turns"
 )
 
-// journey is the way of a told message through the presses. It leaves in one, arrives or is lost in
-// the same or a later one, and then waits at its receiver until the press in which it is handled.
+// journey is the way of a told message through the told turns. It leaves in one, arrives or is lost
+// in the same or a later one, and then waits at its receiver until the told turn in which it is
+// handled.
 type journey struct {
-	// told is the message's first turn, and arrival its last. Neither need be among the presses.
-	told                      *press
+	// told is the message's first turn, and arrival its last. Neither need be among the told turns.
+	told                      *toldTurn
 	arrival                   *conversation.Turn
 	departs, arrives, handled int
 }
@@ -30,7 +31,7 @@ type journey struct {
 // journeys lists the journeys of all told messages, in the order of their departure.
 func (s *Stepper) journeys() (list []journey) {
 	seen := map[int64]bool{}
-	for i, p := range s.presses {
+	for i, p := range s.toldTurns {
 		if p.Message == nil || seen[p.Wire.ID] {
 			continue
 		}
@@ -40,16 +41,16 @@ func (s *Stepper) journeys() (list []journey) {
 			j.departs = s.indexOf(p.Left)
 		} else if p.Leg == conversation.Arrival && p.outer == nil { // no turn has its departure
 			j.departs = sort.Search(i, func(n int) bool {
-				return cluster.MessageNamed(s.presses[n].After, p.Wire.ID) != nil ||
-					s.presses[n].At > p.Wire.Sent
+				return cluster.MessageNamed(s.toldTurns[n].After, p.Wire.ID) != nil ||
+					s.toldTurns[n].At > p.Wire.Sent
 			})
 		}
 		list = append(list, s.completed(j))
 		for _, t := range s.companionsOf(i) {
 			if !seen[t.Wire.ID] {
 				seen[t.Wire.ID] = true
-				companion := journey{told: &press{Turn: t}, arrival: t, departs: i}
-				if j.departs == 0 && cluster.MessageNamed(s.presses[0].After, t.Wire.ID) != nil {
+				companion := journey{told: &toldTurn{Turn: t}, arrival: t, departs: i}
+				if j.departs == 0 && cluster.MessageNamed(s.toldTurns[0].After, t.Wire.ID) != nil {
 					companion.departs = 0 // both are on their way when the steps begin
 				}
 				list = append(list, s.completed(companion))
@@ -60,7 +61,7 @@ func (s *Stepper) journeys() (list []journey) {
 		for i := 0; i < len(list) && response.told.Wire.Answer; i++ {
 			j := &list[i]
 			if !j.told.Wire.Answer && j.told.Wire.Request == response.told.Wire.Request &&
-				s.presses[response.departs].Kind == conversation.Decision {
+				s.toldTurns[response.departs].Kind == conversation.Decision {
 				j.handled = min(j.handled, response.departs)
 			}
 		}
@@ -71,36 +72,36 @@ func (s *Stepper) journeys() (list []journey) {
 	return list
 }
 
-// completed finds the presses in which a journey ends.
+// completed finds the told turns in which a journey ends.
 func (s *Stepper) completed(j journey) journey {
 	j.arrives = j.departs + sort.Search(s.Count()-j.departs, func(n int) bool {
-		return s.presses[j.departs+n].Address.Compare(j.arrival.Address) >= 0
+		return s.toldTurns[j.departs+n].Address.Compare(j.arrival.Address) >= 0
 	})
-	for j.handled = j.arrives; j.handled <= s.Count() && j.waitsAt(s.presses[j.handled]); {
+	for j.handled = j.arrives; j.handled <= s.Count() && j.waitsAt(s.toldTurns[j.handled]); {
 		j.handled++
 	}
 	return j
 }
 
-// companionsOf lists the Produce requests that have no press of their own, and are in flight
-// together with the Produce request of a press. The words of that press count them among the
+// companionsOf lists the Produce requests that have no told turn of their own, and are in flight
+// together with the Produce request of a told turn. The words of that press count them among the
 // requests in flight.
 func (s *Stepper) companionsOf(index int) (list []*conversation.Turn) {
 	isWrite := func(t *conversation.Turn) bool {
 		return t.Message != nil && !t.Wire.Answer && t.Wire.Request.Kind == api.Produce
 	}
-	p := s.presses[index]
+	p := s.toldTurns[index]
 	if !isWrite(p.Turn) || p.outer != nil || index == s.Count() {
 		return nil
 	}
 	until := p.At
 	if p.Leg == conversation.Departure && !s.Head.Run.Live() { // a picture has its whole step
-		until = min(s.Head.Run.TimeAfter(p.Address.Step), s.presses[index+1].At)
+		until = min(s.Head.Run.TimeAfter(p.Address.Step), s.toldTurns[index+1].At)
 	}
 	leavesWithIt := func(t *conversation.Turn) bool {
 		return isWrite(t) && t.From == p.From && t.Wire.Sent <= until
 	}
-	for _, later := range s.presses[index+1:] {
+	for _, later := range s.toldTurns[index+1:] {
 		if leavesWithIt(later.Turn) && later.outer == nil && list == nil {
 			break // they leave with the last one that is told
 		}
@@ -114,9 +115,9 @@ func (s *Stepper) companionsOf(index int) (list []*conversation.Turn) {
 	return list
 }
 
-// waitsAt reports whether the message waits at its receiver during a press. It does in the press of
-// its arrival, and in each decision about it that appends no records to a log.
-func (j *journey) waitsAt(p *press) bool {
+// waitsAt reports whether the message waits at its receiver during a told turn. It does in the told
+// turn of its arrival, and in each decision about it that appends no records to a log.
+func (j *journey) waitsAt(p *toldTurn) bool {
 	if p.Turn == j.arrival {
 		return true
 	}
@@ -125,8 +126,8 @@ func (j *journey) waitsAt(p *press) bool {
 		p.Address.SharesHappening(j.arrival.Address)
 }
 
-// accepts reports whether records enter a log in a press.
-func (p *press) accepts() bool {
+// accepts reports whether records enter a log in a told turn.
+func (p *toldTurn) accepts() bool {
 	return p.Kind == conversation.Decision &&
 		(p.Event.Kind == event.Appended || p.Event.Kind == event.Fetched)
 }
@@ -143,13 +144,13 @@ func (j *journey) stageAt(index int) stepview.Stage {
 	return stepview.Arrived
 }
 
-// addTraffic gives a view the messages that have yet to be handled, and the records that its press
-// accepts. If a message's arrival has no row in the diagram, the row of its departure is told where
-// the arrow ends.
-func (w writer) addTraffic(v *stepview.View, p *press) {
+// addTraffic gives a view the messages that have yet to be handled, and the records that its told
+// turn accepts. If a message's arrival has no row in the diagram, the row of its departure is told
+// where the arrow ends.
+func (w writer) addTraffic(v *stepview.View, p *toldTurn) {
 	var traffic stepview.Traffic
 	for _, j := range w.journeys() {
-		if w.presses[j.departs] == j.told && w.presses[j.arrives].Turn != j.arrival {
+		if w.toldTurns[j.departs] == j.told && w.toldTurns[j.arrives].Turn != j.arrival {
 			row := &v.Rows[j.departs]
 			row.Flight, row.Colour = j.arrives-j.departs, w.tintOf(j.told).Edge
 		}
@@ -179,7 +180,7 @@ func (w writer) addTraffic(v *stepview.View, p *press) {
 	v.SetTraffic(traffic)
 }
 
-func (w writer) message(p *press, stage stepview.Stage) stepview.Message {
+func (w writer) message(p *toldTurn, stage stepview.Stage) stepview.Message {
 	m := stepview.Message{ID: p.Wire.ID, Request: int64(p.Wire.Request.ID), Stage: stage,
 		From: w.node(p, p.From), To: w.node(p, p.To), IsResponse: p.Message.Response}
 	if e := &p.Event; e.Topic >= 0 {
@@ -192,7 +193,7 @@ func (w writer) message(p *press, stage stepview.Stage) stepview.Message {
 }
 
 // tintOf returns the colour that all records of a message share, or zero if they share none.
-func (w writer) tintOf(p *press) (tint theme.Pair) {
+func (w writer) tintOf(p *toldTurn) (tint theme.Pair) {
 	cells := w.cells(p)
 	if cells != nil && !slices.ContainsFunc(cells,
 		func(c logview.Cell) bool { return c.Tint != cells[0].Tint }) {
@@ -202,7 +203,7 @@ func (w writer) tintOf(p *press) (tint theme.Pair) {
 }
 
 // labelsOf says what a message carries, from the fullest form to the briefest.
-func (w writer) labelsOf(p *press) []string {
+func (w writer) labelsOf(p *toldTurn) []string {
 	const runesMax = 32
 	labels := []string{p.Message.API}
 	if p.Message.Response {

@@ -18,7 +18,7 @@ import (
 	"highwater/viz/words/turns"
 )
 
-// wordedMax is how many presses up to the current one get their words. No diagram holds more.
+// wordedMax is how many told turns up to the current one get their words. No diagram holds more.
 const wordedMax = 100
 
 // writer builds a stepper's view in the language and the colours of a picture's input.
@@ -34,7 +34,7 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 	words, said := s.wordsOf(p, in.Lang), w.said(p)
 	v := &stepview.View{At: s.at, Sheet: s.sheet, Say: in.Say, Headline: said.Headline,
 		Detail: said.Detail, Heading: said.Heading, Test: said.Test, Card: said.Card}
-	for i := range s.presses {
+	for i := range s.toldTurns {
 		v.Rows = append(v.Rows, w.row(i))
 	}
 	v.Mapped, v.Ahead = s.mapped(), s.Ahead()
@@ -47,8 +47,8 @@ func (s *Stepper) View(in *view.Input) *stepview.View {
 	return v
 }
 
-// said returns all the text shown for a press: its sentences, its test and its message's card.
-func (w writer) said(p *press) stepview.Said {
+// said returns all the text shown for a told turn: its sentences, its test and its message's card.
+func (w writer) said(p *toldTurn) stepview.Said {
 	words := w.wordsOf(p, w.in.Lang)
 	said := stepview.Said{Sentences: w.sentencesOf(p, w.in.Lang), Test: words.Formula}
 	if p.Message != nil {
@@ -61,10 +61,10 @@ func (w writer) said(p *press) stepview.Said {
 	return said
 }
 
-func (s *Stepper) sentencesOf(p *press, lang i18n.Lang) stepview.Sentences {
+func (s *Stepper) sentencesOf(p *toldTurn, lang i18n.Lang) stepview.Sentences {
 	words := s.wordsOf(p, lang)
 	heading := words.Reached
-	if s.Parent != nil && p != s.presses[0] { // a link can open any step of a branch
+	if s.Parent != nil && p != s.toldTurns[0] { // a link can open any step of a branch
 		heading = s.WhatIfQuestion(lang)
 	}
 	return stepview.Sentences{Heading: heading, Headline: words.Headline,
@@ -77,7 +77,7 @@ func (s *Stepper) Caption(lang i18n.Lang) string {
 	return strings.TrimSpace(words.Headline + " " + words.Explanation + " " + words.Origin)
 }
 
-func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
+func (s *Stepper) wordsOf(p *toldTurn, lang i18n.Lang) *turns.Words {
 	if s.told != nil {
 		s.told.Lang = lang
 	}
@@ -85,7 +85,7 @@ func (s *Stepper) wordsOf(p *press, lang i18n.Lang) *turns.Words {
 		return &p.words
 	}
 	p.lang = lang
-	if p == s.presses[0] {
+	if p == s.toldTurns[0] {
 		p.words = turns.Words{Label: s.texts.Say(lang, "steps.start-label")}
 		p.words.Headline, p.words.Explanation = s.opening(lang)
 	} else {
@@ -108,9 +108,9 @@ func (s *Stepper) opening(lang i18n.Lang) (headline, explanation string) {
 		return table.Title + ".", table.Moment
 	case err != nil:
 		return markup.Escape(err.Error()), ""
-	case len(s.presses) == 1 && s.Head.Run.Lesson.History != nil:
+	case len(s.toldTurns) == 1 && s.Head.Run.Lesson.History != nil:
 		return s.texts.Say(lang, "steps.none"), s.texts.Say(lang, "history.empty")
-	case len(s.presses) == 1:
+	case len(s.toldTurns) == 1:
 		return say("steps.none")
 	case s.Parent != nil:
 		return s.WhatIfQuestion(lang), s.whatIfOpening(lang)
@@ -121,7 +121,7 @@ func (s *Stepper) opening(lang i18n.Lang) (headline, explanation string) {
 	question, r := s.told.Opening(), s.Head.Run
 	for _, stop := range r.StopsOf(r.SceneAt(r.StopAhead(s.Head.Beat)).Name) {
 		if line := r.Stops[stop].Line.In(string(lang)); !r.Forked && !r.Live() && line != "" &&
-			r.Steps[stop] == s.presses[0].Address.Step {
+			r.Steps[stop] == s.toldTurns[0].Address.Step {
 			if question == "" { // the author's line is better than the general question
 				return line, explanation
 			}
@@ -132,7 +132,7 @@ func (s *Stepper) opening(lang i18n.Lang) (headline, explanation string) {
 }
 
 func (w writer) row(i int) stepview.Row {
-	p := w.presses[i]
+	p := w.toldTurns[i]
 	r := stepview.Row{From: w.node(p, p.From)}
 	switch {
 	case p.Message != nil:
@@ -163,7 +163,7 @@ func (w writer) row(i int) stepview.Row {
 	return r
 }
 
-func (w writer) node(p *press, id api.NodeID) stepview.Node {
+func (w writer) node(p *toldTurn, id api.NodeID) stepview.Node {
 	n, known := w.nodes[id]
 	if known || id == 0 {
 		return n
@@ -212,7 +212,7 @@ func (w writer) addLinks(v *stepview.View, words *turns.Words) {
 			key, command = "steps.why-also", fmt.Sprint(whyLine, " cause=", i+1)
 		}
 		v.Why = append(v.Why, ui.Say{Line: command, Name: w.in.Say(key, "n", cause),
-			Tip: markup.Plain(w.wordsOf(w.presses[cause], w.in.Lang).Headline)})
+			Tip: markup.Plain(w.wordsOf(w.toldTurns[cause], w.in.Lang).Headline)})
 	}
 	if asked := w.wayBack(); asked > 0 {
 		v.Return = ui.Say{Line: lineTo(asked), Name: w.in.Say("steps.return", "n", asked)}
@@ -238,8 +238,8 @@ func (w writer) addBar(v *stepview.View) {
 	} else if w.isAtEnd() {
 		v.Next.Line, v.Next.Name = offLine, say("steps.done")
 	}
-	if w.Root().FromWorkbench && !w.Root().FromTable {
-		v.Leave.Name = say("workbench.leave-steps")
+	if w.Root().FromSandbox && !w.Root().FromTable {
+		v.Leave.Name = say("sandbox.leave-steps")
 	} else if w.Head.Run.Lesson.History != nil || w.Root().FromTable {
 		// Only its table lies behind its steps.
 		v.Leave = (ui.Say{Line: stepview.Records.Line(), Name: say("fate.open")})
@@ -247,11 +247,11 @@ func (w writer) addBar(v *stepview.View) {
 			v.Next = ui.Say{Line: nextLine, Name: say("steps.next"), Off: true}
 		}
 	}
-	v.Position = say("steps.position", "n", w.at, "of", len(w.presses)-1)
+	v.Position = say("steps.position", "n", w.at, "of", len(w.toldTurns)-1)
 	if w.isTable {
 		v.Next = ui.Say{Line: nextLine, Name: say("page.steps"), On: true}
 		v.Position = ""
-		if !w.Root().FromWorkbench {
+		if !w.Root().FromSandbox {
 			v.Leave = ui.Say{Line: offLine, Name: say("steps.leave")}
 		}
 	}

@@ -18,7 +18,7 @@ import (
 // faultsMax is how many faults can be laid on top of each other. Each plays the history again.
 const faultsMax = 3
 
-// ErrNoFault says that a press does not offer a fault.
+// ErrNoFault says that a told turn does not offer a fault.
 var ErrNoFault = errors.New("no such fault")
 
 // addedFault is what sets a branch apart from its Parent, which may have moved on since.
@@ -72,7 +72,7 @@ func (s *Stepper) whatIfOpening(lang i18n.Lang) string {
 	return strings.TrimSpace(text + " " + s.texts.Say(lang, "whatif.way-back"))
 }
 
-// offers is the menu "What if" of the present press.
+// offers is the menu "What if" of the present told turn.
 func (s *Stepper) offers(lang i18n.Lang) (menu []ui.Say) {
 	if s.told == nil || s.at == 0 || len(s.Faults()) == faultsMax {
 		return nil

@@ -6,8 +6,8 @@ import (
 	"highwater/viz/ui"
 )
 
-// Verdict is what a frame or an image says of the workbench's picture, as a page does from
-// app.Workbench. Without a Headline nothing has been harmed, and Text is the latest news.
+// Verdict is what a frame or an image says of the sandbox's picture, as a page does from
+// app.Sandbox. Without a Headline nothing has been harmed, and Text is the latest news.
 type Verdict struct {
 	Headline, Text, News string
 	Tone                 subject.Tone

@@ -15,7 +15,7 @@ import (
 const BarID = "time-bar"
 
 // BarRow is the height of the time bar. From a width of ToolsFrom it leaves room for buttons at its
-// right; web/css/workbench.css has the same numbers, with a scroll bar added to that width.
+// right; web/css/sandbox.css has the same numbers, with a scroll bar added to that width.
 const BarRow, ToolsFrom, toolsRoom = 54, 680, 250
 
 // The sizes of the time bar's parts, in points.

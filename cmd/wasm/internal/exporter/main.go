@@ -83,7 +83,7 @@ func export(task js.Value) ([]byte, error) {
 
 func openSession(task js.Value) (*app.Session, error) {
 	options := app.Options{Texts: assets.Texts, Chrome: app.Plate, Lang: text(task, "lang")}
-	options.Workbench = task.Get("image").Truthy() // its link comes from the page's sandbox
+	options.Sandbox = task.Get("image").Truthy() // its link comes from the page's sandbox
 	for i, lessons := 0, task.Get("lessons"); i < lessons.Length(); i++ {
 		options.Lessons = append(options.Lessons,
 			app.Source{Name: text(lessons.Index(i), "Name"), Text: text(lessons.Index(i), "Text")})

@@ -1,2 +1,0 @@
-// Package essays has only tests: of the chapters in web/articles. See testdata/README.md.
-package essays
