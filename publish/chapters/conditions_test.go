@@ -29,6 +29,7 @@ var unnamedSettings = map[string]map[string]string{
 		"max.in.flight.requests.per.connection": "", "auto.offset.reset": ""},
 	"machine-two-sites": {
 		"broker.session.timeout.ms":           "",
+		"emit.heartbeats.enabled":             "",
 		"emit.checkpoints.interval.seconds":   "syncs the commit every 3 s",
 		"mirror.metadata.refresh.interval.ms": "3 s here, and a minute by default",
 		"mirror.version":                      "KIP-1279",
