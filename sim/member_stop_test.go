@@ -58,8 +58,9 @@ func TestAConsumerWithItsOwnPartitionsIsNoMember(t *testing.T) {
 }
 
 func TestMirrorMakerLeavesOnlyAGroupWithMembersAlone(t *testing.T) {
-	const copied = scenario.TwoSites + "consume a orders group=g; commit a; mirrormaker mm from=1 " +
-		"on=2 topics=(orders) sync.group.offsets.enabled=true offset.lag.max=0; wait 3s"
+	const copied = scenario.TwoSites + "consume a orders group=g; commit a; " +
+		"mirrormaker mm from=1 on=2 topics=(orders) sync.group.offsets.enabled=true " +
+		"offset.lag.max=0; wait 3s"
 	const readOn = "; produce shop orders count=3; wait 5s; consume a orders group=g; commit a; " +
 		"wait 5m; consume last A.orders group=g on=2"
 	position := func(w *world.World) string { return fmt.Sprint(w.Consumer("last").Reading.From) }

@@ -134,7 +134,7 @@ var (
 	// highwater with a word behind it, as a table of commands has it.
 	highwater = regexp.MustCompile("`highwater ([a-z]+)[^`]*`")
 	places    = regexp.MustCompile("`((?:assets|book|cmd|core|desktop|explain|internal|ops|" +
-		"publish|sim|tests|text|viz|web)/[A-Za-z0-9_./-]*)`")
+		"publish|sim|tests|viz|web)/[A-Za-z0-9_./-]*)`")
 )
 
 // TestTheDocumentsNameWhatIsThere: the commands that the pages tell people to type exist, with

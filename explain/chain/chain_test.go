@@ -172,7 +172,8 @@ func earlier(a, b chain.Ref) bool {
 
 // each plays every lesson and story under every variant.
 func each(t *testing.T, see func(name string, tl *trace.Timeline)) {
-	for _, pattern := range []string{"../../assets/lessons/*.lesson", "../../sim/testdata/*/*.txt"} {
+	for _, pattern := range []string{"../../assets/lessons/*.lesson",
+		"../../sim/testdata/*/*.txt"} {
 		files, err := filepath.Glob(pattern)
 		require.NoError(t, err)
 		require.NotEmpty(t, files)

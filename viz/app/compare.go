@@ -86,7 +86,8 @@ func (s *snapshot) addComparison(sandbox *Sandbox) {
 	verdict := s.replayVerdict()
 	sandbox.Verdict, sandbox.Text, sandbox.News = verdict.Headline, verdict.Text, verdict.News
 	if s.comparison.Hidden {
-		sandbox.Offers = []Control{{ID: "reveal", Label: s.say("again.reveal"), Line: "guess reveal"}}
+		sandbox.Offers = []Control{{ID: "reveal", Label: s.say("again.reveal"),
+			Line: "guess reveal"}}
 	}
 }
 

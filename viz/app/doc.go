@@ -38,7 +38,7 @@
 //
 // # What is elsewhere
 //
-// These packages under viz/internal cannot see a session. Those that describe a moment read a
+// These packages below this one cannot see a session. Those that describe a moment read a
 // Moment that one small method here makes for them. The others take a link's keys or a run.
 //
 //	links    reads the links of every release

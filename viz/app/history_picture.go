@@ -27,7 +27,8 @@ func (s *snapshot) onPaper() *snapshot {
 	}
 	still := &snapshot{opened: newOpened(r.Lesson, 0), library: s.library,
 		preferences: preferences{chrome: Plate, texts: s.texts, lang: s.lang, display: s.display},
-		figure:      new(player.Figure), terms: s.terms, layouts: new(layouts), sandbox: new(sandboxState)}
+		figure:      new(player.Figure), terms: s.terms, layouts: new(layouts),
+		sandbox: new(sandboxState)}
 	still.comparison, still.incident.whatIf = s.comparison, s.incident.whatIf
 	still.playhead = player.NewPlayhead(still.figure)
 	still.playhead.Run = r

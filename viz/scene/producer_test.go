@@ -10,6 +10,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/tests/support/suite"
+	"highwater/tests/support/viewtest"
 	"highwater/text/i18n"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
@@ -17,7 +18,6 @@ import (
 	"highwater/viz/screen/wire"
 	"highwater/viz/theme"
 	"highwater/viz/view"
-	"highwater/viz/viewtest"
 )
 
 // tapes plays stories of producers by the beginning of their names.

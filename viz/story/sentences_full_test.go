@@ -11,9 +11,9 @@ import (
 
 	"highwater/assets"
 	"highwater/sim/trace"
+	"highwater/tests/support/viewtest"
 	"highwater/text/i18n"
 	"highwater/viz/story"
-	"highwater/viz/viewtest"
 )
 
 func TestSentencesMatchTheWorldInEveryLesson(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/tests/support/viewtest"
 	"highwater/viz/cluster"
 	"highwater/viz/view"
-	"highwater/viz/viewtest"
 )
 
 // TestWritersOfACopy: up to where a copy was stopped the source has written its records, on the

@@ -18,12 +18,13 @@ import (
 	"highwater/book/link"
 	"highwater/book/migrate"
 	"highwater/core/api"
+	"highwater/tests/support/checkout"
 	"highwater/viz/app"
 )
 
 // The data directories, relative to the package whose tests run.
 var (
-	Dir         = moduleRoot() + "tests/testdata/released" // 8af55065 and 32ed2ce
+	Dir         = checkout.Path("tests/testdata/released") // 8af55065 and 32ed2ce
 	Dir3425614a = Dir + "/3425614a"
 	DirBc47ebae = Dir + "/bc47ebae"
 	Dir0f2c8a04 = Dir + "/0f2c8a04"
@@ -37,17 +38,6 @@ var (
 	Dir3ed2c29a = Dir + "/3ed2c29a"
 	Dir63d0f311 = Dir + "/63d0f311"
 )
-
-func moduleRoot() (up string) {
-	const depthMax = 4
-	for range depthMax {
-		if _, err := os.Stat(up + "go.mod"); err == nil {
-			break
-		}
-		up += "../"
-	}
-	return up
-}
 
 // Dirs has a directory for each release with names, links, commands and runs.
 var Dirs = []string{Dir, Dir3425614a, DirBc47ebae, Dir0f2c8a04, Dir1ce5c472, Dir26caff11,

@@ -8,6 +8,7 @@ import (
 
 	"highwater/assets"
 	"highwater/book/lesson"
+	"highwater/tests/support/checkout"
 	"highwater/text/i18n"
 	"highwater/viz/story"
 	"highwater/viz/theme"
@@ -36,7 +37,7 @@ func Tapes(names ...string) ([]*Tape, error) {
 	}
 	var out []*Tape
 	for _, name := range names {
-		files, err := filepath.Glob("../../core/sim/testdata/" + name + "*.txt")
+		files, err := filepath.Glob(checkout.Path("sim/testdata/" + name + "*.txt"))
 		if err != nil || len(files) == 0 {
 			return nil, fmt.Errorf("no story begins with %s: %w", name, err)
 		}
@@ -55,7 +56,7 @@ func Lesson(name string) ([]*Tape, error) {
 	if err != nil {
 		return nil, err
 	}
-	return play(nil, "../../assets/lessons/"+name+".lesson", texts)
+	return play(nil, checkout.Path("assets/lessons/"+name+".lesson"), texts)
 }
 
 // play adds a story under all its variants.

@@ -64,7 +64,7 @@ func TestATestLightsItsGauges(t *testing.T) {
 		var v stepview.View
 		var got facts
 		writerOf(s).addGauges(&v, &toldTurn{Turn: &turn})
-		markFacts(&got, nil, &v)
+		markFacts(&got, &reader{Stepper: s}, &v)
 		assert.Equal(t, row.want, got.String(), row.rule)
 	}
 }

@@ -85,7 +85,8 @@ func TestEveryStepOfAWhatIfNamesItsFaults(t *testing.T) {
 		assert.Regexp(t, `^What if broker.1 is`, branch.sentencesOf(p, i18n.EN).Heading)
 	}
 
-	branch.GoTo(slices.IndexFunc(branch.toldTurns, func(p *toldTurn) bool { return p.Faults != nil }))
+	branch.GoTo(slices.IndexFunc(branch.toldTurns,
+		func(p *toldTurn) bool { return p.Faults != nil }))
 	second, err := branch.WhatIf(1)
 	require.NoError(t, err)
 	assert.Regexp(t, `^What if broker.1 is switched off, and .+\?`, second.Caption(i18n.EN))

@@ -132,7 +132,7 @@ func TestALargePileSaysWhatItHolds(t *testing.T) {
 
 func TestARecordThatTheCleanerHasDroppedHasTheMarkOfARemovedOne(t *testing.T) {
 	r, _ := rowOf(t, &log.Log{})
-	r.Log.Node = 1
+	r.Log.Node, r.In.Cue.Question = 1, true // which leaves out the marks of damage
 	r.In.Cleaned = []view.Selection{{Kind: view.SelectRecord, Node: 1, ID: 0},
 		{Kind: view.SelectRecord, Node: 2, ID: 1}}
 	assert.Equal(t, logview.Removed, r.Cell(&view.Record{Offset: 0}).Marks)

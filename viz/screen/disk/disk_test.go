@@ -14,11 +14,11 @@ import (
 	"highwater/core/log"
 	"highwater/core/why"
 	"highwater/tests/support/tally"
+	"highwater/tests/support/viewtest"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/ui"
 	"highwater/viz/view"
-	"highwater/viz/viewtest"
 )
 
 var area = draw.B(0, 0, 1000, 600)

@@ -6,8 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/tests/support/viewtest"
 	"highwater/viz/ui"
-	"highwater/viz/viewtest"
 )
 
 func TestTheUncompressedSizeIsThatOfTheSameWritesWithoutACodec(t *testing.T) {

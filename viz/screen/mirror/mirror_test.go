@@ -7,10 +7,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/mirror"
+	"highwater/tests/support/viewtest"
 	"highwater/viz/draw"
 	"highwater/viz/ui"
 	"highwater/viz/view"
-	"highwater/viz/viewtest"
 )
 
 // tapes are stories of mirrors and of MirrorMaker 2, played.

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
-	"highwater/viz/viewtest"
+	"highwater/tests/support/viewtest"
 )
 
 // long is more than any label shows.

@@ -9,10 +9,10 @@ import (
 
 	"highwater/core/api"
 	"highwater/sim/world"
+	"highwater/tests/support/viewtest"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/strip"
 	"highwater/viz/view"
-	"highwater/viz/viewtest"
 )
 
 // tape plays a story of sim.

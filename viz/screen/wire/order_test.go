@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/viz/viewtest"
+	"highwater/tests/support/viewtest"
 )
 
 func TestTheOrderGoesBySendsAndNotByTheirText(t *testing.T) {

@@ -9,9 +9,9 @@ import (
 
 	"highwater/core/api"
 	"highwater/sim/world"
+	"highwater/tests/support/viewtest"
 	"highwater/viz/cluster"
 	"highwater/viz/view"
-	"highwater/viz/viewtest"
 )
 
 // tapes plays stories by the beginning of their names.
