@@ -168,7 +168,7 @@ func (s *step) command(c *world.Command) error {
 		world.ResumeBroker:
 		return s.brokerLife(c)
 	case world.AddMirror:
-		return s.addMirror(c.How == "mirrormaker")
+		return s.addMirror(c)
 	case world.Outage:
 		return s.outage(c)
 	case world.SplitNetwork:

@@ -6,11 +6,12 @@ import (
 	"strings"
 
 	"highwater/sim/line"
+	"highwater/sim/world"
 )
 
 // addMirror creates a cluster like the first one, and mirrors the first one's topics and groups.
 // With MirrorMaker 2, the new cluster also gets topics of its own, for the producers to move to.
-func (s *step) addMirror(byMaker bool) error {
+func (s *step) addMirror(c *world.Command) error {
 	var topics, ownTopics []string
 	for i := range s.topics() {
 		if t := &s.topics()[i]; t.Exists() && !t.Internal() {
@@ -25,15 +26,17 @@ func (s *step) addMirror(byMaker bool) error {
 	if len(topics) == 0 {
 		return &line.Error{Key: line.ErrFirst, Want: "topic orders"}
 	}
+	settings := strings.TrimPrefix(line.Format(world.Command{Verb: c.Verb, Settings: c.Settings}),
+		"add-mirror")
 	commands := []string{
 		fmt.Sprintf("cluster brokers=%d latency=%s mirror.version=1", len(s.home().InService()),
 			s.w.Net.Latency) + s.sharedSettings(),
-		"mirror a-to-b create from=1 on=2 groups=(.*)",
+		"mirror a-to-b create from=1 on=2 groups=(.*)" + settings,
 		"mirror a-to-b start topics=(" + strings.Join(topics, ", ") + ")",
 	}
-	if byMaker {
+	if c.How == "mirrormaker" {
 		commands = append(append(commands[:1], ownTopics...),
-			"mirrormaker a-to-b from=1 on=2 topics=("+strings.Join(topics, ", ")+")")
+			"mirrormaker a-to-b from=1 on=2 topics=("+strings.Join(topics, ", ")+")"+settings)
 	}
 	trial := step{w: s.w.Clone(), sent: new(int64)} // a command that fails must change nothing
 	if err := trial.commands(commands); err != nil {

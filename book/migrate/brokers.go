@@ -35,7 +35,7 @@ func (b *brokerCounts) note(command string) {
 	switch verb, _, _ := strings.Cut(command, " "); {
 	case verb == "cluster":
 		b.add(number(command, "brokers", 1))
-	case verb == "standby" && len(b.counts) > 0:
+	case verb == "add-mirror" && len(b.counts) > 0:
 		b.add(b.counts[0])
 	case verb == "add-broker" && !b.isLumped:
 		b.change(number(command, "on", 1), +1)
@@ -106,4 +106,28 @@ func targetAlias(command string) string {
 		return found[1]
 	}
 	return string(rune('A' + number(command, "on", 1) - 1))
+}
+
+// asMirrorMaker gives add-mirror the arguments of the line that it runs, and keeps other commands.
+func asMirrorMaker(command string) string {
+	if settings, isIt := strings.CutPrefix(command, "add-mirror mirrormaker"); isIt {
+		return "mirrormaker a-to-b from=1 on=2" + settings
+	}
+	return command
+}
+
+var factorOfCopies = regexp.MustCompile(`^mirrormaker .*[ .]replication\.factor=(\d+)`)
+
+// lacksBrokersForCopies reports whether a MirrorMaker of a history sets more replicas than its
+// target has brokers. Up to version 15 that was ignored.
+func (b brokerCounts) lacksBrokersForCopies(commands []string) bool {
+	b.counts = slices.Clone(b.counts)
+	for _, command := range commands {
+		b.note(command)
+		found, brokers := factorOfCopies.FindStringSubmatch(command), b.of(number(command, "on", 1))
+		if found != nil && brokers != nil && number("n="+found[1], "n", 0) > *brokers {
+			return true
+		}
+	}
+	return false
 }

@@ -28,8 +28,10 @@ type formerDefault struct {
 // target stands in a setting for the alias of a MirrorMaker's target.
 const target = "TARGET"
 
+const noAutoCreation = "auto.create.topics.enable=false"
+
 var formerDefaults = []formerDefault{
-	{verb: "cluster", setting: "auto.create.topics.enable=false"},
+	{verb: "cluster", setting: noAutoCreation},
 	{verb: "cluster", setting: "auto.leader.rebalance.enable=false"},
 	{verb: "cluster", setting: "offsets.topic.num.partitions=1",
 		neededBy: regexp.MustCompile(`group|consumer|reset-offsets|mirror`)},
@@ -52,9 +54,20 @@ type formerReader struct {
 	brokers  brokerCounts
 }
 
+// newReader leaves automatic creation on for a MirrorMaker that can make its copies in no other
+// way. In Kafka it then copies, as it did here.
+func newReader(commands []string, defaults []formerDefault, brokers brokerCounts) formerReader {
+	if brokers.lacksBrokersForCopies(commands) {
+		defaults = slices.DeleteFunc(slices.Clone(defaults),
+			func(d formerDefault) bool { return d.setting == noAutoCreation })
+	}
+	return formerReader{history: strings.Join(commands, "\n"), defaults: defaults, brokers: brokers}
+}
+
 // missingIn has the arguments that the next command needs in order to mean what it meant.
 func (r *formerReader) missingIn(command string) (arguments string) {
 	r.brokers.note(command)
+	command = asMirrorMaker(command)
 	verb, _, _ := strings.Cut(command, " ")
 	for _, d := range r.defaults {
 		if verb != d.verb || !r.reliesOn(command, d) {
@@ -81,8 +94,13 @@ func History(text string) string { return withDefaults(text, formerDefaults) }
 func withDefaults(text string, defaults []formerDefault) string {
 	clean := lesson.Normalize([]byte(text))
 	lines, isChanged := strings.Split(clean, "\n"), false
-	reader := formerReader{history: clean, defaults: defaults}
-	for _, command := range lesson.Commands([]byte(clean)) {
+	commands := lesson.Commands([]byte(clean))
+	var texts []string
+	for _, command := range commands {
+		texts = append(texts, command.Text)
+	}
+	reader := newReader(texts, defaults, brokerCounts{})
+	for _, command := range commands {
 		arguments := reader.missingIn(command.Text)
 		if arguments == "" {
 			continue
@@ -125,8 +143,8 @@ func withFormerHistory(l link.Link) link.Link {
 	return l.With("history", packed.Pack(History(string(text))))
 }
 
-// brokersBefore counts the brokers of what a link's commands and moves go on from: the history that
-// it carries, or else its lesson.
+// brokersBefore counts the brokers of what a link's moves go on from: the history that it
+// carries, or else its lesson.
 func brokersBefore(l link.Link, base *lesson.Lesson) (brokers brokerCounts) {
 	if l.Get("history") == "" {
 		return brokersOf(base)
@@ -140,13 +158,16 @@ func brokersBefore(l link.Link, base *lesson.Lesson) (brokers brokerCounts) {
 }
 
 // withFormerDefaults is History for the commands in j.
-func withFormerDefaults(l link.Link, base *lesson.Lesson, earlier error) (link.Link, error) {
+func withFormerDefaults(l link.Link, earlier error) (link.Link, error) {
 	if l.Get("j") == "" {
 		return l, earlier
 	}
 	j, damage := trace.ParseLink(l.Get("j"))
-	reader := formerReader{history: j.String(), defaults: formerDefaults,
-		brokers: brokersBefore(l, base)}
+	var commands []string
+	for _, entry := range j.Lines {
+		commands = append(commands, entry.Text)
+	}
+	reader := newReader(commands, formerDefaults, brokerCounts{}) // j has the whole history
 	j.Lines = slices.Clone(j.Lines)
 	for i, entry := range j.Lines {
 		j.Lines[i].Text += reader.missingIn(entry.Text)

@@ -29,7 +29,7 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 		if err == nil && version < firstWithPlainJournal {
 			l, err = withJournal(l, version)
 		}
-		l, err = withFormerDefaults(l, base, err)
+		l, err = withFormerDefaults(l, err)
 	}
 	if version < firstWithKafkasDefaults {
 		l = withFormerMoves(l, base)

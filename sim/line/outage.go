@@ -6,8 +6,9 @@ import "highwater/sim/world"
 func outageVerbs() []Verb {
 	return []Verb{
 		{Name: "add-mirror", Help: "Creates a second cluster, and mirror a-to-b for all topics " +
-			"and groups of the first. With mirrormaker, MirrorMaker 2 copies them instead.",
-			Args: []Spec{{Name: "mirrormaker", Kind: IsFlag}}},
+			"and groups of the first. With mirrormaker, MirrorMaker 2 copies them instead. " +
+			"The settings are those of whichever copies.",
+			Args: []Spec{{Name: "mirrormaker", Kind: IsFlag}}, Settings: true},
 		{Name: "outage", Help: "Kills all brokers of a cluster (begin), or starts them (end).",
 			Args: []Spec{oneOf("change", "begin", "end"), on()}},
 		{Name: "network", Help: "Cuts or heals all links between two sides, each a node or a " +
