@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/mirrormaker"
 	"highwater/core/why"
@@ -55,12 +54,12 @@ func (s *step) makeMaker(c *world.Command) error {
 	return nil
 }
 
-// inheritCuts keeps a new MirrorMaker from the source's brokers that its own site cannot reach.
+// inheritCuts keeps a new MirrorMaker from the source's brokers that are cut off from its whole
+// site. A cut between two brokers leaves the site's controller connected, and so does not count.
 func (s *step) inheritCuts(m *world.MirrorMaker) {
-	site := s.w.Clusters[m.Ends[mirrormaker.Target]].InService()
+	site := s.w.Clusters[m.Ends[mirrormaker.Target]].Controller.ID
 	for _, far := range s.w.Clusters[m.Ends[mirrormaker.Source]].InService() {
-		isLinked := func(near *broker.Broker) bool { return !s.w.Net.IsCut(near.ID, far.ID) }
-		if !slices.ContainsFunc(site, isLinked) {
+		if s.w.Net.IsCut(site, far.ID) {
 			s.w.Net.Sever(network.NewCut(m.ID, far.ID))
 		}
 	}

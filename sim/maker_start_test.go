@@ -106,6 +106,7 @@ func TestMirrorMakerWaitsAMinuteForItsClusters(t *testing.T) {
 			"network cut 1 2; " + maker + "; wait 30s; network heal 1 2; wait 5s", copied},
 		{"or it is healed too late",
 			"network cut 1 2; " + maker + "; wait 61s; network heal 1 2; wait 5s", exited},
+		{"a cut between two brokers is not its own", "cut b1 2b1; " + maker + "; wait 5s", copied},
 		{"a running one waits for ever", runs + outage("1", "wait 1s", "10min"), copied},
 	})
 }
