@@ -21,6 +21,8 @@ const reach = 1024
 var (
 	userinfo = regexp.MustCompile(
 		`^(\\?:\\?/\\?/)([^\s/?#,]+|[^\s/?#,:]+:\d*[^\s/?#,\d][^\s@]*)@`)
+	// ofRequestHeader follows the apiKey with which Kafka's logs name a request.
+	ofRequestHeader = regexp.MustCompile(`^=\w+, apiVersion=`)
 	// ofJAASUser follows the user_NAME with which a broker's login module lists a password.
 	ofJAASUser = regexp.MustCompile(`^ *= *\\?"`)
 	// pem follows pemStart: the rest of the first line, the key with the headers of an encrypted
@@ -154,6 +156,8 @@ func (s *scan) secretAfter(word span) span {
 		return group(word.to, pem.FindStringSubmatch(s.text[word.to:]))
 	case endsWith(name, "authorization"):
 		return s.credentialOfHeader(word)
+	case name == "apiKey" && ofRequestHeader.MatchString(ahead):
+		return span{}
 	case name == "Bearer":
 		return s.tokenOfBearer(word)
 	case strings.HasPrefix(name, "user_") && ofJAASUser.MatchString(ahead), isSecretName(name):

@@ -156,3 +156,9 @@ func TestAnyTextKeepsItsLinesAndSettles(t *testing.T) {
 		assert.Equal(t, clean, Remove(clean))
 	})
 }
+
+func TestTheAPIKeyOfKafkasRequestsIsNoSecret(t *testing.T) {
+	const header = "RequestHeader(apiKey=FETCH, apiVersion=13, clientId=c)"
+	assert.Equal(t, header, Remove(header))
+	assert.Equal(t, "apiKey="+Hidden, Remove("apiKey=FETCH"))
+}

@@ -23,17 +23,18 @@ var (
 // contentOf is empty unless a secret's name stands in XML, and an element has its value.
 func (s *scan) contentOf(name span) span {
 	before, ahead := s.lineTo(name), s.ahead(name.to)
+	open := strings.LastIndexByte(before, '<')
 	switch {
-	case !strings.Contains(before, "<"):
+	case open < 0:
 		return span{}
-	case beforeTag.MatchString(before):
+	case beforeTag.MatchString(before[open:]):
 		found := group(name.to, afterTag.FindStringSubmatch(s.text[name.to:]))
 		closing, _, _ := strings.Cut(s.ahead(found.to), ">")
 		if !strings.HasSuffix(closing, s.text[name.from:name.to]) {
 			return span{}
 		}
 		return found
-	case beforeAttribute.MatchString(before):
+	case beforeAttribute.MatchString(before[open:]):
 		return group(name.to, afterAttribute.FindStringSubmatch(ahead))
 	}
 	return group(name.to, afterElement.FindStringSubmatch(ahead))
