@@ -152,6 +152,11 @@ func parseClean(args []string) (*cleaning, error) {
 	if err := plain(savedir.Check(c.out)); err != nil {
 		return nil, err
 	}
+	if rel, err := filepath.Rel(resolved(c.out), resolved(c.dir)); err == nil &&
+		filepath.IsLocal(rel) {
+		return nil, fmt.Errorf("%s holds the source directory; choose another output directory",
+			c.out)
+	}
 	return c, cmp.Or(outside(c.dir, c.out), outsideRunningBroker(c.out))
 }
 

@@ -24,7 +24,7 @@ func Check(dir string) error {
 
 // leftovers names the entries of a directory. The list comes last, as it vouches for the others.
 func leftovers(dir string) (names []string, err error) {
-	entries, err := os.ReadDir(dir)
+	entries, err := os.ReadDir(filepath.Clean(dir)) // as Join names its files
 	if os.IsNotExist(err) {
 		return nil, nil
 	}
