@@ -134,7 +134,7 @@ var (
 	// highwater with a word behind it, as a table of commands has it.
 	highwater = regexp.MustCompile("`highwater ([a-z]+)[^`]*`")
 	places    = regexp.MustCompile("`((?:assets|book|cmd|core|desktop|explain|internal|ops|" +
-		"publish|sim|tests|viz|web)/[A-Za-z0-9_./-]*)`")
+		"publish|sim|tests|text|viz|web)/[A-Za-z0-9_./-]*)`")
 )
 
 // TestTheDocumentsNameWhatIsThere: the commands that the pages tell people to type exist, with
@@ -159,8 +159,9 @@ func TestTheDocumentsNameWhatIsThere(t *testing.T) {
 			assertOK(t, subcommands["run "+m[1]], "%s: no highwater %s", name, m[1])
 		}
 		for _, m := range places.FindAllStringSubmatch(text, -1) {
-			if strings.Contains(m[1], "NAME") || strings.Contains(m[1], "node_modules") {
-				continue // a placeholder, or installed on demand
+			if strings.Contains(m[1], "NAME") || strings.Contains(m[1], "node_modules") ||
+				m[1] == "text/html" || m[1] == "text/markdown" {
+				continue // a placeholder, installed on demand, or a media type
 			}
 			_, err := os.Stat(filepath.Join(root, strings.TrimSuffix(m[1], "/")))
 			assertOK(t, err == nil, "%s: there is no %s", name, m[1])

@@ -1,5 +1,5 @@
 // Package conversation opens steps of a trace into turns: the messages and decisions that a reader
-// goes through, one for each press.
+// goes through. A turn that is told gets one press of "Next step".
 //
 // Read replays the steps, and makes a turn of each message, event and decision that the core
 // reports. It then chooses the turns that answer a Question, and folds the others. Package fate

@@ -31,8 +31,7 @@ type folder struct {
 	at        api.Time
 }
 
-// toldTurns gives a press to each told turn and each result, and folds the other turns between
-// them.
+// toldTurns lists the told turns and the results, and folds the other turns between them.
 func (ch *chooser) toldTurns(c *Conversation, results []*Turn, tellsRest bool) []*Turn {
 	all := slices.Concat(ch.turns, ch.splitMessages())
 	slices.SortFunc(all, byAddress)
@@ -167,8 +166,8 @@ func (ch *chooser) addFoldedDrops(t *Turn, happening []*Turn) {
 	}
 }
 
-// takeLaterEffects moves to a turn the events of the later turns of its happening, so that its
-// toldTurn ends in the world after the whole happening. Otherwise those effects would appear beside
+// takeLaterEffects moves to a turn the events of the later turns of its happening, so that it
+// ends in the world after the whole happening. Otherwise those effects would appear beside
 // the words of the next press.
 func (t *Turn) takeLaterEffects(happening []*Turn) {
 	for _, other := range happening {

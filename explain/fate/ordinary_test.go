@@ -76,8 +76,9 @@ func toldBetween(table *fate.Table, after, last int) (lines []string) {
 			continue
 		}
 		told := string(row.Answer.Told)
-		switch tp := row.TP(); row.Answer.Told {
+		switch row.Answer.Told {
 		case fate.OK:
+			tp := row.TP()
 			told = fmt.Sprintf("%s-%d@%d", table.World.Topics()[tp.Topic].Name, tp.Partition,
 				row.Offset)
 		case fate.Failed:

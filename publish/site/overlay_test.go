@@ -42,7 +42,7 @@ var carriedLesson = regexp.MustCompile(`\b(examples|machines)/[\w.-]+\.lesson`)
 
 func TestTheLessonFilesInTheModulesStaySmall(t *testing.T) {
 	const bytesMost = 32_000
-	names, err := filepath.Glob("../../book/course/*/*/*.lesson")
+	names, err := filepath.Glob("../../book/*/*/*.lesson")
 	require.NoError(t, err)
 	require.NotEmpty(t, names)
 	size := 0

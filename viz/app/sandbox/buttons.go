@@ -64,7 +64,7 @@ func powerButtons(say Say, off, on string, runs bool) []button {
 		{place: placePower, label: say("sandbox.on"), command: on, isOffered: !runs}}
 }
 
-// brokerPresses can slow a broker down while it follows in some partition.
+// brokerButtons can slow a broker down while it follows in some partition.
 func brokerButtons(w *world.World, id api.NodeID, say Say) []button {
 	name, isUp, isSlow := id.String(), cluster.Up(w, id), w.Broker(id).FetchDelay > 0
 	power := powerButtons(say, "kill "+name, "start "+name+" async", isUp)
@@ -93,7 +93,7 @@ func sendTo(w *world.World, p *world.Producer, tp api.TP) string {
 	return "send " + p.Client.Name + " " + cluster.TopicName(w, tp.Topic)
 }
 
-// producerPresses write to the first topic.
+// producerButtons write to the first topic.
 func (s *Stage) producerButtons(w *world.World, p *world.Producer, say Say) (buttons []button) {
 	partitions := topology.Partitions(w)
 	if len(partitions) == 0 {

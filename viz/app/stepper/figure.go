@@ -67,7 +67,7 @@ func (s *Stepper) Report(closes bool) *bare.Steps {
 
 // Continue carries the reader's place over from other, which tells the same scene with another
 // value of a parameter. A reader at the end of other goes to the end. Any other reader goes to the
-// same press, or to the first told turn whose headline differs, if that comes earlier.
+// same turn, or to the first told turn whose headline differs, if that comes earlier.
 func (s *Stepper) Continue(other *Stepper, lang i18n.Lang) {
 	other = other.Root()
 	if other.at > 0 && other.isAtEnd() {

@@ -13,8 +13,8 @@ import (
 )
 
 // NewTable opens a history on its table of fates, with its last picture. Such a stepper has no
-// presses, so that the table need not wait for them. read is the table if it has been read already,
-// or else nil.
+// told turns, so that the table need not wait for them. read is the table if it has been read
+// already, or else nil.
 func NewTable(texts *i18n.Texts, head player.Playhead, read *turns.Fates) *Stepper {
 	steps := turns.RangeAt(head.Run, &player.Figure{}, head.Beat)
 	steps.Fates = read

@@ -6,7 +6,7 @@ import (
 )
 
 // motion is the animation that brings the picture to the present told turn. The reader is at that
-// press as soon as the animation begins, so a further Next or Back counts from there.
+// turn as soon as the animation begins, so a further Next or Back counts from there.
 type motion struct {
 	// progress is the share of the way that has been shown, and 1 at rest.
 	progress float32

@@ -56,7 +56,7 @@ type Stepper struct {
 // toldTurn is a turn, with what has been worked out for it.
 type toldTurn struct {
 	*conversation.Turn
-	// outer is the told turn whose opened fold contains this press, or nil.
+	// outer is the told turn whose opened fold contains this one, or nil.
 	outer *toldTurn
 	// isOpen says that the told turn's fold is open, so its folded turns are the told turns before
 	// it.
@@ -86,8 +86,8 @@ func open(texts *i18n.Texts, head player.Playhead, steps turns.Range) *Stepper {
 	return s
 }
 
-// unread returns a stepper that has only its start told turn. Until the turns have been read, that
-// toldTurn shows the last world of the range.
+// unread returns a stepper that has only its start. Until the turns have been read, that shows
+// the last world of the range.
 func unread(texts *i18n.Texts, head player.Playhead, steps turns.Range) *Stepper {
 	w := head.Run.World(steps.Last)
 	start := &conversation.Turn{Address: conversation.Address{Step: steps.Last}, After: w, World: w,

@@ -84,7 +84,7 @@ func (s *Stepper) completed(j journey) journey {
 }
 
 // companionsOf lists the Produce requests that have no told turn of their own, and are in flight
-// together with the Produce request of a told turn. The words of that press count them among the
+// together with the Produce request of a told turn. The words of that turn count them among the
 // requests in flight.
 func (s *Stepper) companionsOf(index int) (list []*conversation.Turn) {
 	isWrite := func(t *conversation.Turn) bool {

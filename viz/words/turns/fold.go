@@ -51,8 +51,8 @@ func (c *Told) holds(t *conversation.Turn) string {
 	return strings.Join(named, ", ")
 }
 
-// deed is what one node does to records within a fold.
-type deed struct {
+// action is what one node does to records within a fold.
+type action struct {
 	first   *conversation.Turn
 	records conversation.Records
 }
@@ -66,7 +66,7 @@ func (c *Told) isAside(t *conversation.Turn) bool {
 // fold says what the first nodes of a fold do to records, or else only what it holds.
 func (c *Told) fold(t *conversation.Turn, w *Words) {
 	const sentencesMax = 3
-	var deeds []*deed
+	var actions []*action
 	var omitted int64
 	for _, inner := range t.Folded {
 		omitted += inner.Omitted.Turns
@@ -75,18 +75,18 @@ func (c *Told) fold(t *conversation.Turn, w *Words) {
 			!c.texts.Has("turn.fold-"+inner.Event.Kind.String()) {
 			continue
 		}
-		i := slices.IndexFunc(deeds, func(d *deed) bool {
+		i := slices.IndexFunc(actions, func(d *action) bool {
 			return d.first.Event.Kind == inner.Event.Kind && d.first.From == inner.From
 		})
 		if i < 0 {
-			i, deeds = len(deeds), append(deeds, &deed{first: inner})
+			i, actions = len(actions), append(actions, &action{first: inner})
 		}
-		all := &deeds[i].records
+		all := &actions[i].records
 		all.Named = append(all.Named, inner.Records.Named...)
 		all.Count += inner.Records.Count + inner.Omitted.Records
 	}
 	var said []string
-	for _, d := range deeds[:min(len(deeds), sentencesMax)] {
+	for _, d := range actions[:min(len(actions), sentencesMax)] {
 		if d.records.Count == d.first.Records.Count && d.first.Name == conversation.Append &&
 			c.scale(t) == 1 {
 			headline, reason := c.stay(d.first)
@@ -111,11 +111,11 @@ func (c *Told) fold(t *conversation.Turn, w *Words) {
 	if t.Span >= api.Minute {
 		said = append(said, c.say("turn.time", "span", rounded(t.Span)))
 	}
-	if omitted > 0 && deeds == nil {
+	if omitted > 0 && actions == nil {
 		said = append(said, c.say("turn.fold-omitted", "n", omitted))
 	}
 	w.Headline, w.Explanation, w.Label = said[0], sentences(said[1:]...), w.Folded
-	if len(deeds) == 1 {
+	if len(actions) == 1 {
 		w.Label = strings.TrimSuffix(w.Headline, ".")
 	}
 }
