@@ -6,7 +6,6 @@ import (
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/record"
-	"highwater/core/report"
 	"highwater/core/why"
 )
 
@@ -37,6 +36,6 @@ func (s *step) observeSend(id api.NodeID, send int64, tp api.TP, r *record.Recor
 		e := event.Event{Node: id, Topic: tp.Topic, Part: tp.Partition}
 		eventview.SendFields{Number: send}.Put(&e)
 		s.observer.Decisions().Add(
-			report.Decision{Verdict: decision.Sends, Record: new(*r), Event: e})
+			decision.Report{Verdict: decision.Sends, Record: new(*r), Event: e})
 	}
 }

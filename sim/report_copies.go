@@ -8,7 +8,6 @@ import (
 	"highwater/core/event"
 	"highwater/core/mirror"
 	"highwater/core/mirrormaker"
-	"highwater/core/report"
 	"highwater/core/why"
 	"highwater/sim/audit"
 	"highwater/sim/world"
@@ -18,7 +17,7 @@ import (
 
 // reportLosses names the leaders that the audit has just found without acknowledged records.
 func (s *step) reportLosses(before []audit.Damage) {
-	var found []report.Decision
+	var found []decision.Report
 	for _, lost := range s.w.EditAudit().Damage() {
 		isKnown := slices.ContainsFunc(before, func(old audit.Damage) bool {
 			return old.Cause == lost.Cause && old.TP == lost.TP && old.At == lost.At &&
@@ -31,13 +30,13 @@ func (s *step) reportLosses(before []audit.Damage) {
 		if r == nil || leader != lost.Cause.Leader || r.Mirror != nil {
 			continue
 		}
-		d := report.Decision{Verdict: decision.LacksRecords, Event: event.Event{Node: leader,
+		d := decision.Report{Verdict: decision.LacksRecords, Event: event.Event{Node: leader,
 			Peer: lost.Cause.Broker, Topic: r.Topic, Part: r.Part, From: lost.From,
 			To: lost.To - 1, Why: why.Diverged}}
 		if r.Log.EndOffset <= lost.From {
 			d.Test = decision.Test{Rule: decision.Lacks, Value: r.Log.EndOffset, Limit: lost.To}
 		}
-		if i := slices.IndexFunc(found, func(o report.Decision) bool {
+		if i := slices.IndexFunc(found, func(o decision.Report) bool {
 			return o.Event.Node == leader && o.Event.Topic == r.Topic && o.Event.Part == r.Part
 		}); i >= 0 { // one loss, though its records had their OKs for different reasons
 			e := &found[i].Event
@@ -62,7 +61,7 @@ func (s *step) reportShortfall(e *event.Event) {
 	}
 	source, offsets := s.w.Uncopied(e.Node.Cluster(), api.TP{Topic: e.Topic, Partition: e.Part})
 	if len(offsets) > 0 {
-		s.observer.Decisions().Add(report.Decision{Event: *e, Verdict: decision.Behind,
+		s.observer.Decisions().Add(decision.Report{Event: *e, Verdict: decision.Behind,
 			Log: source.Clone(), Offsets: offsets})
 	}
 }
@@ -70,7 +69,7 @@ func (s *step) reportShortfall(e *event.Event) {
 // reportClamp says that a group's offset lies beyond the end of the copy, if it does.
 func (s *step) reportClamp(who api.NodeID, o *mirror.GroupOffset, to int64) {
 	if s.observer != nil && to < o.Offset {
-		s.observer.Decisions().Add(report.Decision{Verdict: decision.Clamped,
+		s.observer.Decisions().Add(decision.Report{Verdict: decision.Clamped,
 			Event: event.Event{Node: who, Topic: o.Topic, Part: o.Partition, Group: o.Group,
 				Why: why.MirrorGroups},
 			Test: decision.Test{Rule: decision.Clamp, Value: o.Offset, Limit: to}})
@@ -83,7 +82,7 @@ func (s *step) reportRewind(m *world.MirrorMaker, from mirrormaker.Position, to,
 	if s.observer == nil {
 		return
 	}
-	d := report.Decision{Verdict: decision.Rewinds,
+	d := decision.Report{Verdict: decision.Rewinds,
 		Event: event.Event{Node: m.ID, Topic: s.home().Image().TopicIndex(from.Topic),
 			Part: from.Number, From: from.Offset, To: to, Why: reason}}
 	if from.Offset > end {
@@ -101,7 +100,7 @@ func (s *step) reportSkipped(m *world.MirrorMaker, copied *mirrormaker.Record) {
 	tp := api.TP{Topic: s.w.Clusters[at].Image().TopicIndex(copied.Topic), Partition: copied.Number}
 	source, offsets := s.w.Uncopied(at, tp)
 	if n, _ := slices.BinarySearch(offsets, copied.Offset); n > 0 {
-		s.observer.Decisions().Add(report.Decision{Verdict: decision.SkipsRecords,
+		s.observer.Decisions().Add(decision.Report{Verdict: decision.SkipsRecords,
 			Event: event.Event{Node: m.ID, Topic: tp.Topic, Part: tp.Partition, From: offsets[0],
 				To: offsets[n-1]},
 			Numbers: []decision.Number{{Name: "position", Value: copied.Offset}},
@@ -117,7 +116,7 @@ func (s *step) reportTranslation(m *world.MirrorMaker, written *mirrormaker.Chec
 	for _, c := range m.Worker.Checkpoints() {
 		if c.Group == written.Group && c.Partition == written.Partition &&
 			c.Upstream == written.Upstream && roundingOf(&c).Rule != "" {
-			s.observer.Decisions().Add(report.Decision{Event: s.events[len(s.events)-1],
+			s.observer.Decisions().Add(decision.Report{Event: s.events[len(s.events)-1],
 				Test: roundingOf(&c)})
 		}
 	}
@@ -150,7 +149,7 @@ func (s *step) reportCheckpoint(set *event.Event, target mirrormaker.Partition) 
 	}
 	for _, c := range s.w.MakerOf(set.Node).Worker.Checkpoints() {
 		if c.Group == set.Group && c.Partition == target && c.Downstream == set.To {
-			s.observer.Decisions().Add(report.Decision{Event: *set, Test: roundingOf(&c),
+			s.observer.Decisions().Add(decision.Report{Event: *set, Test: roundingOf(&c),
 				Verdict: decision.ByCheckpoint,
 				Numbers: []decision.Number{{Name: "upstream", Value: c.Upstream}}})
 		}
@@ -160,7 +159,7 @@ func (s *step) reportCheckpoint(set *event.Event, target mirrormaker.Partition) 
 // reportCopiedEpoch names the leader epoch that a mirror has stored with a group's offset, if any.
 func (s *step) reportCopiedEpoch(set *event.Event, epoch int32) {
 	if set != nil && epoch >= 0 {
-		s.observer.Decisions().Add(report.Decision{Event: *set,
+		s.observer.Decisions().Add(decision.Report{Event: *set,
 			Numbers: []decision.Number{{Name: "epoch", Value: int64(epoch)}}})
 	}
 }

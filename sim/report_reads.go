@@ -9,7 +9,6 @@ import (
 	"highwater/core/eventview"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/core/report"
 	"highwater/core/why"
 	"highwater/sim/world"
 )
@@ -18,7 +17,7 @@ import (
 
 func (s *step) reportTest(e *event.Event, rule decision.Rule, value, limit int64) {
 	if s.observer != nil {
-		s.observer.Decisions().Add(report.Decision{Event: *e,
+		s.observer.Decisions().Add(decision.Report{Event: *e,
 			Test: decision.Test{Rule: rule, Value: value, Limit: limit}})
 	}
 }
@@ -39,7 +38,7 @@ func (s *step) reportRead(e *event.Event, l *log.Log, committed bool) {
 	if s.observer == nil {
 		return
 	}
-	d := report.Decision{Event: *e, Offsets: polled(l, committed, e), Log: l.Clone()}
+	d := decision.Report{Event: *e, Offsets: polled(l, committed, e), Log: l.Clone()}
 	if committed {
 		d.Others = slices.DeleteFunc(polled(l, false, e), func(offset int64) bool {
 			_, isGiven := slices.BinarySearch(d.Offsets, offset)
@@ -74,7 +73,7 @@ func markersIn(l *log.Log, from, to int64) (n int64) {
 }
 
 // compareReplicas looks for latest values that another replica of the ISR would not have given.
-func (s *step) compareReplicas(d *report.Decision, committed bool) (differs bool) {
+func (s *step) compareReplicas(d *decision.Report, committed bool) (differs bool) {
 	e := &d.Event
 	got := s.w.Consumer(s.w.Name(e.Node)).Reading
 	for _, id := range s.w.Of(e.Peer).Partition(e.Topic, e.Part).ISR {
@@ -111,7 +110,7 @@ func (s *step) reportResume(m *world.Member, p *world.Position, leader api.NodeI
 	if s.observer == nil || p.Offset < 0 {
 		return
 	}
-	d := report.Decision{Verdict: decision.Resumes,
+	d := decision.Report{Verdict: decision.Resumes,
 		Event: s.partitionEvent(event.None, m, p, why.None)}
 	r := s.w.Broker(leader).Replica(m.Topic, p.Partition)
 	if p.Epoch >= 0 {
@@ -134,7 +133,7 @@ func (s *step) reportAssignment(e *event.Event, own *world.Member) {
 		}
 	}
 	if members > owned && owned == int64(s.partitionCount(own)) {
-		s.observer.Decisions().Add(report.Decision{Event: *e, Verdict: decision.LastPartition,
+		s.observer.Decisions().Add(decision.Report{Event: *e, Verdict: decision.LastPartition,
 			Test: decision.Test{Rule: decision.Members, Value: members, Limit: owned}})
 	}
 }

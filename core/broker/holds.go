@@ -12,7 +12,6 @@ import (
 	"highwater/core/key"
 	"highwater/core/log"
 	"highwater/core/record"
-	"highwater/core/report"
 	"highwater/core/why"
 )
 
@@ -22,15 +21,15 @@ import (
 //
 // The event's Time, unless it is 0, is the first moment at which this broker can remove the record,
 // provided that nothing is written or changed until then.
-func (b *Broker) Holds(now api.Time, r *Replica) []report.Decision {
+func (b *Broker) Holds(now api.Time, r *Replica) []decision.Report {
 	holds := b.retentionHolds(now, r)
 	if r.config().Compact {
 		holds = append(holds, b.cleanerHolds(now, r)...)
 	}
-	isDue := func(d report.Decision) bool {
+	isDue := func(d decision.Report) bool {
 		return d.Verdict == decision.AwaitsCheck || d.Verdict == decision.AwaitsPass
 	}
-	slices.SortStableFunc(holds, func(x, y report.Decision) int {
+	slices.SortStableFunc(holds, func(x, y decision.Report) int {
 		return cmp.Or(cmp.Compare(x.Offsets[0], y.Offsets[0]),
 			cmp.Compare(key.Flag(isDue(y)), key.Flag(isDue(x))))
 	})
@@ -42,12 +41,12 @@ func (b *Broker) Holds(now api.Time, r *Replica) []report.Decision {
 		}
 	}
 	return slices.CompactFunc(holds,
-		func(x, y report.Decision) bool { return x.Offsets[0] == y.Offsets[0] })
+		func(x, y decision.Report) bool { return x.Offsets[0] == y.Offsets[0] })
 }
 
 // Keeps says why one record stays, even if it is neither obsolete nor expired. The answer is false
 // if nothing holds it but the time until the next check.
-func (b *Broker) Keeps(now api.Time, r *Replica, offset int64) (report.Decision, bool) {
+func (b *Broker) Keeps(now api.Time, r *Replica, offset int64) (decision.Report, bool) {
 	for _, d := range b.Holds(now, r) {
 		if d.Offsets[0] == offset {
 			return d, d.Verdict != decision.AwaitsCheck && d.Verdict != decision.AwaitsPass
@@ -65,13 +64,13 @@ func (b *Broker) Keeps(now api.Time, r *Replica, offset int64) (report.Decision,
 			return d, true
 		}
 	}
-	return report.Decision{}, false
+	return decision.Report{}, false
 }
 
-func (b *Broker) keptRecord(r *Replica, offset int64) report.Decision {
+func (b *Broker) keptRecord(r *Replica, offset int64) decision.Report {
 	x := about(event.None, b.ID, r)
 	x.From, x.To = offset, offset
-	return report.Decision{Event: x, Verdict: decision.KeepsRecord, Offsets: []int64{offset}}
+	return decision.Report{Event: x, Verdict: decision.KeepsRecord, Offsets: []int64{offset}}
 }
 
 // nextCheck is when a replica's log is first looked at after a moment. The cleaner's thread applies
@@ -87,7 +86,7 @@ func (b *Broker) nextCheck(after api.Time, r *Replica) api.Time {
 	return b.Tasks.grid(after, b, timer)
 }
 
-func (b *Broker) cleanerHolds(now api.Time, r *Replica) (holds []report.Decision) {
+func (b *Broker) cleanerHolds(now api.Time, r *Replica) (holds []decision.Report) {
 	settings := b.settings(r)
 	c := cleaner.Select(r.Log, settings, now.MS())
 	for _, h := range cleaner.Holds(r.Log, settings, now.MS()) {
@@ -128,7 +127,7 @@ func (b *Broker) cleanerHolds(now api.Time, r *Replica) (holds []report.Decision
 }
 
 // retentionHolds makes a check on a copy of the log. A tiered log's check removes no record.
-func (b *Broker) retentionHolds(now api.Time, r *Replica) (holds []report.Decision) {
+func (b *Broker) retentionHolds(now api.Time, r *Replica) (holds []decision.Report) {
 	if !r.config().Delete || r.config().Tiered() {
 		return nil
 	}
@@ -165,7 +164,7 @@ func (b *Broker) expiryCheck(now api.Time, r *Replica, l *log.Log) api.Time {
 }
 
 func (b *Broker) retentionHold(now api.Time, r *Replica, result *log.Retention,
-	held *record.Record) (d report.Decision, isHeld bool) {
+	held *record.Record) (d decision.Report, isHeld bool) {
 	limit := r.config().RetentionMs
 	for _, removal := range result.Removed {
 		if held.Offset < removal.Next {

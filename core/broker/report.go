@@ -9,7 +9,6 @@ import (
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/mirror"
-	"highwater/core/report"
 	"highwater/core/why"
 )
 
@@ -43,7 +42,7 @@ func (b *Broker) testEnds(r *Replica, lowest int64, slowest *Book) decision.Test
 
 func (b *Broker) reportWatermark(r *Replica, lowest int64, slowest *Book, e *effect.Effects) {
 	if e.Decisions != nil {
-		e.Decisions.Add(report.Decision{Event: latestEvent(e),
+		e.Decisions.Add(decision.Report{Event: latestEvent(e),
 			Test: b.testEnds(r, lowest, slowest)})
 		b.reportWait(r, slowest, e)
 	}
@@ -53,7 +52,7 @@ func (b *Broker) reportWait(r *Replica, slowest *Book, e *effect.Effects) {
 	if e.Decisions == nil || slowest == nil || r.Log.HW == r.Log.EndOffset {
 		return
 	}
-	d := report.Decision{Event: b.uncommitted(r, why.ReplicasTooSlow),
+	d := decision.Report{Event: b.uncommitted(r, why.ReplicasTooSlow),
 		Verdict: decision.WaitsForFollower, Test: b.testEnds(r, slowest.LEO, slowest)}
 	d.Event.Peer = slowest.ID
 	if slowest.LEO < 0 {
@@ -66,7 +65,7 @@ func (b *Broker) reportWait(r *Replica, slowest *Book, e *effect.Effects) {
 
 func (b *Broker) reportHeld(r *Replica, e *effect.Effects) {
 	if e.Decisions != nil && r.Log.HW < r.Log.EndOffset {
-		e.Decisions.Add(report.Decision{Event: b.uncommitted(r, why.HeldByMinISR),
+		e.Decisions.Add(decision.Report{Event: b.uncommitted(r, why.HeldByMinISR),
 			Verdict: decision.WaitsForMinISR, Test: b.testISR(r, decision.MinISR)})
 	}
 }
@@ -81,7 +80,7 @@ func (b *Broker) reportProposal(r *Replica, f *Book, v decision.Verdict, t decis
 	if v == decision.ProposesRemoval {
 		x.Why = why.FollowerLags
 	}
-	e.Decisions.Add(report.Decision{Event: x, Verdict: v, Test: t})
+	e.Decisions.Add(decision.Report{Event: x, Verdict: v, Test: t})
 }
 
 // reportOK says on how many copies the OK of a request with acks=all rests.
@@ -90,7 +89,7 @@ func (b *Broker) reportOK(request *DelayedProduce, n *Need, e *effect.Effects) {
 		return
 	}
 	r := b.Replica(n.TP.Topic, n.TP.Partition)
-	d := report.Decision{Event: about(event.None, b.ID, r), Verdict: decision.Replicated}
+	d := decision.Report{Event: about(event.None, b.ID, r), Verdict: decision.Replicated}
 	d.Event.Msg = request.Msg
 	if len(r.Books) == 0 {
 		d.Verdict = decision.OnlyReplica
@@ -118,7 +117,7 @@ func (b *Broker) reportAppend(r *Replica, q *api.Request, res *log.AppendResult,
 	if e.Decisions == nil || q.Kind != api.Produce {
 		return
 	}
-	d := report.Decision{Event: latestEvent(e),
+	d := decision.Report{Event: latestEvent(e),
 		Numbers: []decision.Number{{Name: "pid", Value: res.Producer}}}
 	switch {
 	case res.Duplicate:
@@ -132,7 +131,7 @@ func (b *Broker) reportAppend(r *Replica, q *api.Request, res *log.AppendResult,
 	}
 	e.Decisions.Add(d)
 	if !res.Duplicate && q.Acks == -1 && len(r.ISR) <= len(r.Books) && b.minISR(r) > 1 {
-		e.Decisions.Add(report.Decision{Event: d.Event, Verdict: decision.Shrunk,
+		e.Decisions.Add(decision.Report{Event: d.Event, Verdict: decision.Shrunk,
 			Test: b.testISR(r, decision.EnoughISR)})
 	}
 }
@@ -142,7 +141,7 @@ func (b *Broker) reportBump(r *Replica, e *effect.Effects) {
 	if e.Decisions == nil {
 		return
 	}
-	d := report.Decision{Event: about(event.None, b.ID, r), Verdict: decision.Stopping}
+	d := decision.Report{Event: about(event.None, b.ID, r), Verdict: decision.Stopping}
 	if p := r.Mirror; p.State != mirror.Stopping {
 		if p.Epoch < 0 || !mirror.Near(p.Epoch, p.Own) { // a fetched batch has been near instead
 			return
@@ -160,7 +159,7 @@ func (b *Broker) reportAttempts(state *mirror.Entry, e *effect.Effects) {
 		state.Attempt == mirror.Final {
 		return
 	}
-	d := report.Decision{Event: latestEvent(e), Test: decision.Test{Rule: decision.AttemptsLeft,
+	d := decision.Report{Event: latestEvent(e), Test: decision.Test{Rule: decision.AttemptsLeft,
 		Value: int64(state.Attempt), Limit: b.Config.Mirror.Attempts}}
 	if d.Test.Value >= d.Test.Limit {
 		d.Verdict, d.Test.Rule = decision.GivesUp, decision.AttemptsSpent

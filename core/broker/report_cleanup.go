@@ -9,7 +9,6 @@ import (
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/log"
-	"highwater/core/report"
 	"highwater/core/why"
 )
 
@@ -24,7 +23,7 @@ func (b *Broker) reportKept(r *Replica, kept []log.Kept, e *effect.Effects) {
 }
 
 // keptSegment is false where retention has had nothing to judge.
-func (b *Broker) keptSegment(r *Replica, k *log.Kept) (d report.Decision, ok bool) {
+func (b *Broker) keptSegment(r *Replica, k *log.Kept) (d decision.Report, ok bool) {
 	i := r.Log.SegmentIndex(k.Base)
 	if i < 0 || k.Why == why.PolicyKeeps || r.Log.Segments[i].Size == 0 {
 		return d, false
@@ -32,7 +31,7 @@ func (b *Broker) keptSegment(r *Replica, k *log.Kept) (d report.Decision, ok boo
 	x := about(event.None, b.ID, r)
 	x.From, x.To = k.Base, r.Log.NextBase(i)-1
 	eventview.PutReason(&x, k.Why, k.A, k.B, k.C)
-	d = report.Decision{Event: x, Verdict: decision.KeepsSegment}
+	d = decision.Report{Event: x, Verdict: decision.KeepsSegment}
 	switch k.Why {
 	case why.TooYoung:
 		d.Test = decision.Test{Rule: decision.RetentionAhead, Value: k.A, Limit: k.B}
@@ -67,7 +66,7 @@ func (b *Broker) reportChoice(now api.Time, r *Replica, c *cleaner.Choice, e *ef
 	if e.Decisions == nil || r.Uncleanable {
 		return
 	}
-	d := report.Decision{Event: latestEvent(e), Test: testRatio(c)}
+	d := decision.Report{Event: latestEvent(e), Test: testRatio(c)}
 	for i := 0; c.Why == why.NothingToClean && d.Verdict == "" && i < len(r.Log.Segments); i++ {
 		s := &r.Log.Segments[i]
 		if held := r.heldByMTRO(now, s.BaseOffset); held.Rule != "" && !s.Compaction.NoTombstones {
@@ -80,7 +79,7 @@ func (b *Broker) reportChoice(now api.Time, r *Replica, c *cleaner.Choice, e *ef
 		x := about(event.None, b.ID, r)
 		x.Peer, x.Why = own.Held.Node, why.TombstonesHeld
 		eventview.LimitHeldFields{Reported: int64(own.Held.At)}.Put(&x)
-		e.Decisions.Add(report.Decision{Event: x, Verdict: decision.RecallsReport,
+		e.Decisions.Add(decision.Report{Event: x, Verdict: decision.RecallsReport,
 			Test: testReports(own, decision.MTRO)})
 	}
 }
@@ -98,7 +97,7 @@ func (b *Broker) isMTROHeldByPeer(r *Replica) bool {
 func reportDroppedHeader(x event.Event, e *effect.Effects) {
 	if e.Decisions != nil {
 		x.From, x.Why = x.To, why.EmptyNotNeeded
-		e.Decisions.Add(report.Decision{Event: x, Verdict: decision.DropsHeader})
+		e.Decisions.Add(decision.Report{Event: x, Verdict: decision.DropsHeader})
 	}
 }
 
@@ -110,13 +109,13 @@ func reportLimits(c *coordinate.Coordinator, e *effect.Effects) {
 	x := latestEvent(e)
 	reported := eventview.LimitHeld(&x).Reported
 	if x.Why == why.TombstonesHeld && reported < int64(c.MTRO) {
-		e.Decisions.Add(report.Decision{Event: x, Verdict: decision.BelowLimit,
+		e.Decisions.Add(decision.Report{Event: x, Verdict: decision.BelowLimit,
 			Test: decision.Test{Rule: decision.MTROKept, Value: reported, Limit: int64(c.MTRO)}})
 	} else if x.Why != why.MarkersHeld {
-		e.Decisions.Add(report.Decision{Event: x, Test: testReports(c, decision.MTRO)})
+		e.Decisions.Add(decision.Report{Event: x, Test: testReports(c, decision.MTRO)})
 	}
 	if x.Why != why.TombstonesHeld || c.HeldTxn == c.Held {
-		e.Decisions.Add(report.Decision{Event: x, Test: testReports(c, decision.MXRO)})
+		e.Decisions.Add(decision.Report{Event: x, Test: testReports(c, decision.MXRO)})
 	}
 }
 
@@ -124,7 +123,7 @@ func reportLimits(c *coordinate.Coordinator, e *effect.Effects) {
 func (b *Broker) reportOutdated(r *Replica, q *api.AnnounceRemovableOffsetsRequest,
 	e *effect.Effects) {
 	if own := int64(r.Coordinator.MTRO); e.Decisions != nil && 0 <= q.MTRO && q.MTRO <= own {
-		e.Decisions.Add(report.Decision{Event: about(event.None, b.ID, r),
+		e.Decisions.Add(decision.Report{Event: about(event.None, b.ID, r),
 			Verdict: decision.BelowLimit,
 			Test:    decision.Test{Rule: decision.MTROKept, Value: q.MTRO, Limit: own}})
 	}

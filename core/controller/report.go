@@ -7,7 +7,6 @@ import (
 	"highwater/core/decision"
 	"highwater/core/effect"
 	"highwater/core/metadata"
-	"highwater/core/report"
 	"highwater/core/why"
 )
 
@@ -17,7 +16,7 @@ func (c *Controller) reportISR(tp api.TP, p *metadata.Partition, e *effect.Effec
 		return
 	}
 	size, least := int64(len(p.ISR)), int64(p.MinISR(c.Image.Topics[tp.Topic].Config))
-	d := report.Decision{Event: e.Events[len(e.Events)-1], Verdict: decision.Enough}
+	d := decision.Report{Event: e.Events[len(e.Events)-1], Verdict: decision.Enough}
 	switch {
 	case size == 0:
 		d.Verdict = decision.EmptyISR
@@ -35,7 +34,7 @@ func reportElection(old, next *metadata.Partition, how Election, e *effect.Effec
 	if e.Decisions == nil || next.Leader == 0 {
 		return
 	}
-	d, leader := report.Decision{Event: e.Events[len(e.Events)-1]}, int64(next.Leader.Local())
+	d, leader := decision.Report{Event: e.Events[len(e.Events)-1]}, int64(next.Leader.Local())
 	removed := slices.IndexFunc(old.Replicas,
 		func(id api.NodeID) bool { return !slices.Contains(next.Replicas, id) })
 	switch {

@@ -1,4 +1,3 @@
 // Package decision is the vocabulary in which the simulator reports what it has decided: the rules
-// that it tests, and the verdicts that follow. It is apart from the core, so that the packages that
-// tell a history can name both.
+// that it tests, and the verdicts that follow. A Report carries them to an observer.
 package decision

@@ -2,10 +2,10 @@ package effect
 
 import (
 	"highwater/core/api"
+	"highwater/core/decision"
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/mirror"
-	"highwater/core/report"
 	"highwater/core/tier"
 )
 
@@ -16,7 +16,7 @@ type Effects struct {
 	Hangups []Hangup
 	Events  []event.Event
 	// Decisions is nil unless somebody observes the node.
-	Decisions *report.Log
+	Decisions *decision.Log
 	// Passes are the cleaner's passes that were made, for whoever checks them.
 	Passes []Pass
 	// Reports are partitions of which the node would tell their leader another thing than before.

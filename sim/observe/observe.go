@@ -2,8 +2,8 @@ package observe
 
 import (
 	"highwater/core/api"
+	"highwater/core/decision"
 	"highwater/core/event"
-	"highwater/core/report"
 	"highwater/core/why"
 	"highwater/sim/network"
 	"highwater/sim/world"
@@ -26,7 +26,7 @@ type Happening struct {
 	// Events include those that the trace hides.
 	Events []event.Event
 	// Decisions have what the events leave out, in the order in which they were made.
-	Decisions []report.Decision
+	Decisions []decision.Report
 	// Sent are the messages that left. Each has the same ID when it arrives or is lost.
 	Sent []network.Message
 	// Served are the requests that a server began to handle. A request is served later than it
@@ -44,7 +44,7 @@ type Observer struct {
 	Before, After func(Happening, *world.World)
 
 	current Happening
-	decided report.Log
+	decided decision.Log
 	open    bool
 	command event.Cause
 	clock   bool
@@ -96,7 +96,7 @@ func (o *Observer) End() {
 }
 
 // Decisions is where the nodes report. It is nil for a nil Observer.
-func (o *Observer) Decisions() *report.Log {
+func (o *Observer) Decisions() *decision.Log {
 	if o == nil {
 		return nil
 	}

@@ -2,8 +2,8 @@ package trace
 
 import (
 	"highwater/core/api"
+	"highwater/core/decision"
 	"highwater/core/event"
-	"highwater/core/report"
 	"highwater/sim"
 	"highwater/sim/line"
 	"highwater/sim/observe"
@@ -14,7 +14,7 @@ import (
 type Happening = observe.Happening
 
 // Decision is what a node has reported within a happening.
-type Decision = report.Decision
+type Decision = decision.Report
 
 // Observe plays steps first to last again on a clone, and reports their happenings in order. Steps
 // that the timeline lacks are ignored. Either function may be nil, or return false to stop at once.

@@ -4,7 +4,6 @@ import (
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/screen/senders"
 	"highwater/viz/screen/topology"
 	"highwater/viz/screen/wire"
 	"highwater/viz/ui"
@@ -28,7 +27,7 @@ type producerPicture struct{ before, after *player.State }
 
 // Draw implements view.Screen.
 func (p producerPicture) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
-	scope := senders.Of(in)
+	scope := wire.ScopeOf(in)
 	if scope.FitsDiagram() || !topology.Flows(&view.Cue{End: scope.End}) {
 		wire.Screen{}.Draw(k, in, area, f)
 		return

@@ -8,7 +8,6 @@ import (
 	"highwater/viz/parts/actor"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
-	"highwater/viz/screen/senders"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -57,7 +56,7 @@ func (d *diagram) readings() (list []reading) {
 
 // drawConsumer draws the consumer with what it has read.
 func (d *diagram) drawConsumer(row draw.Box) {
-	name, b := senders.Of(d.in).End.Name(d.consumer), underGap(row)
+	name, b := ScopeOf(d.in).End.Name(d.consumer), underGap(row)
 	consumer := actor.Consumer(d.in, d.in.After, name)
 	h := clientHeading(&consumer)
 	consumer.Draw(d.Kit, b, draw.Box{}, func(k ui.Kit) {

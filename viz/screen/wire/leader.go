@@ -13,7 +13,6 @@ import (
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/node"
-	"highwater/viz/screen/senders"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -22,7 +21,7 @@ import (
 // leaderNames are the names by which the leaders of some partitions own an outcome. A topic's goes
 // to its last partition.
 func (s *scene) leaderNames(ids ...partID) (names []string) {
-	end, last := senders.Of(s.in).End, s.parts[len(s.parts)-1]
+	end, last := ScopeOf(s.in).End, s.parts[len(s.parts)-1]
 	for _, id := range ids {
 		leader := cluster.LeaderOf(end, id.topic, id.part)
 		if id == last || leader != cluster.LeaderOf(end, last.topic, last.part) {
@@ -57,7 +56,7 @@ func (d *diagram) leaderOf(id partID) node.Replica {
 	broker := d.logs[id].Node
 	w := d.world(broker)
 	if cluster.PartitionOf(w, id.topic, id.part) == nil {
-		broker = cluster.LeaderOf(senders.Of(d.in).End, id.topic, id.part)
+		broker = cluster.LeaderOf(ScopeOf(d.in).End, id.topic, id.part)
 		return node.Replica{ID: broker, Condition: node.Online, Role: node.Leader}
 	}
 	return node.ReplicaOf(w, broker, id.topic, id.part)
@@ -72,7 +71,7 @@ func (d *diagram) drawLeader(id partID) {
 	ground := logview.Log{ID: fmt.Sprint("log ", id.topic, "-", id.part),
 		Say: d.in.Say("requests.log"), Role: replica.Track(),
 		Partition: d.fullName(id),
-		Topic:     cluster.TopicName(senders.Of(d.in).End, id.topic)}
+		Topic:     cluster.TopicName(ScopeOf(d.in).End, id.topic)}
 	if len(d.parts) > 1 {
 		ground.Say = d.partName(id)
 	}
@@ -125,7 +124,7 @@ func (d *diagram) leaderHeading(k ui.Kit, id partID) heading {
 			h.lines = append(h.lines, remark(k, k.T.Ink, next))
 		}
 	} else if d.layout.narrow && len(d.parts) == 1 {
-		topic := cluster.TopicName(senders.Of(d.in).End, id.topic)
+		topic := cluster.TopicName(ScopeOf(d.in).End, id.topic)
 		h.lines = append(h.lines, remark(k, k.T.Mute, d.in.Say("flow.topic", "name", topic)))
 	}
 	return h
@@ -183,7 +182,7 @@ func (d *diagram) nameRows(k ui.Kit, id partID, heading draw.Box) {
 	}
 	write(b.log, words.Bold(), d.in.Say("requests.log"))
 	if len(d.parts) == 1 { // or else the heading has the partition
-		write(b.log, words, cluster.TopicName(senders.Of(d.in).End, id.topic))
+		write(b.log, words, cluster.TopicName(ScopeOf(d.in).End, id.topic))
 	}
 	write(b.offsets, words, d.in.Say("requests.offset"))
 }

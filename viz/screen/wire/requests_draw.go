@@ -15,13 +15,12 @@ import (
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/node"
 	"highwater/viz/parts/nodeview"
-	"highwater/viz/screen/senders"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
 // clientName is that of the producer, even before it exists.
-func (s *scene) clientName() string { return senders.Of(s.in).End.Name(s.client) }
+func (s *scene) clientName() string { return ScopeOf(s.in).End.Name(s.client) }
 
 // drawProducer draws the producer with its batches, its waits and what has happened to it.
 func (d *diagram) drawProducer() {

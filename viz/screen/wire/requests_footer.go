@@ -14,7 +14,6 @@ import (
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/node"
 	"highwater/viz/parts/nodeview"
-	"highwater/viz/screen/senders"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -71,7 +70,7 @@ func (f *footer) rows(s *scene, width float32) fit.Table[*diagram] {
 			Priority: keepFollowers, Named: f.troubled, Draw: (*diagram).drawFollowers},
 	}
 	if f.consumer != 0 {
-		name := senders.Of(s.in).End.Name(f.consumer)
+		name := ScopeOf(s.in).End.Name(f.consumer)
 		outcome := s.in.OutcomeRoom(width-2*nodeview.Padding, name).Y
 		rows = append(rows, part{Name: "clients", Size: logview.RecordHeight + 20 + outcome,
 			Least: footerRowLeast + outcome, Priority: keepClients, Named: f.inSubject,

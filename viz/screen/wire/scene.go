@@ -12,7 +12,6 @@ import (
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
 	"highwater/viz/parts/strip"
-	"highwater/viz/screen/senders"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -32,10 +31,10 @@ type scene struct {
 
 // newScene chooses the producer and the partitions of a diagram.
 func newScene(k ui.Kit, in *view.Input) *scene {
-	scope := senders.Of(in)
+	scope := ScopeOf(in)
 	return &scene{Kit: k, in: in, play: strip.Playing(in), step: in.Step.N,
 		clock:  view.SinceStart(in.Clock()),
-		client: scope.Main, parts: partsOf(scope, senders.DiagramPartitions)}
+		client: scope.Main, parts: partsOf(scope, DiagramPartitions)}
 }
 
 // Screen draws the request diagram of a run, or those of two runs.
@@ -84,7 +83,7 @@ func (s *scene) draw(area draw.Box) {
 type partID struct{ topic, part int32 }
 
 // partsOf returns up to most partitions of a scope, in the order of their names.
-func partsOf(scope senders.Scope, most int) (out []partID) {
+func partsOf(scope Scope, most int) (out []partID) {
 	for _, tp := range slices.Concat(scope.Partitions, scope.Others) {
 		if id := (partID{tp.Topic, tp.Partition}); len(out) < most && !slices.Contains(out, id) {
 			out = append(out, id)
@@ -107,7 +106,7 @@ func (s *scene) since() int {
 // partName is a partition's number, or its whole name among those of several topics.
 func (s *scene) partName(id partID) string {
 	if s.parts[0].topic != s.parts[len(s.parts)-1].topic {
-		return senders.Of(s.in).End.PartName(id.topic, id.part)
+		return ScopeOf(s.in).End.PartName(id.topic, id.part)
 	}
 	return s.in.Say("order.part", "n", int(id.part))
 }

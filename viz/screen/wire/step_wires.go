@@ -6,7 +6,6 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/parts/stepview"
-	"highwater/viz/screen/senders"
 	"highwater/viz/view"
 	"highwater/viz/view/requestlog"
 )
@@ -88,7 +87,7 @@ func (d *diagram) carries(t *requestlog.Request, message int64, from, to, tip dr
 }
 
 func (s *scene) fullName(id partID) string {
-	return senders.Of(s.in).End.PartName(id.topic, id.part)
+	return ScopeOf(s.in).End.PartName(id.topic, id.part)
 }
 
 // isToldEarly reports whether the steps have told a request's departure, though not yet all of the

@@ -8,7 +8,6 @@ import (
 	"highwater/core/api"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/logrow"
-	"highwater/viz/screen/senders"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -30,7 +29,7 @@ type TableRow struct {
 func quiet(in *view.Input) *scene {
 	return &scene{Kit: ui.Kit{T: in.Theme}, in: in, step: in.Step.N,
 		clock: view.SinceStart(in.Clock()),
-		parts: partsOf(senders.Of(in), math.MaxInt)}
+		parts: partsOf(ScopeOf(in), math.MaxInt)}
 }
 
 // Tables tells what a scene of producers shows at rest: what every client knows, what is on the

@@ -1,4 +1,4 @@
-package senders
+package wire
 
 import (
 	"cmp"
@@ -31,8 +31,8 @@ func (s Scope) FitsDiagram() bool {
 	return s.asksForDiagram || len(s.Producers) <= 1 && len(s.Partitions) <= DiagramPartitions
 }
 
-// Of returns the scope of the scene that a moment belongs to.
-func Of(in *view.Input) Scope {
+// ScopeOf returns the scope of the scene that a moment belongs to.
+func ScopeOf(in *view.Input) Scope {
 	return view.Once(in, struct{}{}, func() (s Scope) {
 		stops := in.Stops()
 		for _, stop := range stops {
@@ -58,7 +58,7 @@ func (s *Scope) addNamed(stop *view.Input) {
 	}
 }
 
-// addSends looks at what has been sent by a stop. Of earlier scenes, only named records count.
+// addSends looks at what has been sent by a stop. ScopeOf earlier scenes, only named records count.
 func (s *Scope) addSends(stop *view.Input) {
 	cue, deliveries := &stop.Cue, stop.Overview.Deliveries
 	for i := range deliveries.Sends {

@@ -1,4 +1,4 @@
-package senders
+package wire
 
 import (
 	"fmt"
@@ -66,7 +66,7 @@ func TestAScenesScopeIsWhoSendsItsSubject(t *testing.T) {
 	} {
 		cue := view.Cue{To: c.to, End: p.Timeline().World(c.to), Subject: c.subject,
 			Place: view.Selection{Topic: -1}, Scene: subject.Scene{From: c.from, Cast: c.cast}}
-		s := Of(&view.Input{Overview: overview, Cue: cue})
+		s := ScopeOf(&view.Input{Overview: overview, Cue: cue})
 		assert.Equal(t, c.want, describe(s), c.name)
 		assert.Equal(t, c.name != "every record", s.FitsDiagram(), c.name)
 	}

@@ -1,25 +1,24 @@
-package report
+package decision
 
 import (
-	"highwater/core/decision"
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/record"
 )
 
-// Decision is what an event cannot say: the operands of its rule, a finer verdict, or that a node
+// Report is what an event cannot say: the operands of its rule, a finer verdict, or that a node
 // has decided to wait or to keep. For example, the event says that the high watermark has moved to
-// 1, and the Decision adds the log ends of the ISR of which 1 is the lowest.
+// 1, and the Report adds the log ends of the ISR of which 1 is the lowest.
 //
 // The code that decides makes it, and only while a replay is observed. So whoever tells it need not
-// know the rule, and it never changes the world.
-type Decision struct {
+// know the rule, and it enters no trace, world or hash.
+type Report struct {
 	// Event equals the one that was emitted. Without such an event its Kind is None, and it names
 	// the nodes, the partition, the offsets From to To, and any reason with its numbers.
 	Event   event.Event
-	Verdict decision.Verdict
-	Test    decision.Test
-	Numbers []decision.Number
+	Verdict Verdict
+	Test    Test
+	Numbers []Number
 	// Offsets are those of the records that it is about, and Others of those that it sets apart.
 	// Both ascend, and lie in Log, which never changes. Log is nil if the event names the records.
 	Offsets, Others []int64
@@ -28,8 +27,8 @@ type Decision struct {
 	Record *record.Record
 }
 
-// Log collects decisions. A node that nobody observes has a nil *Log, and builds no Decision.
-type Log []Decision
+// Log collects reports. A node that nobody observes has a nil *Log, and builds no Report.
+type Log []Report
 
-// Add appends a decision.
-func (l *Log) Add(d Decision) { *l = append(*l, d) }
+// Add appends a report.
+func (l *Log) Add(d Report) { *l = append(*l, d) }

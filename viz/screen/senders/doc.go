@@ -1,2 +1,0 @@
-// Package senders finds the producers and partitions that a stop of the producer screen is about.
-package senders
