@@ -58,7 +58,10 @@ var causes = []struct {
 	}},
 	{`rounded it down`, happened(event.Synced)},
 	{`had translated its commit`, happened(event.Translated)},
-	{`and was not running|\(m\) is not running`, commanded("crash m")},
+	{`and was not running|\(m\) is not running`, func(v *evidence) bool {
+		return commanded("crash m")(v) || v.has(event.ClientGone, why.MakerNoSource)
+	}},
+	{`heartbeats to the source cluster`, commanded("network cut")},
 	{`could not reach cluster|link between the clusters`, commanded("network cut")},
 	{`link between the client`, commanded("cut p")},
 	{`open transaction|transaction was open|An abort does not`, happened(event.TxnState)},

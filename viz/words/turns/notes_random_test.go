@@ -243,6 +243,9 @@ var claims = map[string]func(v *evidence, text string, m []string){
 			return f.Answer.Told == fate.OK && (f.is(fate.Removed) || f.is(fate.Never))
 		})
 	},
+	`^MirrorMaker could not start: its source`: func(v *evidence, text string, _ []string) {
+		assert.True(v, v.has(event.ClientGone, why.MakerNoSource), text)
+	},
 	`^The topic (\S+) did not .* when (\w+) asked`: func(v *evidence, text string, m []string) {
 		assert.Positive(v, v.count(func(e timedEvent) bool {
 			return e.Why == why.TopicAutoCreated && v.world.Topics()[e.Topic].Name == m[1] &&
