@@ -129,7 +129,7 @@ func (s *step) request(id api.NodeID, r api.Request) {
 	s.countRequest(id, m.ID, &r)
 	s.noteMakerRequest(id, m.ID, &r)
 	s.tellMessage(event.Sent, m.From, m.To, m)
-	s.applyPendingDrop(m)
+	s.applyPending(m)
 }
 
 // closeFromClient closes what a client has with a broker because the client wants it.

@@ -13,94 +13,6 @@ import (
 	"highwater/sim/world"
 )
 
-// faultMessage drops or delays one message that is on the way.
-func (s *step) faultMessage(c *world.Command) error {
-	m, err := s.onTheWay(c)
-	if err != nil {
-		return err
-	}
-	s.rearm()
-	if c.Verb == world.DropMessage {
-		s.drop(m)
-		return nil
-	}
-	e := messageEvent(event.Faulted, m.From, m.To, m)
-	e.Why, e.A = why.DelayedByCommand, int64(c.Span)
-	s.emit(e)
-	s.w.Net.Delay(m.ID, c.Span)
-	return nil
-}
-
-func (s *step) drop(m *network.Message) {
-	e := messageEvent(event.Faulted, m.From, m.To, m)
-	e.Why = why.DroppedByCommand
-	s.emit(e)
-	s.w.Net.Drop(s.w.Now, m.ID)
-}
-
-// dropNext drops a producer's next Produce request or response: one in flight, or else a future
-// one.
-func (s *step) dropNext(c *world.Command) error {
-	p := s.w.Producer(c.Who)
-	if p == nil {
-		return s.noClient(c.Who)
-	}
-	if c.Node != 0 {
-		if _, err := s.aBroker(c.Node); err != nil {
-			return err
-		}
-	}
-	dropNext, reason := s.w.Net.DropNextResponse, why.ResponseDropPending
-	if c.Verb == world.DropRequest {
-		dropNext, reason = s.w.Net.DropNextRequest, why.RequestDropPending
-	}
-	if !dropNext(p.ID, c.Node) {
-		return &line.Error{Key: line.ErrAlready}
-	}
-	e := plain(event.Faulted, p.ID)
-	e.Peer, e.Why = c.Node, reason
-	s.emit(e)
-	for _, m := range s.w.Net.Messages {
-		if s.applyPendingDrop(m) {
-			break
-		}
-	}
-	return nil
-}
-
-// applyPendingDrop drops a message if drop-request or drop-response is waiting for it.
-func (s *step) applyPendingDrop(m *network.Message) bool {
-	pending := s.w.Net.TakePendingDrop(m)
-	if pending {
-		s.drop(m)
-	}
-	return pending
-}
-
-// onTheWay finds the message that a command means: by its id, or by the nodes it travels between.
-func (s *step) onTheWay(c *world.Command) (*network.Message, error) {
-	name := network.MessageName(max(c.Msg, 0))
-	m := s.w.Net.OnTheWay(c.Msg)
-	if c.Who != "" {
-		from, err := s.node(c.Who)
-		if err != nil {
-			return nil, err
-		}
-		to, err := s.node(c.Peer)
-		if err != nil {
-			return nil, err
-		}
-		m, name = s.w.Net.OnLink(from, to), c.Who+">"+c.Peer
-	}
-	if m == nil && c.Who == "" && c.Msg < 0 { // first or last
-		return nil, &line.Error{Key: "no-client-message"}
-	}
-	if m == nil {
-		return nil, &line.Error{Key: line.ErrNoMessage, Got: name}
-	}
-	return m, nil
-}
-
 // faultLink cuts or heals the link between two nodes.
 func (s *step) faultLink(c *world.Command) error {
 	x, err := s.node(c.Who)
@@ -239,6 +151,7 @@ func (s *step) leaveGroup(k *world.Consumer) error {
 
 // end is the end of a producer with its connections. It returns how many sends had no answer.
 func (s *step) end(id api.NodeID) (lost int64) {
+	s.w.Net.EndSends(id)
 	if !s.client(id).Sends.IsOutbox {
 		s.countBuffer(id)
 	}

@@ -275,7 +275,7 @@ func (s *step) reply(r *effect.Reply) {
 		crossing := s.limitMirrorFetch(m, &r.Response)
 		if a, sent := s.w.Net.Answer(s.w.Now, r.Msg, r.Response); sent {
 			s.tellMessage(event.Sent, a.From, a.To, a)
-			s.applyPendingDrop(a)
+			s.applyPending(a)
 			s.delayForSlowFollower(a)
 			s.delayMirrorFetch(a, crossing)
 		} else {

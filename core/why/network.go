@@ -61,6 +61,8 @@ const (
 	ResponseDropPending
 	// RequestDropPending marks a producer's next Produce request to be dropped.
 	RequestDropPending
+	// RecordFaultPending marks the request or the response of one record to be dropped or delayed.
+	RecordFaultPending
 )
 
 var networkKeys = [...]string{
@@ -93,4 +95,5 @@ var networkKeys = [...]string{
 	"config-fixed",
 	"response-drop-pending",
 	"request-drop-pending",
+	"record-fault-pending",
 }

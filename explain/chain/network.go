@@ -14,6 +14,9 @@ func (f *finder) network(e *event.Event) (Ref, bool) {
 	case why.DroppedByCommand:
 		if e.Kind == event.Faulted && !strings.HasPrefix(f.line(), "drop ") {
 			return f.back(func(x *event.Event) bool {
+				if x.Why == why.RecordFaultPending {
+					return x.Node == e.Node || x.Node == e.Peer
+				}
 				if x.Why == why.RequestDropPending {
 					return x.Node == e.Node && (x.Peer == 0 || x.Peer == e.Peer)
 				}

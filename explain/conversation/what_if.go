@@ -10,6 +10,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/sim/line"
+	"highwater/sim/network"
 	"highwater/sim/trace"
 	"highwater/sim/world"
 )
@@ -60,7 +61,7 @@ func (t *Turn) canLoseResponse(eventsOfStep []event.Event) bool {
 	if !producerWaits || has(eventsOfStep, event.ClientMade, event.Faulted) {
 		return false
 	}
-	return t.World.Clone().Net.DropNextResponse(m.From, 0) // false if that is pending
+	return !t.World.Net.IsPending(network.Pending{Client: m.From})
 }
 
 // Branch is the rest of a history, played again with a fault. It ends with the same waits as its

@@ -38,8 +38,12 @@ func (l Line) Command() (world.Command, error) {
 		c.Verb, c.Offset = world.DeleteRecords, l.Number("before", -1)
 	case "lookup":
 		c.Verb, c.Offset, c.Span = world.Lookup, l.Number("offset", -1), l.span("time", 0)
+	case "drop":
+		c.Verb = world.DropMessage
+		return l.messageOfRecord(c)
 	case "delay":
 		c.Verb, c.Span = world.DelayMessage, l.span("by", 0)
+		return l.messageOfRecord(c)
 	case "cut", "heal":
 		c.Verb, c.Who, c.Peer = simple(l.Verb), l.Value("from"), l.Value("to")
 	case "stall":
@@ -219,8 +223,6 @@ func simple(verb string) world.Verb {
 		return world.PauseBroker
 	case "resume":
 		return world.ResumeBroker
-	case "drop":
-		return world.DropMessage
 	case "drop-request":
 		return world.DropRequest
 	case "drop-response":

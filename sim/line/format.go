@@ -49,13 +49,13 @@ func Format(c world.Command) string {
 	case world.WaitFor:
 		b.wait(c)
 	case world.DropMessage:
-		b.words("drop", messageName(c))
+		b.words("drop").message(c)
 	case world.DropRequest:
 		b.words("drop-request", c.Who).anyBroker(c.Node)
 	case world.DropResponse:
 		b.words("drop-response", c.Who).anyBroker(c.Node)
 	case world.DelayMessage:
-		b.words("delay", messageName(c)).span("by", c.Span, -1)
+		b.words("delay").message(c).span("by", c.Span, -1)
 	case world.StallLink:
 		b.words("stall", c.Who, c.Node.String()).span("for", c.Span, -1)
 	case world.CutLink:

@@ -209,7 +209,7 @@ func drawArg(t *rapid.T, s Spec) string {
 		value = rapid.SampledFrom([]string{"m", "r"}).Draw(t, "kind") +
 			itoa(rapid.Int64Range(1, 1<<40).Draw(t, "message"))
 		if rapid.Bool().Draw(t, "link") {
-			value = "b1>ctl"
+			value = rapid.SampledFrom([]string{"b1>ctl", "request", "response"}).Draw(t, "named")
 		}
 	case IsChoice:
 		value = rapid.SampledFrom(s.Choices).Draw(t, "choice")

@@ -164,7 +164,7 @@ func (s *Spec) check(a Arg) error {
 			return fail(ErrNode)
 		}
 	case IsMessage:
-		if _, ok := messageID(value); !ok && !isLink(value) {
+		if _, ok := messageID(value); !ok && !isLink(value) && !isOfRecord(value) {
 			return fail(ErrNumber)
 		}
 	case IsChoice:

@@ -272,7 +272,7 @@ func networkVerbs() []Verb {
 	return []Verb{
 		{Name: "drop",
 			Help: "Drops an in-flight message and all later ones on its connection.",
-			Args: []Spec{place("message", IsMessage)}},
+			Args: append([]Spec{place("message", IsMessage)}, ofRecord()...)},
 		{Name: "drop-request", Help: "Drops a producer's next Produce request, to one broker or " +
 			"to any, and all later requests on its connection.",
 			Args: []Spec{place("client", IsName), optional(place("broker", IsBroker))}},
@@ -280,7 +280,7 @@ func networkVerbs() []Verb {
 			"broker or from any, and all later responses on its connection.",
 			Args: []Spec{place("client", IsName), optional(place("broker", IsBroker))}},
 		{Name: "delay", Help: "Delays a message and all later ones on its connection.",
-			Args: []Spec{place("message", IsMessage), must("by", IsSpan)}},
+			Args: append([]Spec{place("message", IsMessage), must("by", IsSpan)}, ofRecord()...)},
 		{Name: "cut", Help: "Cuts the network link between two nodes until heal restores it.",
 			Args: []Spec{place("from", IsName), place("to", IsName)}},
 		{Name: "heal", Help: "Restores a link that was cut.",

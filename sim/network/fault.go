@@ -26,49 +26,6 @@ func (n *Net) Drop(now api.Time, id int64) {
 	}
 }
 
-// pendingDrop matches a client's Produce request or response. Broker 0 matches any broker.
-type pendingDrop struct {
-	client, broker api.NodeID
-	isRequest      bool
-}
-
-func (d pendingDrop) matches(m *Message) bool {
-	if d.isRequest {
-		return !m.Arrived && d.client == m.From && (d.broker == 0 || d.broker == m.To)
-	}
-	return d.client == m.To && (d.broker == 0 || d.broker == m.From)
-}
-
-// DropNextResponse makes TakePendingDrop match the next Produce response to a client, from a broker
-// or (0) from any. It returns false if the same drop is already pending.
-func (n *Net) DropNextResponse(client, broker api.NodeID) bool {
-	return n.addPendingDrop(pendingDrop{client: client, broker: broker})
-}
-
-// DropNextRequest is DropNextResponse for the client's next Produce request.
-func (n *Net) DropNextRequest(client, broker api.NodeID) bool {
-	return n.addPendingDrop(pendingDrop{client: client, broker: broker, isRequest: true})
-}
-
-func (n *Net) addPendingDrop(drop pendingDrop) bool {
-	if slices.Contains(n.pendingDrops, drop) {
-		return false
-	}
-	n.pendingDrops = append(slices.Clip(n.pendingDrops), drop)
-	return true
-}
-
-// TakePendingDrop removes the oldest pending drop that matches a message, and reports whether there
-// was one. A message that is already lost matches none.
-func (n *Net) TakePendingDrop(m *Message) bool {
-	i := slices.IndexFunc(n.pendingDrops, func(d pendingDrop) bool { return d.matches(m) })
-	if i < 0 || m.Request.Kind != api.Produce || m.Lost != why.None {
-		return false
-	}
-	n.pendingDrops = slices.Concat(n.pendingDrops[:i], n.pendingDrops[i+1:])
-	return true
-}
-
 // Hold keeps everything in one direction of a connection that is due at a moment or after it until
 // another: a pipe keeps its order.
 func (n *Net) Hold(conn int64, answer bool, from, until api.Time) {

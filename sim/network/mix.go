@@ -21,9 +21,14 @@ func (n *Net) Mix(k *key.Key) {
 	for _, c := range n.Cuts {
 		k.Two(int64(c.A), int64(c.B))
 	}
-	k.Int(int64(len(n.pendingDrops)))
-	for _, d := range n.pendingDrops {
-		k.Two(int64(d.client)|key.Flag(d.isRequest)<<32, int64(d.broker))
+	k.Int(int64(len(n.pending)))
+	for _, p := range n.pending {
+		k.Two(int64(p.Client)|key.Flag(p.IsRequest)<<32, int64(p.Broker))
+		if p.Send != 0 {
+			k.Two(p.Send, p.Attempt)
+			k.Two(int64(p.Delay), p.attempts<<1|key.Flag(p.isOver))
+			k.Int(int64(p.request))
+		}
 	}
 }
 

@@ -19,8 +19,8 @@ type Net struct {
 	Conns    []*Conn
 	Messages []*Message
 	Cuts     []Cut
-	// pendingDrops wait for a Produce response. They never change in place.
-	pendingDrops []pendingDrop
+	// pending are the faults that wait for their messages. They never change in place.
+	pending []pending
 
 	NextConn, NextMessage int64
 	// NextInternal numbers what brokers and controllers have among themselves.

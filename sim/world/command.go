@@ -69,7 +69,8 @@ const (
 	Reassign
 	// WaitFor lets time pass. Wait, Span.
 	WaitFor
-	// DropMessage loses message Msg, DelayMessage holds it up for Span.
+	// DropMessage loses message Msg, DelayMessage holds it up for Span. With How, it is the request
+	// or the response of attempt Count at call First of producer Who.
 	DropMessage
 	DelayMessage
 	// CutLink parts Node and Peer, HealLink joins them again, StallLink holds a connection up.

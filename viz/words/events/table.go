@@ -190,6 +190,7 @@ var table = []row{
 		short("message-dropped", because(why.DroppedByCommand)),
 		short("drop-pending", because(why.ResponseDropPending)),
 		short("request-drop-pending", because(why.RequestDropPending)),
+		short("record-fault-pending", because(why.RecordFaultPending)),
 		short("message-delayed", because(why.DelayedByCommand)),
 		short("stalled", because(why.ConnStalled)),
 		short("fetch-delayed", because(why.FollowerDelayed)),

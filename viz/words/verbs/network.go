@@ -3,6 +3,7 @@ package verbs
 import (
 	"strconv"
 
+	"highwater/sim"
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/viz/cluster"
@@ -11,8 +12,13 @@ import (
 // Sentences for network faults.
 
 func faultMessage(a *action) string {
-	a.about(event.Faulted)
-	m, kind := a.before.Message(a.subject.Msg), "-request"
+	if c := a.command; c.How != "" {
+		return a.format(a.choiceKey()+"-of", "n", c.First, "attempt", c.Count, "ms", c.Span.MS())
+	}
+	m, kind := sim.MessageOf(a.before, &a.command), "-request"
+	if !a.about(event.Faulted) { // what MirrorMaker's own clients send has no events
+		a.subject.Node, a.subject.Peer = m.From.Process(), m.To.Process()
+	}
 	if m.Answer {
 		kind = "-response"
 	}
