@@ -19,7 +19,12 @@ const ownCallDelay = 5 * api.Second
 // giveOnTime gives the action before c.next. If it now blocks past the time of the next one, it is
 // given in its asynchronous form instead, so that the user's later actions keep their times.
 func (c *cursor) giveOnTime(h *History, change Change) error {
-	entry := h.actions[c.next-1].entry
+	a := &h.actions[c.next-1]
+	entry, isThere := a.meant.inWorld(c.player.World(), a.entry)
+	if !isThere {
+		c.skipped = append(c.skipped, a.meant.typed)
+		return nil
+	}
 	l, err := line.Parse(entry.Command())
 	if err != nil {
 		return err

@@ -20,6 +20,7 @@ type History struct {
 type action struct {
 	at    api.Time
 	entry trace.Entry // without its step, which folding changes
+	meant meaning
 }
 
 // HistoryOf reads a whole timeline, whose journal has the user's entries from ownFrom on.
@@ -31,8 +32,13 @@ func HistoryOf(tl *trace.Timeline, ownFrom int) History {
 			h.Clocked += api.Span(endOf(tl, entry.At+1) - at)
 			continue
 		}
+		step := entry.At
 		entry.At = 0
-		h.actions = append(h.actions, action{at, entry})
+		if c, isFault := aboutMessage(entry); isFault {
+			h.addFault(action{at: at, entry: entry}, c, tl.World(step), i < ownFrom)
+			continue
+		}
+		h.actions = append(h.actions, action{at: at, entry: entry})
 		if i < ownFrom {
 			h.setup++
 		}

@@ -25,6 +25,8 @@ func played(t *testing.T, moves string) *trace.Player {
 	for move := range strings.SplitSeq(moves, "; ") {
 		if span, err := api.ParseSpan(move); err == nil {
 			require.NoError(t, p.RunClock(span))
+		} else if kind, isAwaited := strings.CutPrefix(move, "until a response to "); isAwaited {
+			awaitResponse(t, p, kind)
 		} else {
 			require.NoError(t, p.Do(move, trace.StepsMax), move)
 		}

@@ -166,6 +166,7 @@ func (t *trial) work(h *History) {
 	if passed >= retryTime || hasSettled {
 		// These shrink only because the traffic has stopped.
 		o.Behind, o.Unmirrored = c.last.Behind, c.last.Unmirrored
+		c.skipped = append(c.skipped, h.unmet(c.player.World())...)
 		t.result, t.settling = &result{c, o, c.player.World()}, nil
 		c.player = nil
 	}

@@ -1,0 +1,128 @@
+package replay
+
+import (
+	"slices"
+
+	"highwater/core/api"
+	"highwater/core/producer"
+	"highwater/sim"
+	"highwater/sim/line"
+	"highwater/sim/network"
+	"highwater/sim/trace"
+	"highwater/sim/world"
+)
+
+// meaning is what a command such as "drop last" was about. With another setting, the same words
+// would name another message.
+type meaning struct {
+	// typed is the command as it was given, or empty for one that is about no message.
+	typed string
+	// fault waits for the message of the same record. Its Send is 0 for any other message.
+	fault network.Pending
+	// Any other message must be under way at the same time, between the same nodes.
+	from, to api.NodeID
+	kind     api.RequestKind
+	isAnswer bool
+}
+
+// aboutMessage returns the command of an entry that drops or delays a message in flight.
+func aboutMessage(entry trace.Entry) (c world.Command, ok bool) {
+	l, err := line.Parse(entry.Command())
+	if err != nil || l.Verb != "drop" && l.Verb != "delay" {
+		return c, false
+	}
+	c, err = l.Command()
+	return c, err == nil && c.How == ""
+}
+
+// addFault adds such a command, which was given in a world. One about a record goes back to the
+// start of its producer, since with another setting that record's message may come sooner.
+func (h *History) addFault(a action, c world.Command, w *world.World, isSetup bool) {
+	m := sim.MessageOf(w, &c)
+	a.meant = meaning{typed: a.entry.Text, from: m.From, to: m.To, kind: m.Request.Kind,
+		isAnswer: m.Answer}
+	at := len(h.actions)
+	if fault := faultOfRecord(w, m); fault.Send != 0 {
+		fault.Delay = c.Span
+		named := world.Command{Verb: c.Verb, How: "response", Who: w.Name(fault.Client),
+			First: fault.Send, Count: fault.Attempt, Span: c.Span}
+		if fault.IsRequest {
+			named.How = "request"
+		}
+		at = h.startOf(named.Who) + 1
+		a.at, a.entry.Text, a.meant.fault = h.actions[at-1].at, line.Format(named), fault
+	}
+	if isSetup || at <= h.setup && at < len(h.actions) {
+		h.setup++
+	}
+	h.actions = slices.Insert(h.actions, at, a)
+}
+
+// faultOfRecord names a Produce message by its first record. The result is zero if no application's
+// producer knows that request any more.
+func faultOfRecord(w *world.World, m *network.Message) network.Pending {
+	client := m.From
+	if m.Answer {
+		client = m.To
+	}
+	p := w.Producer(w.Name(client))
+	if p == nil || p.Client.Closed || m.Request.Kind != api.Produce {
+		return network.Pending{}
+	}
+	first := &m.Request.Parts[0]
+	fault := network.Pending{Client: client, IsRequest: !m.Answer, Send: first.Sends[0], Attempt: 1}
+	i := slices.IndexFunc(p.Client.Batches, func(b producer.Batch) bool {
+		return b.ID == first.Batch && b.Request == m.Request.ID
+	})
+	switch {
+	case i >= 0:
+		fault.Attempt += int64(p.Client.Batches[i].Attempts)
+	case m.Request.Acks != 0: // only then is a batch done as soon as it has been sent
+		return network.Pending{}
+	}
+	return fault
+}
+
+// startOf is the action that has begun a producer's present process.
+func (h *History) startOf(name string) int {
+	for i, a := range slices.Backward(h.actions) {
+		l, err := line.Parse(a.entry.Command())
+		if err == nil && (l.Verb == "producer" || l.Verb == "restart") && l.Value("client") == name {
+			return i
+		}
+	}
+	return len(h.actions) - 1
+}
+
+// inWorld gives a command the number that its message has in another run. It reports false if no
+// such message is under way there.
+func (m meaning) inWorld(w *world.World, entry trace.Entry) (trace.Entry, bool) {
+	if m.typed == "" || m.fault.Send != 0 {
+		return entry, true
+	}
+	c, _ := aboutMessage(entry)
+	isMeant := func(x *network.Message) bool {
+		return x.From == m.from && x.To == m.to && x.Request.Kind == m.kind &&
+			x.Answer == m.isAnswer && w.Net.OnTheWay(x.ID) != nil
+	}
+	if named := sim.MessageOf(w, &c); named != nil && isMeant(named) {
+		return entry, true
+	}
+	i := slices.IndexFunc(w.Net.Messages, isMeant)
+	if i < 0 {
+		return entry, false
+	}
+	c.Who, c.Peer, c.Msg = "", "", w.Net.Messages[i].ID
+	entry.Text = line.Format(c)
+	return entry, true
+}
+
+// unmet lists the commands whose record's message has not come by the end of a run.
+func (h *History) unmet(end *world.World) (commands []string) {
+	for _, a := range h.actions {
+		if a.meant.fault.Send != 0 && end.Net.IsPending(a.meant.fault) {
+			commands = append(commands, a.meant.typed)
+		}
+	}
+	return commands
+}
