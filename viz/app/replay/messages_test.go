@@ -59,14 +59,24 @@ func TestAFaultKeepsItsRecordWithAnotherSetting(t *testing.T) {
 	}
 }
 
-func TestAnyOtherMessageMustBeOfTheSameKindAndNodes(t *testing.T) {
-	const moves = "cluster brokers=2 latency=10ms; topic t replicas=2; producer p; " +
-		"produce p t records=(a=1); 1s; send p t records=(b=2); 16ms; " +
-		"until a response to Fetch; drop b1>b2; 5s"
-	h := HistoryOf(played(t, moves).Timeline(), 0)
-	for with, want := range map[string][]string{"acks=1": nil, "replication.factor=1": {"drop b1>b2"}} {
-		r, err := new(Study).Replay(h, change(with), tick)
-		require.NoError(t, err)
-		assert.Equal(t, want, r.Skipped, with)
+func TestAnyOtherMessageIsFoundByItsKindAndNodes(t *testing.T) {
+	const (
+		start   = "cluster brokers=2 latency=10ms; topic t replicas=2; producer p; "
+		wrote   = "produce p t records=(a=1); 1s; "
+		copying = "send p t records=(b=2); 16ms; until a response to Fetch"
+	)
+	dropOfCopy := func(p *trace.Player) string {
+		return "drop " + network.MessageName(p.World().Net.OnLink(1, 2).ID)
 	}
+	own, busier := played(t, start+wrote+copying), played(t, start+wrote+wrote+copying)
+	require.NotEqual(t, dropOfCopy(own), dropOfCopy(busier))
+	require.NoError(t, own.Do(dropOfCopy(own), trace.StepsMax))
+	h := HistoryOf(own.Timeline(), 0)
+	drop := h.actions[len(h.actions)-1]
+
+	entry, isThere := drop.meant.inWorld(busier.World(), drop.entry)
+	assert.True(t, isThere)
+	assert.Equal(t, dropOfCopy(busier), entry.Text)
+	_, isThere = drop.meant.inWorld(played(t, start).World(), drop.entry)
+	assert.False(t, isThere)
 }
