@@ -445,7 +445,11 @@ func (s *step) createFor(m *world.MirrorMaker, side mirrormaker.Side, t *mirrorm
 	if m.Worker.Config.Remote(t.Name) == t.Name { // it shares only its name, not its ID or offsets
 		index = int32(len(s.topics()))
 	}
-	// A history that has too many topics has one less here, and its records wait.
+	if len(s.topics()) >= topicsMax {
+		s.warn(t.Name, why.TopicLimit)
+		return
+	}
+	// A connector only logs a refusal, and tries again at its next refresh.
 	_ = s.makeTopicAt(&world.Command{Topic: t.Name, Parts: t.Partitions, Settings: t.Settings,
 		Factor: replicas}, index)
 }

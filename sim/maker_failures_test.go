@@ -307,7 +307,7 @@ func TestMirrorMakerFailsOrGoesOn(t *testing.T) {
 		hasFailed := w.run.W.Maker("mm").Worker.Failure() != ""
 		failures.If(hasFailed)
 		copies.If(!hasFailed)
-		if !hasFailed {
+		if isFull := len(w.run.W.Topics()) == 16; !hasFailed && !isFull {
 			require.NotEmpty(t, committedIn(w.run.W, 1, "A.fresh"), w.story())
 		}
 	})

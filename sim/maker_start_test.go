@@ -2,6 +2,7 @@ package sim_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -127,4 +128,14 @@ func TestMirrorMakerTellsWhyItExits(t *testing.T) {
 		}
 		assert.Equal(t, want, got, start)
 	}
+}
+
+func TestACopyPastTheLimitOfTopicsIsTold(t *testing.T) {
+	commands := []string{"cluster", "cluster"}
+	for i := range 8 {
+		commands = append(commands, fmt.Sprint("topic t", i))
+	}
+	events := mustRun(t, sim.NewRun(), append(commands, maker, "wait 5s")...)
+	assert.True(t, slices.ContainsFunc(events,
+		func(e event.Event) bool { return e.Why == why.TopicLimit }))
 }

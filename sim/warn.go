@@ -31,6 +31,8 @@ var warningTexts = map[why.Why]string{
 		"topic, and the client finds no coordinator.",
 	why.ConfigMakerNeedsBrokers: "The cluster has fewer brokers, so MirrorMaker 2 cannot create " +
 		"that topic.",
+	why.TopicLimit: "The simulator holds at most 16 topics, deleted ones included, so " +
+		"MirrorMaker 2 has not created that one.",
 }
 
 var (

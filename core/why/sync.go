@@ -14,9 +14,11 @@ const (
 	MakerNoStorage
 	// ConfigMakerNeedsBrokers is a replication factor of MirrorMaker 2 above the number of brokers.
 	ConfigMakerNeedsBrokers
+	// TopicLimit is a copy that the simulator has no room for.
+	TopicLimit
 )
 
 var syncKeys = [...]string{
 	"group-has-members", "maker-no-target", "maker-no-source", "maker-no-storage",
-	"config-maker-needs-brokers",
+	"config-maker-needs-brokers", "topic-limit",
 }
