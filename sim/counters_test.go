@@ -25,6 +25,7 @@ var recountThemes = [][]string{
 	{ // crashes within a batch
 		"processing-time GROUP 2s whole-group; traffic p t every=700ms; wait 15s",
 		"crash MEMBER", "close MEMBER", "restart MEMBER", "commit MEMBER; crash MEMBER",
+		"processing-time h 2s whole-group; traffic p t every=700ms; wait 15s; commit c; crash c",
 	},
 	{ // offset resets
 		"close c; wait 12s; reset-offsets h t to=OFFSET; restart c auto.offset.reset=RESET",

@@ -23,9 +23,9 @@ func (f *finder) copies(e *event.Event) (Ref, bool) {
 		})
 	case e.Kind == event.MirrorAsked:
 		return Ref{}, false
-	case e.Why == why.GroupHasMembers: // a consumer of the group reads
+	case e.Why == why.GroupHasMembers: // a consumer has joined the group
 		return f.back(func(x *event.Event) bool {
-			return x.Kind == event.ConsumerRead && samePart(x, e)
+			return x.Kind == event.MemberJoined && x.Group == e.Group
 		})
 	case e.Why == why.MetadataOlder: // the group got its position from another cluster
 		if election, ok := f.back(func(x *event.Event) bool {

@@ -77,6 +77,6 @@ func TestAnyOtherMessageIsFoundByItsKindAndNodes(t *testing.T) {
 	entry, isThere := drop.meant.inWorld(busier.World(), drop.entry)
 	assert.True(t, isThere)
 	assert.Equal(t, dropOfCopy(busier), entry.Text)
-	_, isThere = drop.meant.inWorld(played(t, start).World(), drop.entry)
+	_, isThere = drop.meant.inWorld(played(t, start+"1s").World(), drop.entry)
 	assert.False(t, isThere)
 }
