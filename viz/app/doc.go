@@ -24,7 +24,7 @@
 //	figure       an author's range and parts    a lesson is opened        links and commands
 //	preferences  language, theme, stops visited the session ends          commands, the front end
 //	library      lessons, and their played runs the session ends          OpenLesson and links
-//	sandbox        the sandbox behind its steps   those steps are closed    sandbox.go
+//	sandbox      the lines behind its steps     those steps are closed    sandbox_lines.go
 //	column       how far the text is scrolled   it has another topic      the front end, frames
 //	notices      the console's last answer      the next replaces it      commands and links
 //

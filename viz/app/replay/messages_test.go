@@ -52,7 +52,8 @@ func TestAFaultKeepsItsRecordWithAnotherSetting(t *testing.T) {
 			moves: sent + "drop last; 40s", with: "acks=0", duplicated: [2]int64{1, 0},
 			skipped: []string{"drop last"}},
 	} {
-		r, err := new(Study).Replay(HistoryOf(played(t, c.moves).Timeline(), 0), change(c.with), tick)
+		history := HistoryOf(played(t, c.moves).Timeline(), 0)
+		r, err := new(Study).Replay(history, change(c.with), tick)
 		require.NoError(t, err, c.rule)
 		assert.Equal(t, c.duplicated, [2]int64{r.Own.Duplicated, r.Other.Duplicated}, c.rule)
 		assert.Equal(t, c.skipped, r.Skipped, c.rule)
