@@ -30,3 +30,11 @@ func TestDescriptionTellsTheSubjectWhereItIsAndTheOutcome(t *testing.T) {
 		assert.NotContains(t, s.Status().Description, "offsets 0 to")
 	}
 }
+
+func TestABrokerThatOnlyStalledIsNotSaidToHaveBeenOffline(t *testing.T) {
+	s := builtinLesson(t, "in-sync-is-safe")
+	do(t, s, "set pause=30s")
+	do(t, s, "seek stop=caught")
+	assert.Contains(t, plainSpaces(s.Status().Description), "had stalled")
+	assert.NotContains(t, plainSpaces(s.Status().Description), "offline")
+}

@@ -120,7 +120,8 @@ func (c *Overview) scan(st *event.Step) (appends, leaves bool) {
 		case event.SegmentRemoved, event.GroupSwapped:
 			leaves = true
 		case event.BrokerDown, event.BrokerPaused:
-			c.outages = append(c.outages, downtime{st.N, e.Node, st.At})
+			c.outages = append(c.outages, downtime{step: st.N, node: e.Node, at: st.At,
+				isStall: e.Kind == event.BrokerPaused})
 		}
 	}
 	return appends, leaves

@@ -41,6 +41,20 @@ func (s *scene) label(seat *seat) nodeview.Label {
 	return label
 }
 
+// pastOutage says why a running replica has missed records.
+func (s *scene) pastOutage(l *lane, isSeveral bool) string {
+	stalled := s.in.OnlyStalled(l.Node)
+	switch {
+	case stalled && isSeveral:
+		return s.in.Say("replicas.all-had-stalled")
+	case stalled:
+		return s.in.Say("replicas.had-stalled")
+	case isSeveral:
+		return s.in.Say("replicas.all-were-offline")
+	}
+	return s.in.Say("replicas.was-offline")
+}
+
 // remark is what a replica's state leaves unsaid. Only compaction makes an outage's length matter.
 func (s *scene) remark(l *lane, isSeveral bool) nodeview.Text {
 	if l.state == down && !l.After.Config.Compact && !s.in.Cue.Subject.HasAll() {
@@ -51,10 +65,7 @@ func (s *scene) remark(l *lane, isSeveral bool) nodeview.Text {
 	}
 	if l.status.Condition == node.Online && !l.deposed && len(l.stale) > 0 &&
 		s.in.Outage(l.Node) != "" {
-		text := s.in.Say("replicas.was-offline")
-		if isSeveral {
-			text = s.in.Say("replicas.all-were-offline")
-		}
+		text := s.pastOutage(l, isSeveral)
 		return nodeview.Text{Forms: []string{text}, Words: s.T.Words(theme.Body)}
 	}
 	start := s.in.Cue.Start
