@@ -3,6 +3,7 @@ package sim
 import (
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/why"
 	"highwater/sim/line"
 	"highwater/sim/network"
@@ -37,7 +38,8 @@ func (s *step) drop(m *network.Message) {
 
 func (s *step) delay(m *network.Message, by api.Span) {
 	e := messageEvent(event.Faulted, m.From, m.To, m)
-	e.Why, e.A = why.DelayedByCommand, int64(by)
+	e.Why = why.DelayedByCommand
+	eventview.MessageDelayFields{Delay: by}.Put(&e)
 	s.emit(e)
 	s.w.Net.Delay(m.ID, by)
 }

@@ -37,6 +37,11 @@ func MessageDelay(e *event.Event) MessageDelayFields {
 	}
 }
 
+// Put stores the fields in e, and leaves its others as they are.
+func (f MessageDelayFields) Put(e *event.Event) {
+	e.A = int64(f.Delay)
+}
+
 // FollowerDelayFields are those of a Faulted event with the reason FollowerDelayed.
 type FollowerDelayFields struct {
 	DelayMS int64 // 0 ends the delay

@@ -38,12 +38,8 @@ func (l Line) Command() (world.Command, error) {
 		c.Verb, c.Offset = world.DeleteRecords, l.Number("before", -1)
 	case "lookup":
 		c.Verb, c.Offset, c.Span = world.Lookup, l.Number("offset", -1), l.span("time", 0)
-	case "drop":
-		c.Verb = world.DropMessage
-		return l.messageOfRecord(c)
-	case "delay":
-		c.Verb, c.Span = world.DelayMessage, l.span("by", 0)
-		return l.messageOfRecord(c)
+	case "drop", "delay":
+		return l.messageFault(c)
 	case "cut", "heal":
 		c.Verb, c.Who, c.Peer = simple(l.Verb), l.Value("from"), l.Value("to")
 	case "stall":

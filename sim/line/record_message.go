@@ -10,8 +10,12 @@ func ofRecord() []Spec {
 
 func isOfRecord(message string) bool { return message == "request" || message == "response" }
 
-// messageOfRecord reads them. A message in flight takes none.
-func (l Line) messageOfRecord(c world.Command) (world.Command, error) {
+// messageFault reads a drop or a delay. A message in flight takes none of a record's arguments.
+func (l Line) messageFault(c world.Command) (world.Command, error) {
+	c.Verb = world.DropMessage
+	if l.Verb == "delay" {
+		c.Verb, c.Span = world.DelayMessage, l.span("by", 0)
+	}
 	message, _ := l.Get("message")
 	isNamed := isOfRecord(l.Value("message"))
 	for _, spec := range ofRecord() {

@@ -33,7 +33,8 @@ type pending struct {
 
 // Await adds a fault. It returns false if the same one is pending already.
 func (n *Net) Await(fault Pending) bool {
-	if slices.ContainsFunc(n.pending, func(p pending) bool { return p.Pending == fault && !p.isOver }) {
+	isSame := func(p pending) bool { return p.Pending == fault && !p.isOver }
+	if slices.ContainsFunc(n.pending, isSame) {
 		return false
 	}
 	n.pending = append(slices.Clip(n.pending), pending{Pending: fault})

@@ -10,6 +10,7 @@ import (
 	"highwater/sim/network"
 	"highwater/sim/trace"
 	"highwater/sim/world"
+	"highwater/viz/cluster"
 )
 
 // meaning is what a command such as "drop last" was about. With another setting, the same words
@@ -87,7 +88,8 @@ func faultOfRecord(w *world.World, m *network.Message) network.Pending {
 func (h *History) startOf(name string) int {
 	for i, a := range slices.Backward(h.actions) {
 		l, err := line.Parse(a.entry.Command())
-		if err == nil && (l.Verb == "producer" || l.Verb == "restart") && l.Value("client") == name {
+		isStart := err == nil && (l.Verb == "producer" || l.Verb == "restart")
+		if isStart && l.Value("client") == name {
 			return i
 		}
 	}
@@ -108,11 +110,12 @@ func (m meaning) inWorld(w *world.World, entry trace.Entry) (trace.Entry, bool) 
 	if named := sim.MessageOf(w, &c); named != nil && isMeant(named) {
 		return entry, true
 	}
-	i := slices.IndexFunc(w.Net.Messages, isMeant)
+	messages := cluster.MessageList(w)
+	i := slices.IndexFunc(messages, isMeant)
 	if i < 0 {
 		return entry, false
 	}
-	c.Who, c.Peer, c.Msg = "", "", w.Net.Messages[i].ID
+	c.Who, c.Peer, c.Msg = "", "", messages[i].ID
 	entry.Text = line.Format(c)
 	return entry, true
 }

@@ -3,9 +3,9 @@ package verbs
 import (
 	"strconv"
 
-	"highwater/sim"
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/sim"
 	"highwater/viz/cluster"
 )
 
