@@ -22,7 +22,10 @@ import (
 var figureWidths = []float32{360, 720}
 
 var sceneBlock = regexp.MustCompile(
-	`(?m)^lesson: (\S+)\n(?:variant: (\S+)\n)?scene: (\S+)(?:\nvariant: (\S+))?$`)
+	`(?m)^lesson: (\S+)\n(?:variant: (\S+)\n)?scene: (\S+)(?:\nvariant: (\S+))?$` +
+		`(?:\n\w+: .*)*`)
+
+var showsMoves = regexp.MustCompile(`(?m)^show: .*\bmoves\b`)
 
 // bookScene is a figure of a chapter, in a session of its own.
 type bookScene struct {
@@ -45,8 +48,12 @@ func eachBookScene(t *testing.T, check func(*testing.T, bookScene)) {
 		t.Run(block[1]+"/"+block[3], func(t *testing.T) {
 			t.Parallel()
 			s := session(t, app.Options{Start: block[1], Chrome: app.Canvas})
-			require.NoError(t, s.OpenLink("#ui=bare&lang=en&lesson="+block[1]+"&scene="+block[3]+
-				"&variant="+block[2]+block[4]))
+			link := "#ui=bare&lang=en&lesson=" + block[1] + "&scene=" + block[3] +
+				"&variant=" + block[2] + block[4]
+			if showsMoves.MatchString(block[0]) {
+				link += "&show=moves"
+			}
+			require.NoError(t, s.OpenLink(link))
 			check(t, bookScene{Session: s, index: i})
 		})
 	}
