@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/core/event"
 	"highwater/explain/subject"
@@ -12,10 +13,11 @@ import (
 	"highwater/sim/world"
 )
 
-// The limits of a scene: the values of its buttons, and the names in its cast.
+// The limits of a scene: the values of its buttons, the names in its cast, and its tries.
 const (
 	buttonsMax = 5
 	castMax    = 16
+	triesMax   = 6
 )
 
 // markedScene is a scene mark that has been played. Its cast may be created later.
@@ -68,6 +70,7 @@ func (l *Lesson) parseScene(ln line.Line) (subject.Scene, error) {
 		Large: large.Vals, Control: ln.Value("control"), Form: subject.Form(ln.Value("as"))}
 	inSteps, _ := ln.Get("steps-show")
 	scene.HasNoSteps, scene.StepParts = ln.Value("steps") == "off", inSteps.Vals
+	scene.Tries = listIn(ln, "try")
 	if scene.Control != "" {
 		scene.Form = cmp.Or(scene.Form, subject.Handle)
 	}
@@ -83,7 +86,20 @@ func (l *Lesson) parseScene(ln line.Line) (subject.Scene, error) {
 		allAmong(scene.Play, kinds, "play=: there is no event"),
 		allAmong(scene.Large, parts, "large=: this screen has no part"),
 		allAmong(scene.StepParts, parts[:len(parts)-1], "steps-show=: this screen has no part"),
-		l.checkControl(&scene))
+		l.checkControl(&scene), checkTries(scene.Tries))
+}
+
+func checkTries(tries []string) error {
+	if len(tries) > triesMax {
+		return fmt.Errorf("try=: at most %d values", triesMax)
+	}
+	for _, try := range tries {
+		_, value, _ := strings.Cut(try, "=")
+		if value == "" {
+			return fmt.Errorf("try=: %.40q needs a value, as in try=(acks=1)", try)
+		}
+	}
+	return nil
 }
 
 func allAmong(names, known []string, message string) error {

@@ -34,9 +34,14 @@ type WhatIf struct {
 	premise Say
 }
 
-// OffersGeneralFaults reports whether any step's menu has the faults that fit that step. It has
-// not if the lesson writes a branch, or declares that it offers only written ones.
+// OffersGeneralFaults reports whether the steps of its running clock offer the faults that fit
+// them. They do unless it declares otherwise.
 func (l *Lesson) OffersGeneralFaults() bool { return !l.offersOnlyWritten }
+
+// HasBranches reports whether any of its scenes has a whatif.
+func (l *Lesson) HasBranches() bool {
+	return slices.ContainsFunc(l.Blocks, func(b Block) bool { return b.Verb == whatIfVerb })
+}
 
 // sceneAround lists the blocks of the scene that a block stands in. Those before the first mark
 // belong to no scene, unless the file has no mark.
@@ -79,7 +84,6 @@ func (l *Lesson) whatIfNames(blocks []Block) (names []string) {
 
 // takeWhatIf finds the mistakes of a branch that need no run.
 func (l *Lesson) takeWhatIf(block int, ln line.Line) error {
-	l.offersOnlyWritten = true
 	b, scene := &l.Blocks[block], l.sceneAround(block)
 	var stops []string
 	hasOutcome := false

@@ -100,7 +100,7 @@ func (f *liveFigure) resume(args []js.Value) any {
 func (f *liveFigure) turn(args []js.Value) any {
 	f.session.Tick(time.Duration(args[0].Float() * float64(time.Millisecond)))
 	width, height := number(args[1]), number(args[2])
-	if height == 0 || f.session.HasOpenedSteps() {
+	if height == 0 || f.session.IsCovered() {
 		height = f.session.FigureHeight(width)
 	}
 	changes := f.shown.changesTo(f.session.Frame(width, height))

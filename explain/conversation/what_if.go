@@ -76,11 +76,6 @@ type Branch struct {
 	Original *trace.Timeline
 }
 
-// WithAndWithout lists the history with the fault, and then the Original.
-func (b *Branch) WithAndWithout() []*trace.Timeline {
-	return []*trace.Timeline{b.Timeline, b.Original}
-}
-
 // ComparableUntil is the time of the last call whose fate can be compared in the two last worlds.
 // Background traffic goes on to the end, so its calls of the last wait have no fate yet.
 func ComparableUntil(with, without *world.World) api.Time {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/log"
 )
 
 // Difference is one way in which a record ends otherwise in one run than in another.
@@ -18,6 +19,14 @@ type Difference struct {
 	Is, Was int
 	// Answer and OtherAnswer take their place for Answered.
 	Answer, OtherAnswer Answer
+	// Removed and OtherRemoved say what has removed the last of the Copies, or are nil.
+	Removed, OtherRemoved *Cell
+}
+
+func (d *Difference) differs() bool {
+	is, was := d.Answer, d.OtherAnswer
+	return d.Is != d.Was || is.Told != was.Told ||
+		ErrorName(is.Code, is.Why) != ErrorName(was.Code, was.Why)
 }
 
 // Aspect is what a Difference is about.
@@ -27,19 +36,25 @@ type Aspect string
 const (
 	Sent       Aspect = "sent"       // whether the application has sent it at all
 	Copies     Aspect = "copies"     // how often a partition has it
+	Led        Aspect = "led"        // whether its partition has a running leader
 	Given      Aspect = "given"      // whether a leader gives it to a read_committed consumer
 	Reordered  Aspect = "reordered"  // whether it stands out of order
 	Answered   Aspect = "answered"   // what its producer was told
 	Reads      Aspect = "reads"      // how often a consumer got it
 	Held       Aspect = "held"       // whether one broker has it
+	Remote     Aspect = "remote"     // whether only remote storage has it
+	Harmed     Aspect = "harmed"     // whether the audit counts a harm that only this run has
 	Requests   Aspect = "requests"   // how often it was sent
 	Recognised Aspect = "recognised" // that a leader knew a retry, if only in this run
 )
 
-// DifferingRow is a record with at least one Difference, in the order of the aspects.
-type DifferingRow struct {
+// ComparedRow is how one record ends in two runs. Its lists are in the order of the aspects.
+type ComparedRow struct {
 	Record      Record
 	Differences []Difference
+	// Shared is what else there is to say of it, which holds in both runs.
+	Shared            []Difference
+	Harms, OtherHarms []string
 }
 
 // Scope is the part of two tables that is compared. Both functions get a table of the two.
@@ -78,85 +93,116 @@ func (t *Table) rowsByCall(scope Scope) (calls []call, rows map[call]placedRow) 
 	return calls, rows
 }
 
-// DiffersFrom lists the rows whose fate is another in a second run of nearly the same commands, the
-// gravest first. Offsets, times and who leads do not count.
-func (t *Table) DiffersFrom(other *Table, scope Scope) (list []DifferingRow) {
+// Compare sets each row beside that of a second run of nearly the same commands. The rows that
+// differ are sorted by gravity, and those that are alike stay in the order of their calls. Offsets,
+// times and who leads do not count.
+func (t *Table) Compare(other *Table, scope Scope) (differing, alike []ComparedRow) {
 	calls, rows := t.rowsByCall(scope)
 	otherCalls, otherRows := other.rowsByCall(scope)
 	for _, c := range calls {
-		found := []Difference{{Aspect: Sent, Is: 1}}
-		if was, isInBoth := otherRows[c]; isInBoth {
-			found = rows[c].differsFrom(was, scope)
+		was, isInBoth := otherRows[c]
+		row := ComparedRow{Record: rows[c].Record, Harms: rows[c].Harms,
+			Differences: []Difference{{Aspect: Sent, Is: 1}}}
+		if isInBoth {
+			row = rows[c].compare(was, scope)
 		}
-		if found != nil {
-			list = append(list, DifferingRow{Record: rows[c].Record, Differences: found})
+		if row.Differences == nil {
+			alike = append(alike, row)
+		} else {
+			differing = append(differing, row)
 		}
 	}
 	for _, c := range otherCalls {
 		if _, isInBoth := rows[c]; !isInBoth {
-			list = append(list, DifferingRow{Record: otherRows[c].Record,
-				Differences: []Difference{{Aspect: Sent, Was: 1}}})
+			differing = append(differing, ComparedRow{Record: otherRows[c].Record,
+				OtherHarms: otherRows[c].Harms, Differences: []Difference{{Aspect: Sent, Was: 1}}})
 		}
 	}
-	slices.SortStableFunc(list,
-		func(a, b DifferingRow) int { return byGravity(a.Differences[0], b.Differences[0]) })
-	return list
+	slices.SortStableFunc(differing,
+		func(a, b ComparedRow) int { return ByGravity(a.Differences[0], b.Differences[0]) })
+	return differing, alike
 }
 
-func byGravity(a, b Difference) int {
-	order := []Aspect{Sent, Copies, Given, Reordered, Answered, Reads, Held, Requests,
-		Recognised}
+// ByGravity orders differences by their aspects.
+func ByGravity(a, b Difference) int {
+	order := []Aspect{Sent, Copies, Led, Given, Reordered, Answered, Reads, Held, Remote, Harmed,
+		Requests, Recognised}
 	return slices.Index(order, a.Aspect) - slices.Index(order, b.Aspect)
 }
 
-func (r placedRow) differsFrom(other placedRow, scope Scope) (list []Difference) {
-	count := func(d Difference) {
-		if d.Is != d.Was {
-			list = append(list, d)
-		}
+// add notes an aspect if it differs, or else if it is worth saying all the same.
+func (c *ComparedRow) add(d Difference, isNotable bool) {
+	if d.differs() {
+		c.Differences = append(c.Differences, d)
+	} else if isNotable {
+		c.Shared = append(c.Shared, d)
 	}
+}
+
+func (r placedRow) compare(other placedRow, scope Scope) ComparedRow {
+	c := ComparedRow{Record: r.Record, Harms: r.Harms, OtherHarms: other.Harms}
 	var places []Place
 	for _, l := range slices.Concat(r.section.Logs, other.section.Logs) {
 		if !slices.Contains(places, l.Place) {
 			places = append(places, l.Place)
+			c.addPlace(l.Place, r.in(l.Place), other.in(l.Place))
 		}
 	}
-	for _, at := range places {
-		is, was := r.in(at), other.in(at)
-		switch {
-		case is.copies != was.copies:
-			count(Difference{Aspect: Copies, Place: at, Is: is.copies, Was: was.copies})
-		case is.isGiven != was.isGiven:
-			count(Difference{Aspect: Given, Place: at, Is: one(is.isGiven), Was: one(was.isGiven)})
-		default:
-			brokers := slices.Concat(is.holders, was.holders)
-			slices.Sort(brokers)
-			for _, id := range slices.Compact(brokers) {
-				count(Difference{Aspect: Held, Place: at, Broker: id,
-					Is:  one(slices.Contains(is.holders, id)),
-					Was: one(slices.Contains(was.holders, id))})
-			}
-		}
-	}
-	count(Difference{Aspect: Reordered, Is: one(slices.Contains(r.Harms, "reordered")),
-		Was: one(slices.Contains(other.Harms, "reordered"))})
-	if is, was := r.Answer, other.Answer; is.Told != was.Told ||
-		ErrorName(is.Code, is.Why) != ErrorName(was.Code, was.Why) {
-		list = append(list, Difference{Aspect: Answered, Answer: is, OtherAnswer: was})
-	}
+	c.add(Difference{Aspect: Reordered, Is: one(slices.Contains(r.Harms, reorderedHarm)),
+		Was: one(slices.Contains(other.Harms, reorderedHarm))}, false)
+	c.add(Difference{Aspect: Answered, Answer: r.Answer, OtherAnswer: other.Answer},
+		r.Answer.Told != Unknown)
 	readers := slices.Concat(r.readers(scope), other.readers(scope))
 	slices.Sort(readers)
 	for _, name := range slices.Compact(readers) {
-		count(Difference{Aspect: Reads, Reader: name, Is: r.readBy(name), Was: other.readBy(name)})
+		c.add(Difference{Aspect: Reads, Reader: name, Is: r.readBy(name), Was: other.readBy(name)},
+			r.readBy(name) > 0 || len(readers) == 1)
 	}
-	if list == nil && min(r.Journey.Requests, other.Journey.Requests) > 0 {
-		count(Difference{Aspect: Requests, Is: r.Journey.Requests, Was: other.Journey.Requests})
+	if c.Differences == nil {
+		c.add(Difference{Aspect: Harmed, Is: one(hasMore(r.Harms, other.Harms)),
+			Was: one(hasMore(other.Harms, r.Harms))}, false)
+	}
+	if c.Differences == nil && min(r.Journey.Requests, other.Journey.Requests) > 0 {
+		c.add(Difference{Aspect: Requests, Is: r.Journey.Requests, Was: other.Journey.Requests},
+			false)
 		if r.Journey.WasRecognised && !other.Journey.WasRecognised {
-			list = append(list, Difference{Aspect: Recognised, Is: 1})
+			c.add(Difference{Aspect: Recognised, Is: 1}, false)
 		}
 	}
-	slices.SortStableFunc(list, byGravity)
-	return list
+	slices.SortStableFunc(c.Differences, ByGravity)
+	slices.SortStableFunc(c.Shared, ByGravity)
+	return c
+}
+
+func hasMore(harms, than []string) bool {
+	return slices.ContainsFunc(harms, func(h string) bool { return !slices.Contains(than, h) })
+}
+
+// addPlace notes only the gravest aspect in which one partition differs.
+func (c *ComparedRow) addPlace(at Place, is, was presence) {
+	c.add(Difference{Aspect: Copies, Place: at, Is: is.copies, Was: was.copies,
+		Removed: is.removed, OtherRemoved: was.removed}, true)
+	if is.copies != was.copies {
+		return
+	}
+	if is.copies > 0 && (!is.isLed || !was.isLed) {
+		c.add(Difference{Aspect: Led, Place: at, Is: one(is.isLed), Was: one(was.isLed)}, true)
+	}
+	isComparable := is.isLed && was.isLed
+	c.add(Difference{Aspect: Given, Place: at, Is: one(isComparable && is.isGiven),
+		Was: one(isComparable && was.isGiven)}, isComparable && is.copies > 0 && !is.isGiven)
+	if is.isGiven != was.isGiven {
+		return
+	}
+	brokers := slices.Concat(is.holders, was.holders)
+	slices.Sort(brokers)
+	for _, id := range slices.Compact(brokers) {
+		c.add(Difference{Aspect: Held, Place: at, Broker: id,
+			Is:  one(slices.Contains(is.holders, id)),
+			Was: one(slices.Contains(was.holders, id))}, is.copies == 0)
+	}
+	c.add(Difference{Aspect: Remote, Place: at, Is: one(is.isRemote), Was: one(was.isRemote)},
+		is.isRemote)
 }
 
 func one(isSo bool) int {
@@ -169,25 +215,32 @@ func one(isSo bool) int {
 // presence is how a partition has a record. Its copies are those of the leader, or without one the
 // most that a replica has.
 type presence struct {
-	copies  int
-	isGiven bool
-	holders []api.NodeID
+	copies                   int
+	isLed, isGiven, isRemote bool
+	holders                  []api.NodeID
+	removed                  *Cell
 }
 
 func (r placedRow) in(at Place) (p presence) {
-	isLed := false
 	for i := range r.section.Logs {
 		l := &r.section.Logs[i]
 		if l.Place != at {
 			continue
 		}
-		copies := len(slices.DeleteFunc(l.Cells(r.Row), func(c Cell) bool { return !c.IsThere() }))
+		copies := 0
+		for _, c := range l.Cells(r.Row) {
+			copies += one(c.IsThere())
+			p.isRemote = p.isRemote || c.IsThere() && c.IsRemote
+			if c.Removal != nil && (l.Leader != 0 || p.removed == nil) {
+				p.removed = &c
+			}
+		}
 		if copies > 0 {
 			p.holders = append(p.holders, l.Brokers...)
 		}
 		if l.Leader != 0 {
-			isLed, p.copies, p.isGiven = true, copies, l.gives(r.Row) != nil
-		} else if !isLed {
+			p.isLed, p.copies, p.isGiven = true, copies, l.gives(r.Row) != nil
+		} else if !p.isLed {
 			p.copies = max(p.copies, copies)
 		}
 	}
@@ -211,4 +264,14 @@ func (r placedRow) readBy(name string) (times int) {
 		}
 	}
 	return times
+}
+
+// LeaderLog is the log of a partition's running leader at the end, or nil.
+func (t *Table) LeaderLog(at Place) *log.Log {
+	leader, _ := t.World.ActiveLeader(at.Cluster, at.TP)
+	r := t.World.Clusters[at.Cluster].LeaderReplica(at.Topic, at.Partition)
+	if leader == 0 || r == nil {
+		return nil
+	}
+	return r.Log
 }

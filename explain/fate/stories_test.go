@@ -69,10 +69,11 @@ func comparison(t *testing.T, story string) string {
 	one, other, _ := strings.Cut(endings, "; or ")
 	p, original := printer{Table: tableOf(t, beginning+one)}, tableOf(t, beginning+other)
 	p.line("alike:", p.IsLike(original))
-	for _, row := range p.DiffersFrom(original, fate.Scope{
+	differing, _ := p.Compare(original, fate.Scope{
 		HasRow:    func(_ *fate.Table, row *fate.Row) bool { return row.Key != "ignored" },
 		HasReader: func(t *fate.Table, id api.NodeID) bool { return t.World.Name(id) != "ignored" },
-	}) {
+	})
+	for _, row := range differing {
 		for _, d := range row.Differences {
 			is, was := fmt.Sprint(d.Is), fmt.Sprint(d.Was)
 			if d.Aspect == fate.Answered {

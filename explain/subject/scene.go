@@ -26,6 +26,8 @@ type Scene struct {
 	// HasNoSteps says that it offers no "Step by step". StepParts are drawn only there.
 	HasNoSteps bool
 	StepParts  []string
+	// Tries are the settings that "Try it yourself" offers, each as NAME=VALUE.
+	Tries []string
 }
 
 // Cast is who is on stage, in the author's order. Clients includes groups.

@@ -30,10 +30,15 @@ func sandboxVerbs() []Verb {
 		session("fix", "In the sandbox, runs your commands again with the scenario's remedy, or "+
 			"closes the comparison. undo takes back the commands that made a task impossible.",
 			Spec{Name: "undo", Kind: IsFlag}),
-		{Name: "again", Group: OnSession, Help: "In the sandbox, runs your commands again with " +
-			"another value of one setting, and compares the outcomes. Without a setting it " +
-			"closes that comparison, and stop ends the trying of settings.",
-			Args: []Spec{{Name: "stop", Kind: IsFlag}}, Free: true},
+		{Name: "again", Group: OnSession, Help: "Runs your commands in the sandbox, or a " +
+			"figure's scene, again with another value of one setting, and compares the outcomes. " +
+			"Without an argument it closes that comparison, and stop ends the trying of " +
+			"settings. In a figure, do= takes a setting, or the commands of a fault at the " +
+			"moment on display or at=, and whatif= one of the scene's branches. offers " +
+			"only makes the figure report what it offers.",
+			Args: []Spec{{Name: "stop", Kind: IsFlag}, {Name: "do", Kind: IsText},
+				{Name: "at", Kind: IsText}, {Name: "whatif", Kind: IsName},
+				{Name: "offers", Kind: IsFlag}}, Free: true},
 		session("machine", "Operates a machine with cards. solve plays the open dare's solution, "+
 			"replay your moves in the other world, tour in both, and next the next part of a "+
 			"talk. back and forward go by one stop, and advance plays a talk's next stop. "+

@@ -11,7 +11,7 @@ func sceneVerb() Verb {
 			"the parts that get the spare room, play= the events that get playback time, and " +
 			"control= the parameter that the reader changes. if= limits the mark to certain " +
 			"conditions. steps=off offers no steps, and steps-show= lists parts that only they " +
-			"draw.",
+			"draw. try= lists the settings that \"Try it yourself\" offers, as NAME=VALUE.",
 		Args: []Spec{
 			place("name", IsName),
 			screenSpec(),
@@ -23,6 +23,7 @@ func sceneVerb() Verb {
 			{Name: "if", Kind: IsList},
 			choice("steps", "off"),
 			{Name: "steps-show", Kind: IsList},
+			{Name: "try", Kind: IsList},
 		}}
 }
 
@@ -40,9 +41,9 @@ func editVerb(name, help string, more ...Spec) Verb {
 
 func whatIfVerb() Verb {
 	return Verb{Name: "whatif", Group: OnStory,
-		Help: "Offers a branch in a scene's steps, with its question as the text. It leaves the " +
-			"story after= a stop, plays the commands in do=, and ends on the scene's outcome. " +
-			"if= and for= say with which values it is offered.",
+		Help: "Offers a branch among a scene's tries, with its question as the text. It " +
+			"leaves the story after= a stop, plays the commands in do=, and ends on the " +
+			"scene's outcome. if= and for= say with which values it is offered.",
 		Args: []Spec{place("name", IsName), {Name: "after", Kind: IsName},
 			{Name: "do", Kind: IsList}, {Name: "if", Kind: IsList}, {Name: "for", Kind: IsList}}}
 }

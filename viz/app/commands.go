@@ -12,6 +12,8 @@ type command struct {
 	showsControls bool
 	// closesReplay marks a verb that changes the history or the picture.
 	closesReplay bool
+	// closesTry marks any other verb that is meant for a figure's scene as told.
+	closesTry bool
 	// edits marks a verb that changes a history's lines without a command of the cluster.
 	edits bool
 	// closesForm marks a move to a moment, whose caption a producer's form would hide.
@@ -62,10 +64,10 @@ func init() { // the rows refer back to the table
 		"drill":    {do: (*Session).editDrill, closesReplay: true},
 		"forecast": {do: (*Session).forecast, closesReplay: true},
 		"tune":     {do: (*Session).tune, closesReplay: true},
-		"slide":    {do: (*Session).slide},
+		"slide":    {do: (*Session).slide, closesTry: true},
 		"cure":     {do: withoutArguments((*Session).toggleCure)},
 		"fix":      {do: (*Session).fix, errorInCaption: true},
-		"again":    {do: (*Session).again, errorInCaption: true, needsClock: true},
+		"again":    {do: (*Session).again, errorInCaption: true},
 		"guess":    {do: withValue("state", (*Session).guess), needsClock: true},
 		"incident": {do: withValue("name", (*Session).startIncident), closesReplay: true,
 			errorInCaption: true},
@@ -96,7 +98,7 @@ func init() { // the rows refer back to the table
 		"lang":    {do: sets("lang", (*Session).setLang), keepsSteps: true},
 		"theme":   {do: sets("theme", (*Session).setTheme), keepsMenu: true, keepsSteps: true},
 		"motion":  {do: sets("motion", (*Session).setMotion), keepsSteps: true},
-		"ui":      {do: withValue("ui", (*Session).setLayout)},
+		"ui":      {do: withValue("ui", (*Session).setLayout), closesTry: true},
 		"colours": {do: (*Session).setColours, keepsSteps: true},
 	}
 }

@@ -81,6 +81,9 @@ func (s *Session) perform(text, whole string) error {
 	if !c.keepsSteps {
 		s.leaveSteps()
 	}
+	if onWorld || c.closesReplay || c.closesTry {
+		s.leaveTry()
+	}
 	if onWorld || c.closesReplay {
 		s.comparison.Close(&s.playhead, player.Replayed)
 	}

@@ -80,7 +80,9 @@ func (s *snapshot) addScene(in *view.Input) {
 func (s *snapshot) sceneNamed(r *player.Run, name string) *view.Scene {
 	scene := &view.Scene{}
 	runs := []*player.Run{r.Home()}
-	if !s.sliderDeferred {
+	if r.IsTry {
+		runs = []*player.Run{r}
+	} else if !s.sliderDeferred {
 		runs = s.figure.RunsOf(s.library, r.Home(), s.figure.Controls(r.Home(), name)...)
 	}
 	for i, run := range runs {
@@ -92,7 +94,7 @@ func (s *snapshot) sceneNamed(r *player.Run, name string) *view.Scene {
 			scene.Asks = scene.Asks || run.Stops[stop].Ask != nil || run.Stops[stop].Sandbox
 		}
 	}
-	if s.figure.IsBare() { // its height cannot change
+	if s.figure.IsBare() && !r.IsTry { // its height cannot change
 		scene.Stops = append(scene.Stops, s.afterFirstMoves(r.Home(), name)...)
 	}
 	hasEnd := r.SceneAt(len(r.Stops)).Name == name && slices.Max(r.Steps) < r.Timeline.Len() &&

@@ -63,6 +63,7 @@ type opened struct {
 	hovered      hovered
 	menu         menuState
 	stepping     figureSteps
+	trying       trying
 	reader       reader
 	progress     tasks.Progress
 	quests       quests

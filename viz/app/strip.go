@@ -19,7 +19,8 @@ import (
 // strip is the time strip of the moment on display, or nil.
 func (s *snapshot) strip(in *view.Input) *timestrip.Strip {
 	r := s.run()
-	if r.Live() || s.showsSteps() && r.Forked && !s.branchKeepsStrip() {
+	isBranch := s.showsSteps() && r.Forked || r.IsTry && s.trying.branch != ""
+	if r.Live() || isBranch && !s.branchKeepsStrip() {
 		return nil
 	}
 	if s.compared() != player.NoComparison || in.Odds != nil {
@@ -29,7 +30,7 @@ func (s *snapshot) strip(in *view.Input) *timestrip.Strip {
 	race := timestrip.Race{Intervals: s.figure.Intervals(r, s.timedStop(stop)),
 		Step: s.playhead.Told(), Now: in.Clock(), End: r.TimeAfter(r.StopStep(stop)),
 		Texts: s.texts, Lang: s.lang,
-		Harmless: in.Outcome.Tone == subject.Good, Undecided: s.questionOpen()}
+		Harmless: in.Outcome.Tone == subject.Good || r.IsHarmless, Undecided: s.questionOpen()}
 	if s.showsSteps() { // they have the lanes as far as they have told, and a control of their own
 		race.StopAt(in.Step.N, in.After.Now,
 			func(id api.NodeID) bool { return cluster.Up(in.After, id) })
@@ -61,8 +62,12 @@ func (s *snapshot) strip(in *view.Input) *timestrip.Strip {
 // intervals. One that begins any of them anew is about something that the strip does not measure.
 func (s *snapshot) branchKeepsStrip() bool {
 	r := s.run()
-	beginsInBranch := func(v interval.Interval) bool { return v.From.Step > r.ForkStep }
-	return s.steps.IsWritten() &&
+	left, isWritten := r.ForkStep, s.steps != nil && s.steps.IsWritten()
+	if r.IsTry && s.trying.branch != "" {
+		left, isWritten = s.trying.shown.Steps.First-1, true
+	}
+	beginsInBranch := func(v interval.Interval) bool { return v.From.Step > left }
+	return isWritten &&
 		!slices.ContainsFunc(s.figure.Intervals(r, len(r.Stops)-1), beginsInBranch)
 }
 
@@ -75,7 +80,8 @@ func isRemoteRead(e *event.Event) bool {
 func (s *snapshot) stripSlider() (*lesson.Param, int) {
 	r := s.run()
 	if p := s.figure.Controlled(r.Lesson); p != nil && s.playhead.HasRange() {
-		if still := s.figure.StillStop(r); still >= 0 && s.figure.ChoosesByMoves(r, p) {
+		if still := s.figure.StillStop(r); still >= 0 &&
+			(r.IsTry || s.figure.ChoosesByMoves(r, p)) {
 			return nil, still
 		} else if still >= 0 {
 			return p, still

@@ -25,6 +25,8 @@ type Report struct {
 	Control *Control `json:"control,omitempty"`
 	Goal    *Goal    `json:"goal,omitempty"` // of its task
 	Offer   Offer    `json:"offer"`
+	// Try is nil until the player has sent "again offers", or a try is shown.
+	Try *Try `json:"try,omitempty"`
 
 	// A page knows these. IsBare is false for a session that shows a whole lesson.
 	Lang, Theme string `json:"-"`

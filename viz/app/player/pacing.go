@@ -17,7 +17,7 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 	if r.Live() {
 		return livePlan(r)
 	}
-	if r.base != nil {
+	if r.base != nil && !r.IsTry {
 		plan := story.Make(r.Timeline, paces, r.Steps)
 		for i := range min(r.ForkStep, len(plan.Beats), len(r.base.Plan.Beats)) {
 			if r.Timeline.Step(i+1).Hash != r.base.Timeline.Step(i+1).Hash {

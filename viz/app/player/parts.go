@@ -22,7 +22,10 @@ func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 		if home := r.Home().Stops; id == "" && i < len(home) { // see ForkToEnding
 			id = home[i].ID
 		}
-		picture := known.pictures[id]
+		picture, isKnown := known.pictures[id]
+		if !isKnown { // a try has added the stop
+			picture = r.Stops[i].Picture
+		}
 		p.Shown = append(without(p.Shown, picture.Hide), picture.Show...)
 		p.Hidden = append(without(p.Hidden, picture.Show), picture.Hide...)
 		if i == stop {

@@ -40,6 +40,10 @@ type Run struct {
 	OwnFrom  int      // the index of the learner's first journal entry
 	Spent    int64    // what those commands cost, as a link counts it
 
+	// IsTry says that it is a scene with one thing changed, which keeps the scene's stops. Nothing
+	// in it counts as the learner's. IsHarmless says that it harms no record.
+	IsTry, IsHarmless bool
+
 	// Task and Move name the button whose press has made this run, if one has.
 	Task, Move string
 

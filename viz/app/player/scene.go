@@ -90,7 +90,7 @@ func (f *Figure) ShownStops(r *Run, scene string) []int {
 
 // Controls are the parameters that the reader can change within a scene.
 func (f *Figure) Controls(r *Run, scene string) (params []*lesson.Param) {
-	for i := range r.Lesson.Params {
+	for i := 0; i < len(r.Lesson.Params) && !r.IsTry; i++ {
 		p := &r.Lesson.Params[i]
 		slides := slices.ContainsFunc(r.Stops, func(stop lesson.Stop) bool {
 			return stop.Scene.Name == scene && stop.Slider == p.Name

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
@@ -142,7 +143,7 @@ func (c cure) change(w *world.World) (change Change, applies bool) {
 	if s == nil {
 		return change, c.suits(w)
 	}
-	current, values := s.inEffect(w), s.Values(w)
+	current, values := s.inEffect(w, subject.Cast{}), s.Values(w)
 	if len(current) == 0 {
 		return change, false
 	}

@@ -7,6 +7,7 @@ import (
 
 	"highwater/book/lesson"
 	"highwater/core/metadata"
+	"highwater/explain/subject"
 	"highwater/sim/line"
 	"highwater/sim/world"
 	"highwater/viz/app/actions"
@@ -26,14 +27,14 @@ func (c Change) weakens(w *world.World) bool {
 		return false
 	}
 	safer := strings.Fields(c.Setting.safer)
-	return slices.ContainsFunc(c.Setting.inEffect(w), func(value string) bool {
+	return slices.ContainsFunc(c.Setting.inEffect(w, subject.Cast{}), func(value string) bool {
 		return slices.Index(safer, value) > slices.Index(safer, c.Value)
 	})
 }
 
-// implied lists the producers' configs that differ between the ends of two runs, other than those
+// Implied lists the producers' configs that differ between the ends of two runs, other than those
 // that the change names. Kafka rejects some pairs, and turns idempotence on or off to suit others.
-func (c Change) implied(own, other *world.World) (configs []string) {
+func (c Change) Implied(own, other *world.World) (configs []string) {
 	if c.Setting == nil {
 		return nil
 	}
@@ -98,15 +99,36 @@ func remedyConfigs(remedy *lesson.Remedy, in scope) []lesson.Setting {
 // apply returns a command with the change's configs in place of those that conflict with them. A
 // command that changes configs keeps its other effects, but cannot undo the change.
 func (c Change) apply(w *world.World, l line.Line) line.Line {
+	l.Args = slices.Clone(l.Args)
+	for _, s := range c.configsIn(w, l) {
+		switch {
+		case s.Name == factorKey:
+			l.Args = withFactor(w, l, s.Value)
+		case l.Verb == "consume":
+			given, _ := l.Get(argumentOfConsume[s.Name])
+			l.Args = slices.DeleteFunc(l.Args,
+				func(a line.Arg) bool { return !a.Word() && a.Key == given.Key })
+			l.Args = append(l.Args, line.Arg{Key: s.Name, Vals: []string{s.Value}})
+		default:
+			l.Args = slices.DeleteFunc(l.Args,
+				func(a line.Arg) bool { return !a.Word() && conflicts(s, a.Key, a.Text()) })
+			l.Args = append(l.Args, line.Arg{Key: s.Name, Vals: []string{s.Value}})
+		}
+	}
+	return l
+}
+
+// configsIn lists the change's configs that belong in a command.
+func (c Change) configsIn(w *world.World, l line.Line) []lesson.Setting {
 	var configs []lesson.Setting
 	switch l.Verb {
-	case "cluster":
+	case "cluster", "configure":
 		configs = c.configs(ofCluster)
 	case "topic", "alter":
 		configs = c.configs(ofTopic)
 	case "producer":
 		configs = c.configs(ofProducer)
-	case "consumer", "restart-group":
+	case "consumer", "restart-group", "consume":
 		configs = c.configs(ofConsumer)
 	case "mirrormaker":
 		configs = c.configs(ofMaker)
@@ -119,28 +141,23 @@ func (c Change) apply(w *world.World, l line.Line) line.Line {
 			configs = c.configs(ofConsumer)
 		}
 	}
-	l.Args = slices.Clone(l.Args)
-	for _, s := range configs {
-		switch {
-		case !takes(l, s):
-		case s.Name == factorKey:
-			l.Args = withFactor(w, l, s.Value)
-		default:
-			l.Args = slices.DeleteFunc(l.Args,
-				func(a line.Arg) bool { return !a.Word() && conflicts(s, a.Key, a.Text()) })
-			l.Args = append(l.Args, line.Arg{Key: s.Name, Vals: []string{s.Value}})
-		}
-	}
-	return l
+	return slices.DeleteFunc(slices.Clone(configs),
+		func(s lesson.Setting) bool { return !takes(l, s) })
 }
 
-// takes reports whether a config belongs in a command of the config's scope, by three rules:
-//   - An alter command takes only a config that the command already sets or deletes.
+// argumentOfConsume has the only configs of a consumer that reads once.
+var argumentOfConsume = map[string]string{isolationKey: "isolation", resetKey: resetKey}
+
+// takes reports whether a config belongs in a command of the config's scope, by four rules:
+//   - An alter or configure command takes only a config that it already sets or deletes.
+//   - A consume command takes only what it has an argument for.
 //   - A topic command takes every config, unless the topic holds the consumers' offsets.
 //   - Any other command takes every config, except that a transactional producer stays idempotent.
 func takes(l line.Line, s lesson.Setting) bool {
 	switch l.Verb {
-	case "alter":
+	case "consume":
+		return argumentOfConsume[s.Name] != ""
+	case "alter", "configure":
 		_, given := l.Get(s.Name)
 		deleted, _ := l.Get("delete")
 		return given || slices.Contains(deleted.Vals, s.Name)
@@ -166,8 +183,10 @@ func conflicts(s lesson.Setting, key, value string) bool {
 	switch {
 	case key == "enable.idempotence" && value == "true" && endsIdempotence(s):
 		return true
-	case s.Name == groupSyncKey: // it may have the prefix of a flow
-		return strings.HasSuffix(key, groupSyncKey)
+	case s.Name == segmentKey && key == smallSegmentKey:
+		return true
+	case strings.Contains(key, "->"): // MirrorMaker's has the prefix of a flow
+		return strings.HasSuffix(key, "."+s.Name)
 	case s.Name == protocolKey && s.Value == "consumer":
 		return slices.Contains([]string{protocolKey, "partition.assignment.strategy", sessionKey,
 			"heartbeat.interval.ms"}, key)

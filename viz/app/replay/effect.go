@@ -64,7 +64,7 @@ func effectOf(c Change, own, other []*result) Effect {
 	e := judge(pairs, c.weakens(own[0].end))
 	e.Change, e.Skipped = c, other[0].skipped
 	e.Unsettled = *own[0].last
-	e.Implied = c.implied(own[0].end, other[0].end)
+	e.Implied = c.Implied(own[0].end, other[0].end)
 	if other[0].incomplete {
 		e.Verdict, e.Gains, e.Prices = Impossible, nil, nil
 	}

@@ -36,22 +36,33 @@ func aboutMessage(entry trace.Entry) (c world.Command, ok bool) {
 	return c, err == nil && c.How == ""
 }
 
-// addFault adds such a command, which was given in a world. One about a record goes back to the
-// start of its producer, since with another setting that record's message may come sooner.
+// meaningOf reads such a command, which was given in a world. For the message of a record, it also
+// returns the command that waits for that message, and the producer.
+func meaningOf(typed string, c world.Command, w *world.World) (m meaning, named, producer string) {
+	message := sim.MessageOf(w, &c)
+	m = meaning{typed: typed, from: message.From, to: message.To, kind: message.Request.Kind,
+		isAnswer: message.Answer, fault: faultOfRecord(w, message)}
+	if m.fault.Send == 0 {
+		return m, "", ""
+	}
+	m.fault.Delay = c.Span
+	waits := world.Command{Verb: c.Verb, How: "response", Who: w.Name(m.fault.Client),
+		First: m.fault.Send, Count: m.fault.Attempt, Span: c.Span}
+	if m.fault.IsRequest {
+		waits.How = "request"
+	}
+	return m, line.Format(waits), waits.Who
+}
+
+// addFault adds such a command. One about a record goes back to the start of its producer, since
+// with another setting that record's message may come sooner.
 func (h *History) addFault(a action, c world.Command, w *world.World, isSetup bool) {
-	m := sim.MessageOf(w, &c)
-	a.meant = meaning{typed: a.entry.Text, from: m.From, to: m.To, kind: m.Request.Kind,
-		isAnswer: m.Answer}
+	meant, named, producer := meaningOf(a.entry.Text, c, w)
+	a.meant = meant
 	at := len(h.actions)
-	if fault := faultOfRecord(w, m); fault.Send != 0 {
-		fault.Delay = c.Span
-		named := world.Command{Verb: c.Verb, How: "response", Who: w.Name(fault.Client),
-			First: fault.Send, Count: fault.Attempt, Span: c.Span}
-		if fault.IsRequest {
-			named.How = "request"
-		}
-		at = h.startOf(named.Who) + 1
-		a.at, a.entry.Text, a.meant.fault = h.actions[at-1].at, line.Format(named), fault
+	if named != "" {
+		at = h.startOf(producer) + 1
+		a.at, a.entry.Text = h.actions[at-1].at, named
 	}
 	if isSetup || at <= h.setup && at < len(h.actions) {
 		h.setup++
@@ -87,13 +98,15 @@ func faultOfRecord(w *world.World, m *network.Message) network.Pending {
 // startOf is the action that has begun a producer's present process.
 func (h *History) startOf(name string) int {
 	for i, a := range slices.Backward(h.actions) {
-		l, err := line.Parse(a.entry.Command())
-		isStart := err == nil && (l.Verb == "producer" || l.Verb == "restart")
-		if isStart && l.Value("client") == name {
+		if l, err := line.Parse(a.entry.Command()); err == nil && starts(l, name) {
 			return i
 		}
 	}
 	return len(h.actions) - 1
+}
+
+func starts(l line.Line, producer string) bool {
+	return (l.Verb == "producer" || l.Verb == "restart") && l.Value("client") == producer
 }
 
 // inWorld gives a command the number that its message has in another run. It reports false if no

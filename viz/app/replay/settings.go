@@ -3,14 +3,12 @@ package replay
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
-	"highwater/core/metadata"
+	"highwater/explain/subject"
 	"highwater/sim/line"
 	"highwater/sim/quantity"
 	"highwater/sim/world"
-	"highwater/viz/app/actions"
 	"highwater/viz/cluster"
 )
 
@@ -30,15 +28,20 @@ const (
 	groupSyncKey  = "sync.group.offsets.enabled"
 	factorKey     = "replication.factor"
 	inFlightKey   = "max.in.flight.requests.per.connection"
+	isolationKey  = "isolation.level"
+	resetKey      = "auto.offset.reset"
 	protocolKey   = "group.protocol"
 	sessionKey    = "session.timeout.ms"
 )
+
+// smallSegmentKey lets a scene have segments below Kafka's minimum, and wins over segmentKey.
+const segmentKey, smallSegmentKey = "segment.bytes", "internal.segment.bytes"
 
 // Setting is something that a history can run again with.
 type Setting struct {
 	Key   string
 	scope scope
-	// values are in ascending order if the setting is Numeric.
+	// values are in ascending order if the setting is Numeric. One that is not offered has none.
 	values  string
 	Numeric bool
 	// within is the range of the other values that it takes, if there are any.
@@ -76,7 +79,7 @@ var settings = []Setting{
 	{Key: "max.poll.records", scope: ofConsumer, values: "1 5 50 500",
 		Numeric: true, within: "1..100000"},
 	{Key: autoCommitKey, scope: ofConsumer, values: "true false"},
-	{Key: "auto.offset.reset", scope: ofConsumer, values: "earliest latest"},
+	{Key: resetKey, scope: ofConsumer, values: "earliest latest"},
 	{Key: "offsets.retention.minutes", scope: ofCluster, values: "1 60 1440 10080",
 		Numeric: true, within: "1..525600"},
 	{Key: "retention.ms", scope: ofTopic, values: "60000 3600000 86400000 604800000",
@@ -94,7 +97,7 @@ func Find(key string) *Setting {
 	return nil
 }
 
-// Keys lists the settings.
+// Keys lists the settings that are offered.
 func Keys() (keys []string) {
 	for i := range settings {
 		keys = append(keys, settings[i].Key)
@@ -121,8 +124,12 @@ func (s *Setting) Range() quantity.Range {
 func (s *Setting) Read(w *world.World, text string) (string, error) {
 	values, within := s.Values(w), s.Range()
 	switch {
-	case slices.Contains(values, text):
+	case s.values == "":
+		return inUnits(s.Key, text), nil
+	case slices.Contains(values, text), text == "-1" && s.Key == "retention.ms":
 		return text, nil
+	case text == "-1" && s.Key == "acks":
+		return "all", nil
 	case within.Unit == "":
 		return "", &line.Error{Key: line.ErrChoice, Got: text, Want: strings.Join(values, ", ")}
 	}
@@ -143,75 +150,12 @@ func (c Change) Slider(w *world.World) (changes []Change) {
 	return changes
 }
 
-// inEffect returns the setting's value in each object of a world that it applies to.
-func (s *Setting) inEffect(w *world.World) (values []string) {
-	switch s.scope {
-	case ofCluster:
-		if s.Key != "compaction" || slices.ContainsFunc(cluster.TopicList(w, 0), isCompacted) {
-			values = append(values, clusterValue(&w.Clusters[0], s.Key))
-		}
-	case ofTopic:
-		for _, t := range cluster.TopicList(w, 0) {
-			if t.Exists() && !t.Internal() && (s.Key != "delete.retention.ms" || isCompacted(t)) {
-				values = append(values, topicValue(&t, s.Key))
-			}
-		}
-	case ofProducer:
-		for _, p := range w.Producers {
-			if s.Key != "transaction.timeout.ms" || p.Client.Config.TransactionalID != "" {
-				values = append(values, producerValue(p, s.Key))
-			}
-		}
-	case ofMaker:
-		for _, m := range w.Makers {
-			values = append(values, strconv.FormatBool(m.Worker.Config.SyncGroups))
-		}
-	case ofConsumer:
-		for i := range w.Members {
-			values = append(values, memberValue(&w.Members[i], s.Key))
-		}
-	}
-	return values
-}
-
-func isCompacted(t metadata.Topic) bool { return t.Exists() && !t.Internal() && t.Config.Compact }
-
-func clusterValue(c *world.Cluster, key string) string {
-	if key == "compaction" {
-		return c.Config.Compaction.String()
-	}
-	return strconv.FormatInt(map[string]int64{
-		"broker.session.timeout.ms": c.Config.SessionMS,
-		"replica.lag.time.max.ms":   c.Config.ReplicaLagMS,
-		"offsets.retention.minutes": c.Config.OffsetsRetentionMinutes}[key], 10)
-}
-
-func topicValue(t *metadata.Topic, key string) string {
-	if key == factorKey {
-		return strconv.Itoa(len(t.Parts[0].Replicas))
-	}
-	value, _ := t.Config.Get(key) // a test checks that every key is known
-	return value
-}
-
-func producerValue(p *world.Producer, key string) string {
-	value, _ := p.Client.Config.Get(key) // a test checks that every key is known
-	return strings.Replace(value, "-1", "all", 1)
-}
-
-func memberValue(m *world.Member, key string) string {
-	if key == protocolKey {
-		return m.Config.Protocol()
-	}
-	return actions.ConsumerValue(m, key)
-}
-
 // Menu lists the changes that make a difference to a world's settings. Of the many values of a
 // timeout or a size, it has only the lowest and the highest.
 func Menu(w *world.World) (changes []Change) {
 	for i := range settings {
 		s := &settings[i]
-		current, values := s.inEffect(w), s.Values(w)
+		current, values := s.inEffect(w, subject.Cast{}), s.Values(w)
 		if s.Numeric && s.safer == "" {
 			values = []string{values[0], values[len(values)-1]}
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
+	"highwater/explain/subject"
 	"highwater/sim/line"
 	"highwater/sim/trace"
 )
@@ -113,7 +114,8 @@ func TestEveryValueOfEverySettingTakesEffect(t *testing.T) {
 			r, err := new(Study).Replay(historyOf(p), c, tick)
 			require.NoError(t, err)
 			assert.Empty(t, r.Skipped, "%s=%s", s.Key, value)
-			assert.Equal(t, []string{value}, s.inEffect(r.Changed.World(r.Changed.Len())), s.Key)
+			end := r.Changed.World(r.Changed.Len())
+			assert.Equal(t, []string{value}, s.inEffect(end, subject.Cast{}), s.Key)
 		}
 	}
 }

@@ -172,3 +172,11 @@ func TestASummaryNamesAnErrorCodeOnce(t *testing.T) {
 		assert.True(t, steps[0].IsFailure)
 	}
 }
+
+func TestAHistorysStepsOfferFaultsAndAScenesLeaveThemToItsFigure(t *testing.T) {
+	history, inScene := stepsOf(t, oneWrite).RestingAt(1), stepsOf(t, scene("")).RestingAt(1)
+	assert.Equal(t, "steps if=1", history.offers(i18n.EN)[0].Line)
+	history.Toggle(stepview.Faults)
+	assert.Equal(t, stepview.Faults, history.sheet)
+	assert.Empty(t, inScene.offers(i18n.EN))
+}

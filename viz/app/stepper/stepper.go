@@ -37,6 +37,7 @@ type Stepper struct {
 	told      *turns.Told // nil while it is being read
 	reading   *reading
 	fault     addedFault // zero outside a general branch
+	question  string     // empty outside a try
 	toldTurns []*toldTurn
 	written   []conversation.Record
 	at        int

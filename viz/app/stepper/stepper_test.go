@@ -97,13 +97,13 @@ func TestAWhatIfEndsOnWhatDiffersAndSaysThatItSkipsCommands(t *testing.T) {
 	s.goToFirst(t, conversation.FetchDiverging)
 	late, err := s.WhatIf(1)
 	require.NoError(t, err)
-	assert.Contains(t, late.ending(), "the fate of no record")
+	assert.Contains(t, late.ending(), "Same result.")
 	assert.NotContains(t, late.ending(), "bob=paid", "it is lost in both")
 
 	s.goToFirst(t, conversation.Append)
 	early, err := s.WhatIf(1)
 	require.NoError(t, err)
-	assert.Regexp(t, "of one record. `bob=paid`: now in `payments-0`, but not without the fault.$",
+	assert.Regexp(t, "one record changes. Now, `bob=paid`: in the log once.* Before, .*lost",
 		early.ending())
 	assert.Contains(t, early.Caption(i18n.EN), "made impossible are left out")
 }

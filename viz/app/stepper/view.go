@@ -66,6 +66,8 @@ func (s *Stepper) sentencesOf(p *toldTurn, lang i18n.Lang) stepview.Sentences {
 	heading := words.Reached
 	if s.Parent != nil && p != s.toldTurns[0] { // a link can open any step of a branch
 		heading = s.WhatIfQuestion(lang)
+	} else if p != s.toldTurns[0] {
+		heading = cmp.Or(s.question, heading)
 	}
 	return stepview.Sentences{Heading: heading, Headline: words.Headline,
 		Detail: strings.TrimSpace(words.Explanation + " " + words.Origin)}
@@ -114,6 +116,10 @@ func (s *Stepper) opening(lang i18n.Lang) (headline, explanation string) {
 		return say("steps.none")
 	case s.Parent != nil:
 		return s.WhatIfQuestion(lang), s.whatIfOpening(lang)
+	case s.question != "" && s.IsWritten():
+		return s.question, s.steps.Written.Opening.In(string(lang))
+	case s.question != "":
+		return s.question, s.texts.Say(lang, "steps.start-says")
 	case s.told.Opening() == "" && s.told.Heading() != "":
 		return s.told.Heading(), s.texts.Say(lang, "steps.follow-says")
 	}

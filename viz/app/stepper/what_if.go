@@ -30,6 +30,14 @@ type addedFault struct {
 	place string
 }
 
+// OfTry opens the conversation of a scene that has been played with a change. The playhead is in
+// that run, and question names the change.
+func OfTry(texts *i18n.Texts, head player.Playhead, steps turns.Range, question string) *Stepper {
+	s := open(texts, head, steps)
+	s.question = question
+	return s
+}
+
 // Root is the conversation of the history without any "What if".
 func (s *Stepper) Root() *Stepper {
 	for s.Parent != nil {
@@ -78,12 +86,9 @@ func (s *Stepper) offers(lang i18n.Lang) (menu []ui.Say) {
 		return nil
 	}
 	s.told.Lang = lang
-	for _, o := range s.told.Offers(s.current().Turn) {
-		command := fmt.Sprint("steps if=", o.Fault)
-		if o.Written != "" {
-			command = "steps whatif=" + o.Written
-		}
-		menu = append(menu, ui.Say{Line: command, Name: markup.Plain(o.Question)})
+	for i, question := range s.told.Offers(s.current().Turn) {
+		menu = append(menu,
+			ui.Say{Line: fmt.Sprint("steps if=", i+1), Name: markup.Plain(question)})
 	}
 	return menu
 }

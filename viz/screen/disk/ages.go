@@ -290,7 +290,11 @@ func (s *shot) ticks(b draw.Box, a *scale) {
 		if a.cell > 0 { // each record has its age, so only the limit needs a tick
 			step = s.now().Config.RetentionMs
 		}
-		for age := step; age < a.span; age += step {
+		end := a.span
+		if a.at(a.now)-a.at(a.now-step) < w.Width("000 000") { // its multiples would overlap
+			end = min(end, step+1)
+		}
+		for age := step; age < end; age += step {
 			x := a.at(a.now - age)
 			s.Rect(draw.B(x-0.5, b.Y-2, 1, 6), draw.Fill(t.Mute))
 			text := i18n.Duration(s.in.Lang, age)

@@ -129,7 +129,8 @@ func (s *shot) checked() {
 		seg := &l.Segments[i]
 		if tape, ok := s.tapes[seg.BaseOffset]; ok && len(seg.Tail) > 0 {
 			from := float32(int(seg.Size)-len(seg.Tail)) * s.scale
-			torn := draw.B(tape.X+from+2, tape.Y+2, float32(len(seg.Tail))*s.scale-2, tape.H-4)
+			torn := draw.B(tape.X+from+2, tape.Y+2, max(float32(len(seg.Tail))*s.scale-2, 1),
+				tape.H-4)
 			s.At(draw.Boxes, func() {
 				s.Rect(torn, t.Gone.Style(1, 3).Dashed(3, 3))
 			})

@@ -172,19 +172,25 @@ func (w Words) reason(prefix string, c *fate.Cell) string {
 	return text
 }
 
+// removalVerb is the key of the word for what an event has done to a record.
+func removalVerb(e *event.Event) string {
+	switch {
+	case e.Kind == event.RecordRemoved, e.Kind == event.FileSettled:
+		return "compacted"
+	case e.Kind == event.Truncated && !slices.Contains([]why.Why{why.TopicDeleted, why.LogIsStray,
+		why.AssignedToOthers, why.DirectoryDeleted}, e.Why):
+		return "truncated"
+	}
+	return "deleted"
+}
+
 func (w Words) removal(c *fate.Cell) fateview.Cell {
 	if c.Removal == nil {
 		return fateview.Cell{Text: w.say("fate.absent"), Tone: fateview.Gone}
 	}
-	verb := "fate.deleted"
-	switch e := c.Removal; {
-	case e.Kind == event.RecordRemoved, e.Kind == event.FileSettled:
-		verb = "fate.compacted"
-	case e.Kind == event.Truncated && !slices.Contains([]why.Why{why.TopicDeleted, why.LogIsStray,
-		why.AssignedToOthers, why.DirectoryDeleted}, e.Why):
-		verb = "fate.truncated"
-	}
-	said := fateview.Cell{Text: w.say(verb), Note: w.reason("fate.by-", c), Tone: fateview.Gone}
+	said := fateview.Cell{Text: w.say("fate." + removalVerb(c.Removal)),
+		Note: w.reason("fate.by-", c),
+		Tone: fateview.Gone}
 	if c.Removal.Kind == event.FileSettled {
 		said.Note = w.say("fate.by-file-settled")
 	}

@@ -63,7 +63,7 @@ func (c *Told) namesKafka(w *world.World) bool {
 	if !drawsOneBroker || r.Live() && !r.IsMachine() {
 		return false
 	}
-	return !slices.ContainsFunc(r.StopsOf(r.SceneAt(stop).Name), func(i int) bool {
+	return !slices.ContainsFunc(r.Home().StopsOf(r.SceneAt(stop).Name), func(i int) bool {
 		parts := new(player.Figure).Parts(r.Home(), r.Home().StopBeat(i))
 		return parts.Shows("followers")
 	})

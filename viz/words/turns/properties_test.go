@@ -75,10 +75,7 @@ func checkWords(t *testing.T, told *turns.Told) {
 		w := told.Words(turn)
 		assert.NotEmpty(t, w.Label, turn.Name)
 		assert.Regexp(t, `[.?]$`, w.Headline, turn.Name)
-		var questions []string
-		for _, offer := range told.Offers(turn) {
-			questions = append(questions, offer.Question)
-		}
+		questions := told.Offers(turn)
 		assert.NotRegexp(t, raw, strings.Join(append(questions, w.Headline, w.Explanation,
 			w.Label, w.Formula, w.Reached, w.Origin, w.Folded), " "), "%s %s", turn.Address,
 			turn.Name)
@@ -124,7 +121,7 @@ func checkResult(t *testing.T, end *world.World, told *turns.Told) {
 	switch w.Headline {
 	case say("turn.result"):
 		assert.Empty(t, end.Damage())
-	case say("whatif.same"):
+	case say("ending.same"):
 		checkSameDamage(t, told, end)
 	}
 	if c := told.Question.Record; c != nil && c.Harm != nil && told.Question.Branch == nil {

@@ -29,6 +29,8 @@ type Range struct {
 	// A Branch takes these from the conversation that it has left.
 	stage        *subject.Cast
 	offersFaults bool
+	// endings is nil until they have been read.
+	endings *Endings
 }
 
 // RangeAt is what to step through from a moment: a figure's range, the scene around the moment, or

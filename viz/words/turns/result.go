@@ -25,7 +25,7 @@ func (c *Told) result(t *conversation.Turn) (headline, explanation string) {
 	case c.closingStop != nil:
 		return c.closingStop.Line.In(string(c.Lang)), c.closingStop.Say.In(string(c.Lang))
 	case o.Branch != nil:
-		return c.differingRows()
+		return c.endings.result(c.texts, c.Lang)
 	case o.Harm != nil:
 		summary, cause := damage.Worst(c.texts, c.Lang, w, slices.SortedStableFunc(
 			slices.Values(o.Harm), func(a,

@@ -32,11 +32,9 @@ type Told struct {
 	offersFaults bool
 	// written is the branch that it tells, or nil.
 	written *lesson.WhatIf
-	// In a general branch, stage is who it may speak of, and differing are the rows of the table
-	// withFault that the original does not share.
-	stage     subject.Cast
-	withFault *fate.Table
-	differing []fate.DifferingRow
+	// In a general branch, stage is who it may speak of, and endings compares it with its original.
+	stage   subject.Cast
+	endings *Endings
 	// stops are those of the scene's story, if the conversation is just that story.
 	// closingStop, unless it is nil, gives the result the scene's own last words.
 	stops       []*lesson.Stop
@@ -67,10 +65,13 @@ func Tell(texts *i18n.Texts, lang i18n.Lang, r *player.Run, steps Range,
 		}
 	}
 	if steps.Branch != nil {
+		c.stage, c.endings = *steps.stage, steps.endings
+	}
+	if steps.Branch != nil && c.endings == nil {
 		const twoTablesAndTheTurns = 3
-		c.stage = *steps.stage
 		progress := &passes{count: twoTablesAndTheTurns, report: goOn}
-		if !c.compareEndings(steps.Branch, progress) {
+		c.endings = readEndings(steps.Branch, c.stage, progress)
+		if c.endings == nil {
 			return nil
 		}
 		goOn = progress.goOn

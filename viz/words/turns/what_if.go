@@ -4,45 +4,24 @@ import (
 	"slices"
 
 	"highwater/book/lesson"
-	"highwater/core/api"
 	"highwater/explain/conversation"
-	"highwater/explain/fate"
 	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/words/fates"
 )
 
-// A "What if" is either general or written. A general one adds a fault that fits some turn to the
-// rest of any history, and ends on the rows of the table that differ. A written one is a lesson's.
+// A branch is either general or written. A general one changes one thing in any history, and ends
+// on the rows of the table that differ. A written one is a lesson's.
 
-// Offer is an entry of a turn's menu "What if". It has either a Fault or a Written.
-type Offer struct {
-	Question string
-	// Fault counts among the turn's from 1.
-	Fault int
-	// Written names one of the scene's branches.
-	Written string
-}
-
-// Offers lists the branches that a reader is shown at a turn. A written one is offered from its
-// stop to the end, since its question may give the story away up to there.
-func (c *Told) Offers(t *conversation.Turn) (list []Offer) {
-	for i := range c.whatIfs {
-		w := &c.whatIfs[i]
-		if t.Kind == conversation.Result || t.Address.Step > c.run.Steps[w.After] {
-			list = append(list, Offer{Question: w.Question.In(string(c.Lang)), Written: w.Name})
-		}
+// Offers words the faults that a reader can try at a turn, in their order. A scene has none: its
+// faults are tried in its figure.
+func (c *Told) Offers(t *conversation.Turn) (questions []string) {
+	for i := 0; c.offersFaults && i < len(t.Faults); i++ {
+		f := t.Faults[i]
+		questions = append(questions, c.say("whatif.if-"+f.Name, "actor", c.ownName(t, f.Node)))
 	}
-	if !c.offersFaults {
-		return list
-	}
-	for i, f := range t.Faults {
-		list = append(list, Offer{Fault: i + 1,
-			Question: c.say("whatif.if-"+f.Name, "actor", c.ownName(t, f.Node))})
-	}
-	return list
+	return questions
 }
 
 // FaultClause says what one of a turn's faults does, in words that hold away from that turn too.
@@ -59,7 +38,8 @@ func (c *Told) askWhatIfs(steps Range) {
 		return
 	}
 	isReadersOwn := r.Forked && !r.Live() && steps.Written == nil
-	c.offersFaults = r.Lesson.OffersGeneralFaults() || isReadersOwn || isHistory(r)
+	isFreePlay := r.Live() && r.Lesson.OffersGeneralFaults()
+	c.offersFaults = isFreePlay || isReadersOwn || isHistory(r)
 	if c.Question.Scene == nil || r.Played == nil || r.Forked {
 		return
 	}
@@ -168,36 +148,4 @@ func (c *Told) addedHarms(harms [][]world.Damage, end *world.World) (added [][]w
 		}
 	}
 	return added
-}
-
-// compareEndings reads the tables with and without the fault, and reports whether it was allowed to
-// finish.
-func (c *Told) compareEndings(b *conversation.Branch, progress *passes) bool {
-	var tables []*fate.Table
-	for _, tl := range b.WithAndWithout() {
-		reached := percentOf(api.Start, tl.Step(tl.Len()).At, progress.goOn)
-		table := fate.Read(tl, 1, tl.Len(), reached)
-		if table == nil {
-			return false
-		}
-		tables = append(tables, table)
-	}
-	c.withFault = tables[0]
-	until := conversation.ComparableUntil(tables[0].World, tables[1].World)
-	c.differing = tables[0].DiffersFrom(tables[1], fate.Scope{
-		HasRow: func(t *fate.Table, row *fate.Row) bool {
-			return row.At <= until &&
-				c.stage.Topics.Allows(t.TopicName(row.Partition.Topic))
-		},
-		HasReader: func(t *fate.Table, id api.NodeID) bool {
-			m := t.World.MemberByID(id)
-			return c.stage.Clients.Allows(t.World.Name(id)) ||
-				m != nil && c.stage.Clients.Allows(m.Group)
-		}})
-	return true
-}
-
-// differingRows is the ending of a general branch.
-func (c *Told) differingRows() (headline, explanation string) {
-	return fates.Words{Table: c.withFault, Texts: c.texts, Lang: c.Lang}.DifferingRows(c.differing)
 }

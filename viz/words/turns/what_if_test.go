@@ -141,14 +141,16 @@ func withoutAddresses(steps string) string {
 
 func TestOnlyFreePlayOffersGeneralFaults(t *testing.T) {
 	for _, l := range bookLessons(t) {
-		isFreePlay := l.ClockRuns && !l.IsMachine() && !l.IsLevel()
-		assert.Equal(t, isFreePlay, l.OffersGeneralFaults(), l.ID)
+		if l.ClockRuns {
+			assert.Equal(t, !l.IsMachine() && !l.IsLevel(), l.OffersGeneralFaults(), l.ID)
+		}
 	}
 }
 
 // checkPictures draws each step of a figure's branch, whose last has the outcome.
 func checkPictures(t *testing.T, s *app.Session, opens string) {
 	require.NoError(t, s.Do(opens))
+	require.NoError(t, s.Do("steps on"))
 	for _, stop := range s.FigureReport().Stops {
 		require.NoError(t, s.Do("seek stop="+stop.ID))
 		for _, width := range []float32{358, 720} {
@@ -158,29 +160,16 @@ func checkPictures(t *testing.T, s *app.Session, opens string) {
 	assert.NotEmpty(t, s.Status().Outcome, s.Link())
 }
 
-// offeredAtEnd opens a figure's last step, and lists the commands of its written branches. If it
-// has none with its opening value, the reader takes the control to its end.
-func offeredAtEnd(t *testing.T, s *app.Session) (offers []string) {
-	choices := []string{"pause"}
-	if control := s.Status().Figure.Control; control != nil {
-		choices = append(choices, control.Positions[len(control.Positions)-1].Line)
-	}
-	for _, choice := range choices {
-		require.NoError(t, s.Do(choice))
-		require.NoError(t, s.Do("steps to=999"))
-		for _, link := range s.Status().Turn.Links {
-			if strings.HasPrefix(link.Line, "steps whatif=") {
-				offers = append(offers, link.Line)
-			}
-		}
-		if offers != nil {
-			break
-		}
+// suggested lists the commands of a figure's written branches.
+func suggested(t *testing.T, s *app.Session) (offers []string) {
+	require.NoError(t, s.Do(app.TryOffersLine))
+	for _, suggestion := range s.FigureReport().Try.Suggestions {
+		offers = append(offers, suggestion.Line)
 	}
 	return offers
 }
 
-func TestEveryWrittenBranchIsOfferedAtTheEndOfAChaptersFigure(t *testing.T) {
+func TestEveryWrittenBranchIsOfferedByAChaptersFigure(t *testing.T) {
 	unoffered := map[string]int{}
 	for _, l := range bookLessons(t) {
 		unoffered[l.ID] = countWhatIfs(l)
@@ -198,7 +187,7 @@ func TestEveryWrittenBranchIsOfferedAtTheEndOfAChaptersFigure(t *testing.T) {
 			require.NoError(t, err)
 			require.NoError(t, live.Session.OpenLink(live.Link))
 			require.NoError(t, live.Session.Do("lang ru"))
-			for _, offer := range offeredAtEnd(t, live.Session) {
+			for _, offer := range suggested(t, live.Session) {
 				if !slices.Contains(seen, id+offer) {
 					seen = append(seen, id+offer)
 					unoffered[id]--
@@ -216,14 +205,19 @@ func TestEveryWrittenBranchIsOfferedAtTheEndOfAChaptersFigure(t *testing.T) {
 // The links are those of the release. Each ending was compared with the two last pictures.
 func TestAReleasedLinkToAGeneralBranchEndsTruly(t *testing.T) {
 	endings := map[string]string{
-		"log": "alice=placed: now missing from orders-0, but there without the fault; the send " +
-			"ends with the error TimeoutException, and without the fault with OK.",
-		"early-ok":  "bob=paid: now in payments-0, but not without the fault.",
-		"duplicate": "alice=paid: one more copy in order_events-0, 3 instead of 2.",
-		"min-isr": "carol=paid: 2 attempts to send instead of 1, but as many copies in the log; " +
-			"the broker knew the retry by its sequence number, and did not write it.",
-		"on-call":    "alice=100, alice=300 and 2 more: read by billing only without the fault.",
-		"same-bytes": markup.Plain(texts(t).Say(i18n.EN, "whatif.same-says")),
+		"log": "Now, alice=placed: not in the log; the producer got TimeoutException. " +
+			"Before, alice=placed: in the log once; the producer got an OK.",
+		"early-ok": "Now, bob=paid: in the log once; the producer got an OK. " +
+			"Before, bob=paid: lost; truncated from the log; the producer got an OK.",
+		"duplicate": "Now, alice=paid: duplicated; 3 copies in the log. " +
+			"Before, alice=paid: duplicated; 2 copies in the log.",
+		"min-isr": "Now, carol=paid: in the log once; 2 attempts to send; the broker knew the " +
+			"retry by its sequence number, and did not write it. " +
+			"Before, carol=paid: in the log once; 1 attempt to send.",
+		"on-call": "alice=300, dave=20 and dave=30: in the log once; not read by billing. " +
+			"Before, alice=100: compacted out of the leader's log; read by billing once; on " +
+			"broker 3. alice=300, dave=20 and dave=30: in the log once; read by billing once.",
+		"same-bytes": markup.Plain(texts(t).Say(i18n.EN, "ending.same-says")),
 	}
 	for _, link := range released.Read[released.Link](t, "links.json",
 		released.Dir3ed2c29a) {

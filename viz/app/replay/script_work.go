@@ -1,0 +1,53 @@
+package replay
+
+import (
+	"errors"
+	"fmt"
+
+	"highwater/core/api"
+	"highwater/sim/trace"
+)
+
+// ErrTooMuchWork says that a change makes the cluster too busy to be played while a reader waits.
+var ErrTooMuchWork = errors.New("the change takes too much work to play")
+
+// A command may take so much more work than the whole script has, in the units of Player.Work, and
+// so many steps. A wait gets less, because it can be jumped instead.
+const commandWork, waitWork, commandSteps = 1_000_000, 30_000, 4000
+
+// jumpLeast is the shortest wait that a jump can make cheaper.
+const jumpLeast = 10 * api.Minute
+
+// within gives a command, and takes it back if that exceeds some work.
+func (p *playing) within(work int64, give func() error) (err error) {
+	before := p.player.Timeline()
+	limit := p.player.Work() + work + 2*p.script.work
+	goesOn := func(api.Time) bool {
+		return p.player.Work() < limit && p.player.Len() < before.Len()+commandSteps+p.script.last
+	}
+	if p.player.While(goesOn, func() { err = give() }) && p.player.Len() < trace.StepsMax {
+		return err
+	}
+	p.player = trace.NewPlayer(before, before.Len())
+	return ErrTooMuchWork
+}
+
+// pass lets some time go by with a wait. If clients retry all through a long one, it jumps instead,
+// which makes those retries rarer.
+func (p *playing) pass(span api.Span, giveWait func() error) error {
+	if span < jumpLeast {
+		return p.within(commandWork, giveWait)
+	}
+	if err := p.within(waitWork, giveWait); !errors.Is(err, ErrTooMuchWork) {
+		return err
+	}
+	p.HasJumped = true
+	return p.within(commandWork,
+		func() error { return p.player.Do(fmt.Sprint("jump ", span), trace.StepsMax) })
+}
+
+// passRest lets the time between two steps of the script go by.
+func (p *playing) passRest(from, to int) error {
+	span := p.script.between(from, to)
+	return p.pass(span, func() error { return wait(p.player, span) })
+}

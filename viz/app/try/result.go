@@ -1,0 +1,201 @@
+package try
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"highwater/core/api"
+	"highwater/core/event"
+	"highwater/explain/conversation"
+	"highwater/explain/fate"
+	"highwater/viz/app/replay"
+	"highwater/viz/bare"
+	"highwater/viz/cluster"
+	"highwater/viz/words/fates"
+	"highwater/viz/words/turns"
+)
+
+// tell lays out a try and words its result. name says what the change is.
+func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *Try {
+	t := &Try{Run: s.runOf(tried, name, !endings.HasHarm()), scene: s,
+		Title: s.say("try.line", "change", name), Result: s.cards(endings, name)}
+	sameStep := func(step int) int { return step }
+	asTold := s.Run.Tried(tried.Original, s.keptStops(sameStep, tried.Original.Len()), true)
+	var own *turns.Told
+	for _, first := range s.firstSteps(!t.Result.IsSame && tried.Faulted == 0) {
+		t.Steps = endings.Range(t.Run, tried.StepOf(first-1)+1, tried.Original, s.stage)
+		own = turns.Tell(s.Texts, s.Lang, t.Run, t.Steps, nil)
+		original := turns.Tell(s.Texts, s.Lang, asTold,
+			endings.Range(asTold, first, tried.Original, s.stage), nil)
+		t.Result.Parting = s.parting(own, original, !t.Result.IsSame)
+		if t.Result.Parting.Line != "" {
+			break
+		}
+	}
+	s.giveLines(t.Run, own, t.Title)
+	t.Start = s.figure.Span(t.Run).First
+	if fault := t.Run.FindStop(faultStop); fault >= 0 {
+		t.Start = t.Run.StopBeat(fault)
+	}
+	t.Result.Notes = s.notes(tried, endings)
+	return t
+}
+
+// firstSteps are those from which to look for the parting: the scene's own first one, and with
+// evenEarlier that of the first send to its topics.
+func (s *Scene) firstSteps(evenEarlier bool) []int {
+	first, end := s.steps.First, s.script.End()
+	isSend := func(e event.Event) bool {
+		return e.Kind == event.ClientAppended && e.Topic >= 0 &&
+			s.stage.Topics.Allows(cluster.TopicName(end, e.Topic))
+	}
+	firstSend := func(from int) int {
+		for from < first && !slices.ContainsFunc(s.Run.Timeline.Step(from).Events, isSend) {
+			from++
+		}
+		return min(from, first)
+	}
+	steps := []int{firstSend(s.declared().From + 1)}
+	if evenEarlier {
+		steps = append(steps, firstSend(1))
+	}
+	return slices.Compact(steps)
+}
+
+func (s *Scene) words(table *fate.Table) fates.Words {
+	return fates.Words{Table: table, Texts: s.Texts, Lang: s.Lang}
+}
+
+func (s *Scene) cards(e *turns.Endings, name string) bare.TryResult {
+	rows := s.rowsToTell(e)
+	changed, original := s.words(e.Changed).Endings(rows)
+	result := bare.TryResult{IsSame: len(e.Differing) == 0, Verdict: e.Headline(s.Texts, s.Lang),
+		Cards: [2]bare.TryCard{
+			{Heading: s.say("try.as-told"), Sentences: original.Sentences,
+				Tone: string(original.Tone)},
+			{Heading: s.say("try.with-change", "change", name), Sentences: changed.Sentences,
+				Tone: string(changed.Tone)}}}
+	if at, differs := s.differingFiles(e); differs {
+		for i, table := range []*fate.Table{e.Original, e.Changed} {
+			result.Cards[i].Sentences = append(result.Cards[i].Sentences, s.words(table).Files(at))
+		}
+		if result.IsSame {
+			result.Verdict = s.say("try.same-but-files")
+		}
+	}
+	for i := range result.Cards {
+		if card := &result.Cards[i]; card.Sentences == nil {
+			card.Sentences = []string{s.say("try.no-records")}
+		}
+	}
+	return result
+}
+
+// rowsToTell are those that differ, and then those that are harmed in both runs. Without either,
+// they are those that the scene is about. Among each, the scene's own records come first.
+func (s *Scene) rowsToTell(e *turns.Endings) []fate.ComparedRow {
+	about := s.Run.SceneSubject(s.lastStop(), e.Original.World)
+	isOther := func(row fate.ComparedRow) bool { return !about.HasRecord(row.Record.Record) }
+	ownFirst := func(rows []fate.ComparedRow) []fate.ComparedRow {
+		isOwn := func(row fate.ComparedRow) bool { return !isOther(row) }
+		return slices.Concat(slices.DeleteFunc(slices.Clone(rows), isOther),
+			slices.DeleteFunc(slices.Clone(rows), isOwn))
+	}
+	harmed := slices.DeleteFunc(slices.Clone(e.Alike),
+		func(row fate.ComparedRow) bool { return row.Harms == nil })
+	if rows := slices.Concat(ownFirst(e.Differing), ownFirst(harmed)); len(rows) > 0 {
+		return rows
+	}
+	if own := slices.DeleteFunc(slices.Clone(e.Alike), isOther); len(own) > 0 {
+		return own
+	}
+	return e.Alike
+}
+
+// differingFiles finds a partition on stage whose leader has another number of segments. Another
+// size counts too, unless the records themselves explain it.
+func (s *Scene) differingFiles(e *turns.Endings) (at fate.Place, differs bool) {
+	isOnStage := func(row *fate.Row) bool {
+		return s.stage.Topics.Allows(e.Original.TopicName(row.Partition.Topic))
+	}
+	for _, section := range e.Original.Sections(isOnStage) {
+		was, is := e.Original.LeaderLog(section.Place), e.Changed.LeaderLog(section.Place)
+		if was != nil && is != nil && (len(was.Segments) != len(is.Segments) ||
+			len(e.Differing) == 0 && was.SizeInBytes() != is.SizeInBytes()) {
+			return section.Place, true
+		}
+	}
+	return at, false
+}
+
+// parting words the first step at which two conversations differ, with the rule behind it.
+func (s *Scene) parting(own, original *turns.Told, mustDiffer bool) bare.Change {
+	p := own.PartFrom(original.Conversation, mustDiffer)
+	if p == nil || len(own.Turns) == 0 {
+		return bare.Change{}
+	}
+	said := func(told *turns.Told, t *conversation.Turn) string {
+		words := told.Words(t)
+		return strings.TrimSpace(words.Headline + " " + words.Explanation)
+	}
+	var text string
+	var index int
+	switch {
+	case p.Turn == nil:
+		text = s.say("try.parting-told", "step", said(original, p.Original))
+		at := own.Start.Now.Add(p.OriginalAfter)
+		index = slices.IndexFunc(own.Turns, func(t *conversation.Turn) bool {
+			return t.At >= at || t.Kind == conversation.Result
+		})
+	case p.Replaces:
+		text = s.say("try.parting-instead", "told", said(original, p.Original), "step",
+			said(own, p.Turn))
+		index = own.Find(p.Turn.Address)
+	case p.Original == nil:
+		text = s.say("try.parting-tried", "step", said(own, p.Turn))
+		index = own.Find(p.Turn.Address)
+	default:
+		text = s.say("try.parting-time", "step", said(own, p.Turn), "is", roughMS(p.After),
+			"was", roughMS(p.OriginalAfter))
+		index = own.Find(p.Turn.Address)
+	}
+	return bare.Change{Label: text, Line: "steps to=" + strconv.Itoa(index+1)}
+}
+
+// roughMS rounds a time to the largest unit of which it has ten.
+func roughMS(span api.Span) int64 {
+	for _, unit := range []api.Span{api.Hour, api.Minute, api.Second, 100 * api.Millisecond} {
+		if span >= 10*unit {
+			return ((span + unit/2) / unit * unit).MS()
+		}
+	}
+	return span.MS()
+}
+
+func (s *Scene) notes(tried *replay.Tried, e *turns.Endings) (notes []string) {
+	const skippedMax, noticedFrom = 2, 5 * api.Second // less only lets messages arrive
+	skipped := s.skippedIn(tried)
+	for _, move := range skipped[:min(len(skipped), skippedMax)] {
+		notes = append(notes, s.skippedNote(move))
+	}
+	if len(skipped) > skippedMax {
+		notes = append(notes, s.say("try.skipped-more", "n", len(skipped)-skippedMax))
+	}
+	var known []string
+	for _, note := range s.words(e.Original).Differences() {
+		known = append(known, note.Text)
+	}
+	for _, note := range s.words(e.Changed).Differences() {
+		if !slices.Contains(known, note.Text) {
+			notes = append(notes, note.Text)
+		}
+	}
+	if tried.HasJumped {
+		notes = append(notes, s.say("try.jumped"))
+	}
+	if tried.RanOn >= noticedFrom {
+		notes = append(notes, s.say("try.ran-on", "ms", tried.RanOn.MS()))
+	}
+	return notes
+}
