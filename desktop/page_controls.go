@@ -19,6 +19,9 @@ const (
 
 func (v figureView) drawControls(row draw.Box) {
 	menu, row := row.CutRight(controlsHeight, 0)
+	if v.OffersTry() && v.tryRowHeight() == 0 {
+		row = v.drawTryButton(row)
+	}
 	var steps, back draw.Box
 	if v.offersSteps() {
 		steps, row = row.CutRight(v.widthOfLink(v.stepsLabel()), 0)
@@ -233,17 +236,21 @@ func (v figureView) showSource() {
 
 // showTyping asks for a value of the handle.
 func (v figureView) showTyping() {
+	v.askFor(v.Report.Control.Label, v.Report.Control.Value, v.Player.Type)
+}
+
+// askFor opens a field, and keeps it open with the figure's refusal until a text is accepted.
+func (v figureView) askFor(title, example string, accepts func(text string) bool) {
 	var input field
 	var refusal string
 	submit := func() {
-		if v.Player.Type(input.String()) {
+		if accepts(input.String()) {
 			v.closeDialog()
 		}
 		refusal, v.Refusal = v.Refusal, ""
 	}
-	control := v.Report.Control
-	v.setDialog(&dialog{title: control.Label, field: &input, submit: submit, body: func(c *column) {
-		c.drawField(c.row(fieldHeight), &input, control.Value, c.kit.T.Words(theme.Lead))
+	v.setDialog(&dialog{title: title, field: &input, submit: submit, body: func(c *column) {
+		c.drawField(c.row(fieldHeight), &input, example, c.kit.T.Words(theme.Lead))
 		c.y += controlsGap
 		if refusal != "" {
 			c.rich(refusal, c.kit.T.Words(theme.Body).In(c.kit.T.Gone.Edge))

@@ -87,7 +87,7 @@ func (c pageColumn) figureAsking(index int, asking pageColumn) {
 		exercise.exercise()
 		asking.y += controlsGap
 	}
-	under := v.lineHeight() + controlsHeight + v.whatIfHeight()
+	under := v.lineHeight() + controlsHeight + v.tryRowHeight()
 	v.picture = v.placePicture(f, under)
 	v.pinPicture(f, under)
 	f.box = v.picture
@@ -111,9 +111,14 @@ func (v figureView) drawUnderPicture() {
 		v.drawLine(line.Pad(0, lineMargin), t.Words(lineSize))
 	}
 	v.drawControls(draw.B(v.picture.X, v.row(controlsHeight).Y, v.picture.W, controlsHeight))
-	v.drawWhatIf()
+	if v.tryRowHeight() > 0 {
+		v.drawTryButton(v.row(v.tryRowHeight()))
+	}
+	if v.Panel() != nil && !v.page.figures[v.index].pin.isBeside {
+		v.drawPanel()
+	}
 	v.drawTaught()
-	if v.Refusal != "" && v.Task == nil {
+	if v.Refusal != "" && v.Task == nil && v.Panel() == nil {
 		v.rich(v.Refusal, t.Words(lineSize).In(t.Gone.Edge))
 	}
 	if v.Caption != "" {
@@ -171,7 +176,7 @@ func (v figureView) lineHeight() float32 {
 	if v.IsMachine && v.width < wideFigure*leastScale {
 		rows++
 	}
-	if !v.IsMachine && !v.HasLines || v.Game() != nil || v.ShowsSteps() {
+	if !v.IsMachine && !v.HasLines && !v.HasTry() || v.Game() != nil || v.ShowsSteps() {
 		return 0
 	}
 	return rows*theme.Leading(lineSize) + 2*lineMargin

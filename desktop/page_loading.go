@@ -32,6 +32,7 @@ type pageFigure struct {
 	hasOpenedSteps bool
 	pin            pin
 	press          press
+	tryCard        tryCard
 	// reached is the last of its cues that the reader had come to in the last frame, or nil.
 	reached *article.Cue
 	// question is the card of its exercise. It and hasStillInView are as of the last frame.

@@ -77,7 +77,7 @@ func (p *page) gameName(player *figure.Player) string {
 
 // keepMoment notes where a figure is, and puts a machine's moves into the settings.
 func (a *App) keepMoment(p *page, f *pageFigure) {
-	if f.player.HasOpenedSteps() || f.player.IsCued() { // it keeps the moment from before them
+	if f.player.IsCovered() || f.player.IsCued() { // it keeps the moment from before them
 		return
 	}
 	now := momentOf(f.player)

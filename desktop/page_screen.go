@@ -69,6 +69,7 @@ func (a *App) drawPage(area draw.Box) {
 	listed := p.section()
 	p.place.follow(tops, &p.scroller, offset)
 	a.dirty = a.dirty || p.scroller.Stale() || p.section() != listed
+	a.drawTryCards(p, area, spread)
 	a.drawFinder(p, area)
 }
 

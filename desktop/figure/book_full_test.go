@@ -255,39 +255,19 @@ func TestACardHasItsResultOnceThePictureHasShownIt(t *testing.T) {
 func TestEveryWrittenBranchOpensFromUnderItsFigure(t *testing.T) {
 	forEachScene(t, func(t *testing.T, p *Player) {
 		require.NoError(t, p.Restart())
-		choices := []string{""}
-		if control := p.Report.Control; control != nil {
-			for _, position := range control.Positions {
-				choices = append(choices, position.Line)
-			}
+		if !p.OffersTry() {
+			return
 		}
-		opens := func(moment string) {
-			require.True(t, p.OffersWhatIf(), moment)
+		branches, err := p.Session.History().WhatIfs(path.Base(p.Scene))
+		require.NoError(t, err)
+		p.TogglePanel()
+		require.GreaterOrEqual(t, len(p.Panel().Suggestions), len(branches))
+		for _, suggestion := range p.Panel().Suggestions {
 			place := p.PlaceOf(p.Report.Stop)
-			p.OpenWhatIf()
-			require.Empty(t, p.Refusal, moment)
-			assert.Equal(t, p.WhatIf.Question, p.Report.Stops[0].Title, moment)
-			p.Step(-1)
-			assert.Equal(t, place, p.PlaceOf(p.Report.Stop), "back at %s", moment)
-		}
-		for _, choice := range choices {
-			require.NoError(t, p.Restart())
-			assert.False(t, p.OffersWhatIf(), "at the start")
-			stops := p.Report.StopIDs()
-			p.AskCue(&article.Cue{Stop: stops[len(stops)-1], From: stops[len(stops)-1],
-				Choice: choice})
-			if p.WhatIf != nil {
-				opens("the end with " + choice)
-				continue
-			}
-			branches, err := p.Session.History().WhatIfs(path.Base(p.Scene))
-			require.NoError(t, err)
-			assert.Empty(t, branches, "not offered")
-		}
-		if p.WhatIf != nil {
-			require.NotNil(t, p.LastCue)
-			p.Read(p.LastCue, false)
-			opens("the last cue")
+			require.True(t, p.Try(suggestion.Line), p.Refusal)
+			assert.Contains(t, suggestion.Label, p.Panel().Result.Cards[1].Heading)
+			p.CloseTry()
+			assert.Equal(t, place, p.PlaceOf(p.Report.Stop), "back from %s", suggestion.Line)
 		}
 	})
 }

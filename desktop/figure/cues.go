@@ -43,7 +43,7 @@ func (p *Player) Presses() int { return p.reading.presses }
 func (p *Player) IsCued() bool { return p.reading.loan != nil }
 
 // HasCueDue reports whether Arrive would follow a cue that has waited for the steps to close.
-func (p *Player) HasCueDue() bool { return p.reading.due != nil && !p.ShowsSteps() }
+func (p *Player) HasCueDue() bool { return p.reading.due != nil && !p.ShowsSteps() && !p.HasTry() }
 
 // Read follows the cue of the paragraph that is being read, which is nil above the first one.
 // Without plays it jumps there, for a reader who has gone back and has seen it come about.
@@ -56,6 +56,7 @@ func (p *Player) Read(cue *article.Cue, plays bool) {
 // has the figure, it is a press like any other.
 func (p *Player) AskCue(cue *article.Cue) {
 	p.closeSteps()
+	p.leaveTry()
 	isPress := !p.IsCued()
 	p.ask(request{cue: cue, plays: true})
 	if isPress {
@@ -65,6 +66,7 @@ func (p *Player) AskCue(cue *article.Cue) {
 
 func (p *Player) ask(r request) {
 	if !p.IsMachine && p.Task == nil && !p.IsStepped {
+		p.leaveTry()
 		p.reading.due = &r
 		p.takeCue()
 	}

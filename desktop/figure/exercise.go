@@ -94,7 +94,7 @@ func (p *Player) hasEnded() bool { return !p.Report.Playing && p.Position() == p
 
 // ShowsQuestion is false for one that follows a decision, until the figure has come to its stop.
 func (p *Player) ShowsQuestion() bool {
-	if p.HasOpenedSteps() {
+	if p.IsCovered() {
 		return p.Quiz != nil && p.Quiz.wasShown
 	}
 	first := p.firstDecision()
@@ -115,7 +115,7 @@ func (p *Player) followQuestion() {
 // holdForAnswer stops at a question that is in view before the next stop has been reached.
 func (p *Player) holdForAnswer() {
 	held := p.stopIndex(p.hold)
-	if held < 0 || p.HasOpenedSteps() {
+	if held < 0 || p.IsCovered() {
 		return
 	}
 	switch beat := p.session.FigureReport().Beat; {

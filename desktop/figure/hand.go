@@ -15,7 +15,7 @@ import (
 // act notes that the reader has taken over.
 func (p *Player) act() {
 	p.Refusal = ""
-	if p.HasOpenedSteps() {
+	if p.IsCovered() {
 		return
 	}
 	p.played, p.touched = true, true
@@ -148,7 +148,7 @@ func (p *Player) Step(by int) {
 	}
 	p.act()
 	if p.leavesBranch(by) {
-		p.leaveBranch()
+		p.run("steps back")
 	} else if max(by, -by) == 1 && p.ShowsSteps() && !p.look.Reduced {
 		p.playStep(by)
 	} else {
@@ -209,7 +209,7 @@ func wholeFrom(position float32, by int) float32 {
 // GoTo plays up to a stop if it is the next, so that the reader sees how it comes about, and opens
 // any other.
 func (p *Player) GoTo(stop string) {
-	p.closeSteps()
+	p.uncover()
 	p.act()
 	switch index := p.stopIndex(stop); {
 	case index < 0:
@@ -238,7 +238,7 @@ func (p *Player) Move(move bare.Move) {
 // none. It cannot be used before the first decision. Its text may name the ReplacedValue.
 func (p *Player) TakeBackKey() (key string, usable bool) {
 	switch {
-	case p.ShowsSteps():
+	case p.ShowsSteps(), p.HasTry():
 		return "", false
 	case p.IsMachine:
 		return "embed.start-again", true

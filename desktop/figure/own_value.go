@@ -43,7 +43,7 @@ func (p *Player) keepOwnValue() {
 
 func (p *Player) offersOwnValue() bool {
 	left := p.ownValue.left
-	return left != nil && !p.ShowsSteps() && left.control.Choice != p.choice()
+	return left != nil && !p.ShowsSteps() && !p.HasTry() && left.control.Choice != p.choice()
 }
 
 // ReplacedValue is the reader's value in words, while a cue has left the figure with another.

@@ -15,5 +15,5 @@ func (p *Player) IsInUse(ledTo Place) bool {
 	}
 	isLed := index == p.stopIndex(ledTo.stop) && ledTo == p.PlaceOf(ledTo.stop)
 	isActive := func() bool { return p.touched || p.Report.Playing || p.waits() }
-	return p.HasOpenedSteps() || !isLed && isActive()
+	return p.IsCovered() || !isLed && isActive()
 }

@@ -73,13 +73,12 @@ type Player struct {
 	contrasted bool
 	// isReturning is set if the step under way plays backwards.
 	isReturning bool
-	// openedInBranch is set if the steps were last opened by the question under the figure.
-	openedInBranch bool
 	// own is the last report of the figure itself, and not of steps that were opened in it.
 	own      bare.Report
 	found    found
 	ownValue ownValue
 	reading  reading
+	panel    tryPanel
 }
 
 // New returns a figure at its start or, with reduced motion, at its still. One of the book is then
@@ -172,7 +171,7 @@ func (p *Player) do(command string) bool {
 func (p *Player) update() {
 	p.Frame = p.session.Frame(p.look.Width, p.session.FigureHeight(p.look.Width))
 	p.Report = p.session.FigureReport()
-	if p.HasOpenedSteps() {
+	if p.IsCovered() {
 		return
 	}
 	p.own = p.Report
@@ -193,7 +192,7 @@ const untilMove = "play until=move"
 // plays on after a cue, and from a question that has left the screen.
 func (p *Player) Arrive() {
 	switch {
-	case p.ShowsSteps():
+	case p.ShowsSteps(), p.HasTry():
 	case p.reading.due != nil || p.IsCued():
 		p.takeCue()
 	case p.resumes:
@@ -244,7 +243,9 @@ func (p *Player) pass(elapsed time.Duration) {
 		return
 	}
 	p.session.Tick(elapsed)
-	p.holdForAnswer()
+	if !p.HasTry() {
+		p.holdForAnswer()
+	}
 }
 
 func (p *Player) stopIndex(id string) int {
@@ -308,6 +309,11 @@ func (p *Player) Line() string {
 	if machine := p.Report.Offer.Machine; machine != nil {
 		return machine.Line
 	}
+	if p.HasTry() { // the author's lines were written for the scene as told
+		return p.lineWith(func(stop string) string {
+			return p.Report.Stops[p.stopIndex(stop)].Title
+		})
+	}
 	return p.lineWith(p.Live.Line)
 }
 
@@ -327,5 +333,5 @@ func (p *Player) lineWith(lineOf func(stop string) string) string {
 // PointsToQuestion reports whether the line says that a question waits below: if nothing else
 // keeps the figure still, or if a move would answer it unseen.
 func (p *Player) PointsToQuestion() bool {
-	return p.played && p.waitsForAnswer() && (!p.waits() || !p.Quiz.InView)
+	return p.played && !p.HasTry() && p.waitsForAnswer() && (!p.waits() || !p.Quiz.InView)
 }

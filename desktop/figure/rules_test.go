@@ -95,6 +95,12 @@ func reportOf(traits, state words) bare.Report {
 		r.Offer.Steps = &bare.Steps{Closes: true, Escape: "steps off",
 			IsBranch: state.has("branch")}
 	}
+	if state.has("offers") || state.has("tried") {
+		r.Try = &bare.Try{}
+	}
+	if state.has("tried") {
+		r.Try.Result = &bare.TryResult{Line: "again " + state["tried"]}
+	}
 	if state.has("beyond") {
 		r.Beat += beatsPerStop / 2
 	}
@@ -151,13 +157,12 @@ func actionsOf(p *Player, s *scripted, argument string) map[string]func() {
 		"read-invitation": func() { p.Read(nil, false) },
 		"press-term":      func() { p.AskCue(cueOf(argument)) },
 
-		"what-if": p.OpenWhatIf,
+		"panel":     p.TogglePanel,
+		"try":       func() { p.Try("again " + argument) },
+		"close-try": p.CloseTry,
 		"offer": func() {
-			if !p.OffersWhatIf() {
-				return
-			}
-			value := cmp.Or(p.WhatIfValue(), &bare.Position{})
-			s.commands = append(s.commands, strings.TrimSpace(p.WhatIf.Question+" "+value.Label))
+			s.noteIf(p.Panel() != nil, "panel")
+			s.noteIf(p.CanReturnToTry(), "return")
 		},
 
 		"urged":    func() { s.noteIf(p.UrgesTakeBack(), "urged") },
@@ -189,15 +194,6 @@ func playRule(t *testing.T, traits words, rows string) {
 		PlaysThrough: traits.has("through")}
 	if traits.has("asks") {
 		live.Question = &article.Question{}
-	}
-	if traits.has("whatif") {
-		live.WhatIf = &article.WhatIf{Name: "w", Question: "question"}
-		for _, value := range traits["whatif"] {
-			live.WhatIf.Choices = append(live.WhatIf.Choices, "set n="+string(value))
-		}
-	}
-	if traits.has("last") {
-		live.LastCue = cueOf(traits["last"] + " n=" + traits["last-n"])
 	}
 	if traits.has("task") {
 		live.Task = &lesson.Task{}

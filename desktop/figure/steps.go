@@ -22,10 +22,10 @@ func (p *Player) ToggleSteps() {
 	if p.ShowsSteps() {
 		p.closeSteps()
 	} else if !p.Report.Offer.HasNoSteps {
-		if p.IsCued() && p.Report.Playing { // its motion is cut short, but not its way
+		// A cue's motion is cut short, but not its way.
+		if p.IsCued() && p.Report.Playing && !p.HasTry() {
 			p.reading.due = &request{cue: p.reading.cue}
 		}
-		p.openedInBranch = false
 		p.run("steps on")
 	}
 }
@@ -36,8 +36,12 @@ func (p *Player) closeSteps() {
 	}
 }
 
-// Escape closes a sheet of the steps, or else the steps, and reports whether either was open.
+// Escape closes a sheet of the steps, the steps or the panel, and reports whether one was open.
 func (p *Player) Escape() bool {
+	if p.Panel() != nil {
+		p.TogglePanel()
+		return true
+	}
 	steps := p.Report.Offer.Steps
 	return steps != nil && steps.Escape != "" && p.run(steps.Escape)
 }

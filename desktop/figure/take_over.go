@@ -1,7 +1,9 @@
 package figure
 
+import "highwater/viz/app"
+
 // TakeOver goes on from the same figure in another language, once it is at that one's moment. It
-// takes the reader's answers, the moves of a task, and the place in the steps.
+// takes the reader's answers, the moves of a task, its try, and the place in the steps.
 func (p *Player) TakeOver(earlier *Player) {
 	for _, move := range earlier.TaskMoves {
 		p.MoveInTask(move)
@@ -10,7 +12,11 @@ func (p *Player) TakeOver(earlier *Player) {
 	if p.Quiz != nil && earlier.Quiz != nil {
 		p.Quiz.Adopt(earlier.Quiz)
 	}
-	if earlier.ShowsSteps() {
+	p.panel = earlier.panel
+	if p.panel.isOpen {
+		p.run(app.TryOffersLine)
+	}
+	if earlier.ShowsSteps() || earlier.HasTry() {
 		if err := p.Session.ContinueSteps(earlier.Session); err != nil {
 			p.Refusal = err.Error()
 		}

@@ -16,18 +16,18 @@ import (
 
 // exercise is what a block lets its reader do, besides watching and moving the control.
 type exercise struct {
-	question *Question
-	hold     string   // the stop at which the figure waits for the answer
-	waits    []string // the stops at which it waits for a decision
-	whatIf   *WhatIf
-	task     *lesson.Task
-	typed    string // the parameter of the control, if the reader can type its value
-	lastStop string // of the lesson, in the range of a figure that shows steps
-	machine  bool
-	hasCards bool // it is a machine that draws its own line and time bar
-	isLevel  bool
-	list     *inventory.List // nil unless it has terms or renames
-	texts    *i18n.Texts
+	question   *Question
+	hold       string   // the stop at which the figure waits for the answer
+	waits      []string // the stops at which it waits for a decision
+	canBeTried bool
+	task       *lesson.Task
+	typed      string // the parameter of the control, if the reader can type its value
+	lastStop   string // of the lesson, in the range of a figure that shows steps
+	machine    bool
+	hasCards   bool // it is a machine that draws its own line and time bar
+	isLevel    bool
+	list       *inventory.List // nil unless it has terms or renames
+	texts      *i18n.Texts
 }
 
 // Question asks for a prediction. Its texts have `code` and *emphasis*.

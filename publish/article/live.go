@@ -37,9 +37,6 @@ type Live struct {
 	IsStepped bool
 	// PlaysThrough says that it does not wait at its decisions when it plays by itself.
 	PlaysThrough bool
-	// WhatIf is offered at its end, and at the moment of its LastCue. Either may be nil.
-	WhatIf  *WhatIf
-	LastCue *Cue
 
 	figure *Figure
 	// texts and spare give its stills their sessions.
@@ -73,8 +70,7 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 		Source: f.Source, IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
 		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
 		Typed: f.typed, IsMachine: f.machine, HasLines: f.hasLines(), AsksFirst: f.asksFirst(),
-		IsStepped: f.IsStepped(), PlaysThrough: playsThrough, WhatIf: f.whatIf,
-		LastCue: d.lastCueOf(index), figure: f, texts: o.Texts}
+		IsStepped: f.IsStepped(), PlaysThrough: playsThrough, figure: f, texts: o.Texts}
 	if f.isOwn() && !l.IsInline {
 		l.File = f.source.own.Name
 	}

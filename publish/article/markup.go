@@ -300,7 +300,9 @@ func (f *Figure) figure(p page) string {
 	attribute("hold", f.hold)
 	attribute("waits", strings.Join(f.waits, " "))
 	attribute("typed", f.typed)
-	attribute("what-if", f.whatIf.attribute())
+	if f.canBeTried {
+		b.WriteString(" try")
+	}
 	b.WriteString(f.rowAttributes())
 	for _, key := range f.lineKeys() {
 		stop, _ := splitLineKey(key)

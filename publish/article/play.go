@@ -226,7 +226,8 @@ func (d *Document) checkFigure(f *Figure, s *app.Session, o Options) error {
 	if err := d.checkOutcomes(f, s); err != nil {
 		return err
 	}
-	if err := f.findWhatIf(s); err != nil {
+	f.canBeTried = s.CanBeTried()
+	if err := s.CheckTries(); err != nil {
 		return err
 	}
 	if err := d.takeInventory(f, s, o); err != nil {

@@ -40,6 +40,13 @@ func (f *Figure) record(s *app.Session, link string, o Options) error {
 		scripts[name] = script
 		return path.Base(name)
 	}
+	if err := s.OpenLink(link); err != nil {
+		return err
+	}
+	tries, err := recording.RecordTries(s, recording.Options{Store: store, StepsWith: o.StepsWith})
+	if err != nil {
+		return err
+	}
 	var takes []string
 	colours := map[draw.RGBA]recording.Colour{}
 	for _, layout := range slices.Backward(f.layouts(o)) {
@@ -48,7 +55,7 @@ func (f *Figure) record(s *app.Session, link string, o Options) error {
 			return err
 		}
 		name, err := recordTakes(s, recording.Options{Width: width, Height: figureHeight(s, width),
-			Attributes: f.recordedAttributes(), Store: store, Line: f.recordedLine,
+			Attributes: f.recordedAttributes(), Tries: tries, Store: store, Line: f.recordedLine,
 			Progress: f.reporter(width, o.Progress), StepsWith: o.StepsWith, Colours: colours,
 			NoteSteps: func(name string) { f.stepTakes = append(f.stepTakes, name) }})
 		if _, unplayable := errors.AsType[*lesson.Error](err); unplayable {

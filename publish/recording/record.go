@@ -28,6 +28,7 @@ const momentEvery = 5
 type Options struct {
 	Width, Height float32
 	Attributes    map[string]string // see Take
+	Tries         string            // from RecordTries
 	// StepsWith lists the commands of the control's values with which "Step by step" is recorded
 	// too. An empty one stands for the author's value.
 	StepsWith []string
@@ -79,7 +80,7 @@ func Record(s *app.Session, o Options) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	first.Attributes = o.Attributes
+	first.Attributes, first.Tries = o.Attributes, o.Tries
 	if control := s.FigureReport().Control; control != nil {
 		first.Control, err = r.otherValues(control)
 		if err != nil {

@@ -25,6 +25,8 @@ type Take struct {
 	// Attributes are those of the element that was recorded. With others it needs the simulator.
 	Attributes map[string]string `json:"attributes,omitempty"`
 	Control    *Control          `json:"control,omitempty"`
+	// Tries is the file with the Tries of the figure. Only the first take has it.
+	Tries string `json:"tries,omitempty"`
 	// Steps is the file with the take of "Step by step", if that was recorded. Only such a take has
 	// a Height, because it differs from that of the figure's still.
 	Steps  string  `json:"steps,omitempty"`

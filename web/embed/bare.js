@@ -6,7 +6,6 @@ import { postKey } from "../js/post.js";
 import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
 import { Controls } from "./controls.js";
-import { lastCueOf } from "./cues.js";
 import { exerciseOf, isQuestionInView, Prediction, Task } from "./exercise.js";
 import { LevelProgress } from "./level.js";
 import { LevelWait } from "./level-wait.js";
@@ -22,10 +21,10 @@ import { linkWithGame, sharedAddress } from "./shared-game.js";
 import { Simulated } from "./simulated.js";
 import { Simulator } from "./simulator.js";
 import { Standby } from "./standby.js";
+import { isCovered } from "./step-trail.js";
 import { backdrop } from "./theme.js";
 import { View } from "./view.js";
 import { postAddress } from "./way-back.js";
-import { whatIfOf } from "./what-if.js";
 
 /**
  * @typedef {import("./view.js").Message} Message
@@ -46,9 +45,8 @@ export class Bare extends View {
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
   /** It has asked for the takes of its presses. */ #prefetched = false;
   /** @type {string[]} the values of its cues, until it has asked for their takes */ #cuedChoices = [];
-  /** @type {import("./engine.js").Cue | null} */ #lastCue = null;
-  /** It holds only for the lesson, the values and the language with which it was written. */
-  #whatIf = whatIfOf(this.element);
+  /** @type {import("./engine.js").Try | undefined} the panel's last contents, which outlast an engine */ #offers;
+  /** The command of the try whose result was last brought into view. */ #revealedTry = "";
   /** The page has given it a command, which may name any lesson or language. */ #commanded = false;
   /** The reader has made a move in its machine, which brought all of that into view. */ #hasMoved = false;
   /** The last moment that the page was told of. */ #emitted = { link: "", stop: "" };
@@ -79,7 +77,11 @@ export class Bare extends View {
       scrub: (share) => this.#rules.scrub(share),
       step: (by) => this.#rules.step(by),
       toggleSteps: () => this.#cancelWait() || this.#rules.toggleSteps(),
-      openWhatIf: () => this.#cancelWait() || this.#rules.openWhatIf(),
+      togglePanel: () => this.#togglePanel(),
+      tryChange: (line) => this.#inPanel(() => this.#rules.tryChange(line)),
+      closeTry: () => this.#inPanel(() => this.#rules.closeTry()),
+      openParting: (line) => this.#rules.openParting(line),
+      tryAddress: () => this.#tryAddress,
       takeBack: () => this.#rules.takeBack(),
       move: (move) => this.#move(move),
       picture: () => this.#engine?.svg ?? null,
@@ -179,7 +181,6 @@ export class Bare extends View {
         isStepped: this.#isStepped, namesStep: this.keys.get("steps") !== "on", isMachine: this.#isMachine,
         isTask: this.exercise instanceof Task, reduced: this.#reduced, inBook: this.#isInBook,
         playsThrough: this.element.getAttribute("plays") === "through",
-        whatIf: this.#whatIf, lastCue: this.#lastCue,
         opening: this.keys.get("at") ?? "",
         waits: this.element.getAttribute("waits")?.split(" ") ?? [],
         question: this.element.getAttribute("hold") ?? "", typed: this.element.getAttribute("typed") ?? "" }),
@@ -192,6 +193,7 @@ export class Bare extends View {
       whenReady: (action) => this.#whenReady(action),
       askSimulator: () => this.#askSimulator(),
       whenAble: (line, action) => this.#whenAble(line, action),
+      forgetWish: () => this.#forgetSteps(),
       attempt: (lines) => this.#attempt(lines),
     }, hold);
   }
@@ -206,7 +208,7 @@ export class Bare extends View {
 
   get #status() { return this.#rules.status; }
 
-  get waits() { return this.#rules.waits || this.#rules.hasOpenedSteps; }
+  get waits() { return this.#rules.waits || this.#rules.isCovered; }
 
   get #reduced() {
     const motion = this.keys.get("motion");
@@ -261,7 +263,7 @@ export class Bare extends View {
     if (engine instanceof Recorded && engine.options.url.href !== this.#recording?.href) this.stop();
 
     const look = lookOf(this, this.probes);
-    const isSteps = this.#rules.hasOpenedSteps;
+    const isSteps = this.#rules.isCovered;
     if (this.#level && still.own) look.height = 0;
     const ownHeight = (isSteps || !look.height) && this.#status?.height || 0;
     if (still.own) shapeStill(still.own, { width: look.width, height: ownHeight, isSteps });
@@ -321,16 +323,16 @@ export class Bare extends View {
 
   /** It is empty if the figure has no lines. */
   #lineOf(/** @type {string} */ stop) {
-    if (!this.element.hasAttribute("lines")) return "";
-    return this.element.getAttribute(`line-${stop}`) ??
-      this.#status?.stops.find(({ id }) => id === stop)?.title ?? "";
+    const own = this.#status?.stops.find(({ id }) => id === stop)?.title ?? "";
+    if (this.#rules.hasTry) return own; // the author's lines were written for the scene as told
+    return this.element.hasAttribute("lines") ? this.element.getAttribute(`line-${stop}`) ?? own : "";
   }
 
   /** The line under the picture, or null if the figure has no such row. */
   get #line() {
     if (this.#hasCards || this.#rules.showsSteps) return null;
     if (this.#isMachine) return this.#status?.offer?.machine?.line ?? "";
-    return this.element.hasAttribute("lines") ? this.#rules.lineWith((stop) => this.#lineOf(stop)) : null;
+    return this.element.hasAttribute("lines") || this.#rules.hasTry ? this.#rules.lineWith((stop) => this.#lineOf(stop)) : null;
   }
 
   /** The lesson's page at the figure's moment, if it has one. */
@@ -339,7 +341,7 @@ export class Bare extends View {
   #addressOf(/** @type {string | undefined} */ link) {
     if (this.fileQuery === "?from=parent") return "";
     const keys = link === undefined ? this.keys.copy() : new Link(link);
-    const stop = this.#rules.showsSteps ? null : this.#status?.stops[Math.floor(this.#rules.position)];
+    const stop = this.#rules.showsSteps || this.#rules.hasTry ? null : this.#status?.stops[Math.floor(this.#rules.position)];
     const post = postAddress(this.element.id || this.#headingID);
     if (post) keys.set(postKey, post);
     return String(lessonKeys(keys, stop?.id ?? "").on(this.page + this.fileQuery));
@@ -375,9 +377,9 @@ export class Bare extends View {
     const { language, still, element } = this;
     const { position, showsSteps, hasOpenedSteps } = this.#rules;
     const awaitsSimulator = this.#standby.isAwaited || this.#pending.length > 0 && this.#edited;
-    const stop = status?.stops[Math.floor(position)];
+    const [stop, trying] = [status?.stops[Math.floor(position)], this.#tryState];
     const atStill = !status || stop?.id === status.still &&
-      !this.#rules.choice && !status.own && !hasOpenedSteps && !element.hasAttribute("still");
+      !this.#rules.choice && !status.own && !this.#rules.isCovered && !element.hasAttribute("still");
     const { machine, picture, facts, timeBar } = status?.offer ?? {};
     const label = machine?.state || atStill && still.own?.alt ||
       status?.caption.replace(/[`*]/g, "") || still.shown?.alt || "Highwater";
@@ -386,11 +388,12 @@ export class Bare extends View {
     this.controls.element.classList.toggle("machine", this.#isMachine);
     this.box.classList.toggle("moving", this.#rules.canHurry);
     element.toggleAttribute("data-steps", showsSteps);
+    element.toggleAttribute("data-try", this.#rules.hasTry);
     this.controls.show({ language, position, href: this.#href, count: (status?.stops ?? this.stops)?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
       pointsToQuestion: this.#rules.pointsToQuestion, isBranch: !!status?.offer?.steps?.isBranch,
       shownStep: this.#rules.shownStep, offersSteps: showsSteps ? hasOpenedSteps : !status?.offer?.hasNoSteps,
-      hasMovesAhead: this.#rules.hasMovesAhead, hasWhatIf: !!this.#whatIf, whatIf: this.#rules.whatIf,
+      hasMovesAhead: this.#rules.hasMovesAhead, trying,
       steps: showsSteps ? status?.stops.map(({ title }) => title) ?? [] : null,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !showsSteps && (!!status?.endless || this.#isMachine),
@@ -400,6 +403,7 @@ export class Bare extends View {
       parameter: status?.control, typed: element.hasAttribute("typed"),
       refusal: this.exercise instanceof Task ? "" : this.#refusal,
       loaded: awaitsSimulator && this.#loaded < 1 ? this.#loaded : null, awaitsRecording: this.#awaitsRecording });
+    this.#revealTry(trying.result?.line ?? "");
     // A verdict that opened under a cue would push the paragraph that is being read.
     this.exercise?.show(this.#rules.isCued ? null : this.#rules.figureStatus, this.failure || this.#refusal, language);
     setAttributes(this.live, { "aria-label": [label, machine?.game && machine.line, facts, picture].filter(Boolean).join(" ") });
@@ -448,11 +452,60 @@ export class Bare extends View {
     if (this.#engine instanceof Recorded) this.#engine.awaitsSteps = false;
   }
 
+  askForOffers() { this.#rules.simulate(["again offers"]); }
+
+  /** @returns {import("./try-panel.js").TryState} */
+  get #tryState() {
+    const { offersTry, isPanelOpen, awaitedTry, leftTry } = this.#rules;
+    const offers = this.#status?.try ?? this.#offers;
+    const result = awaitedTry ? this.#offers?.results?.[awaitedTry] ?? offers?.result : offers?.result;
+    const sandbox = result?.sandbox && this.#href && String(new Link(result.sandbox).on(this.page));
+    return { isOffered: offersTry, isOpen: isPanelOpen, offers, result, line: awaitedTry || result?.line || "",
+      canReturn: !!leftTry, sandbox: sandbox || "" };
+  }
+
+  /** That of the try in the panel, which the picture may still be waiting for. */
+  get #tryAddress() {
+    const awaited = this.#rules.awaitedTry.match(/^again (do|whatif)=\(?([^)]*)/);
+    const key = awaited?.[1] === "do" ? "again" : "whatif";
+    return awaited ? String(new Link(this.#href).with({ [key]: awaited[2] })) : this.#href;
+  }
+
+  /** @param {() => void} action */
+  #inPanel(action) {
+    this.#refusal = "";
+    action();
+    this.update();
+  }
+
+  /** The simulator is fetched while the reader chooses. */
+  #togglePanel() {
+    this.#inPanel(() => this.#rules.togglePanel());
+    const { isPanelOpen } = this.#rules;
+    if (isPanelOpen && this.#engine instanceof Recorded) this.#standby.start();
+    this.controls.focusPanel(isPanelOpen);
+    if (isPanelOpen) this.#revealPanel();
+  }
+
+  #revealPanel() {
+    this.controls.panel.scrollIntoView({ block: "nearest", behavior: this.#reduced ? "instant" : "smooth" });
+  }
+
+  /** With a new result, the picture comes into view, and as much of that result as fits under it. */
+  #revealTry(/** @type {string} */ line) {
+    const isNew = line && line !== this.#revealedTry && this.#rules.isPanelOpen && this.share > 0;
+    this.#revealedTry = line;
+    if (!isNew) return;
+    const { top, bottom } = this.element.getBoundingClientRect();
+    if (top < 0 || bottom > innerHeight) this.#reveal("start");
+  }
+
   askStepsAgain() { this.#rules.toggleSteps(); }
 
   /** @param {string} text is empty if the simulator has died */
   refuseSteps(text) {
     this.#refusal = text || word(this.language, "died");
+    this.#rules.awaitedTry = "";
     this.#showControls();
     this.warn(this.#refusal);
   }
@@ -514,7 +567,6 @@ export class Bare extends View {
     if (missing) return this.refuse(missing);
     const awaitsSimulator = this.#asked && !this.ready && !!this.still.folder && !this.#isMachine;
     if (cue && awaitsSimulator) this.#returnToRecording();
-    this.#lastCue = this.#whatIf && lastCueOf(this.element); // the page may still be growing
     this.#rules.noteCue(cue, plays);
     refreshOne(this);
   }
@@ -698,10 +750,13 @@ export class Bare extends View {
   /** @param {Report} status */
   report(status) {
     const [before, hadSteps] = [this.#status, this.#rules.hasOpenedSteps];
-    if (this.#returnsToRecording && !status.offer?.steps) return this.#passBetweenEngines();
+    if (this.#returnsToRecording && !status.offer?.steps && !isCovered(status)) return this.#passBetweenEngines();
     this.#hasLeftSteps = false;
     if (!this.#rules.hear(status)) return;
     const first = !this.ready;
+    const hasNewOffers = this.#rules.isPanelOpen && !this.#offers && !!status.try;
+    if (status.try && !status.try.result) this.#offers = status.try;
+    if (first && this.#rules.isPanelOpen && !status.try) this.#engine?.offerTries();
     const settled = before?.height !== status.height || !status.playing || this.#look.drawn !== this.#look.sent;
     const { lesson, stop, step, caption, link, own = false } = status;
     this.#look.drawn = this.#look.sent;
@@ -713,6 +768,7 @@ export class Bare extends View {
     else if (settled) refreshOne(this);
     this.#showControls();
     if (hadSteps !== this.#rules.hasOpenedSteps) this.#followSteps();
+    if (hasNewOffers) this.#revealPanel();
     if (first) this.emit({ type: "ready", stops: this.stops });
     if (first || this.#emitted.link !== link || this.#emitted.stop !== stop) {
       this.#emitted = { link, stop };
@@ -727,7 +783,7 @@ export class Bare extends View {
    * the recording has the reader's exact moment, and all of the author's lines.
    */
   #passBetweenEngines() {
-    if (this.#rules.hasOpenedSteps || !this.#pending.length) {
+    if (this.#rules.isCovered || !this.#pending.length) {
       this.#returnsToRecording = this.#edited = false;
       this.#hasLeftSteps = true;
       this.stop();
@@ -761,7 +817,7 @@ export class Bare extends View {
     } else if (!["size", "caption", "stops", "lines"].includes(name)) {
       this.close();
       this.keys = keys;
-      this.#whatIf = null;
+      this.#offers = undefined;
       this.#rules = this.#newRules("");
       this.failure = "";
       this.#edited = true;

@@ -1,15 +1,16 @@
 // The controls of a bare figure. Under the picture are its line, and a row with play, the bar of
-// time and the menu, and perhaps the question of a "What if". Its moves and the control of its
-// parameter lie over it.
+// time and the menu, and the panel "Try it yourself". Its moves and the control of its parameter lie
+// over it.
 import { showTaught } from "../js/taught.js";
 import { create, keepKeysFromSlides, placeAt, setAttributes, setText, word } from "./basics.js";
 import { copyItem, Menu } from "./menu.js";
 import { Moves } from "./moves.js";
 import { Slider } from "./slider.js";
 import { Stepping } from "./stepping.js";
+import { TryPanel } from "./try-panel.js";
+import { ownRowQuery } from "./try-styles.js";
 import { ValueControl } from "./value.js";
 import { Waiting } from "./waiting.js";
-import { WhatIfRow } from "./what-if.js";
 
 /**
  * @typedef {object} TimeActions
@@ -17,7 +18,6 @@ import { WhatIfRow } from "./what-if.js";
  * @property {(share: number) => void} scrub to a share of the range
  * @property {(by: number) => boolean} step by stops; false if there is none in that direction
  * @property {() => void} toggleSteps
- * @property {() => void} openWhatIf
  * @property {() => void} takeBack goes to the last decision or the reader's value, or starts a machine again
  * @property {(move: import("./engine.js").Move) => void} move
  * @property {() => void} goToFirstMove
@@ -36,8 +36,7 @@ import { WhatIfRow } from "./what-if.js";
  * @property {boolean} pointsToQuestion the line says that one waits below
  * @property {boolean} offersSteps they can be opened or closed
  * @property {boolean} isBranch they are those of a "What if"
- * @property {boolean} hasWhatIf its scene has a written branch
- * @property {import("./rules.js").Rules["whatIf"]} whatIf that branch, while it is offered
+ * @property {import("./try-panel.js").TryState} trying
  * @property {boolean} hasMovesAhead which the picture does not offer yet
  * @property {boolean} playing
  * @property {boolean} waiting to do what the reader asked
@@ -66,6 +65,8 @@ const noticeTime = 3000;
 /** Here the row has no room for the link to the section that teaches an accident. */
 const narrow = matchMedia("(max-width: 639px)");
 
+const hasOwnTryRow = matchMedia(ownRowQuery);
+
 export class Controls {
   #line = create("p", { className: "line" });
   /** It keeps the place of a scene's moves in the order of Tab. */
@@ -80,7 +81,8 @@ export class Controls {
   #timeBar = create("div", { className: "time" });
   #menu;
   #stepping;
-  #whatIf;
+  #try;
+  #tryRow = create("div", { className: "try-row" });
   #refusal = create("p", { className: "refusal", role: "alert" });
   #announced = create("p", { className: "announced", role: "status" });
   element = create("div", { className: "controls", role: "group" });
@@ -88,11 +90,11 @@ export class Controls {
 
   #waiting = new Waiting([this.element, this.overlay]);
 
-  /** @param {TimeActions & import("./value.js").ValueActions} actions */
+  /** @param {TimeActions & import("./value.js").ValueActions & import("./try-panel.js").TryActions} actions */
   constructor(actions) {
     this.#menu = new Menu(actions.leave);
     this.#stepping = new Stepping(actions);
-    this.#whatIf = new WhatIfRow(actions.openWhatIf);
+    this.#try = new TryPanel(actions);
     this.timeline = new Slider(actions.scrub, actions.step);
     this.moves = new Moves(actions.move, actions.picture);
     this.overlay.append(this.#ahead, this.moves.element, this.#timeBar, this.moves.later.element);
@@ -114,10 +116,11 @@ export class Controls {
     row.append(this.#play, previous, next, this.timeline.element, counter, this.#share,
       this.#takeBack, opener, this.#menu.element);
     keepKeysFromSlides(row);
-    keepKeysFromSlides(this.#whatIf.element);
+    keepKeysFromSlides(this.#tryRow);
+    keepKeysFromSlides(this.#try.element);
     keepKeysFromSlides(this.#timeBar);
-    this.element.append(this.#line, this.value.row, row, this.#whatIf.element, list, this.#refusal,
-      this.#announced);
+    this.element.append(this.#line, this.value.row, row, this.#tryRow, this.#try.element, list,
+      this.#refusal, this.#announced);
   }
 
   /** @param {string} text the result of the reader's action, for a screen reader */
@@ -129,10 +132,19 @@ export class Controls {
   /** @param {boolean} areOpen */
   focusSteps(areOpen) {
     const { next, opener } = this.#stepping;
-    const { button, wasPressed } = this.#whatIf;
-    const origin = wasPressed && !areOpen && !button.hidden ? button : opener;
-    (areOpen && !next.hidden ? next : origin).focus({ preventScroll: true });
-    this.#whatIf.wasPressed &&= areOpen;
+    (areOpen && !next.hidden ? next : opener).focus({ preventScroll: true });
+  }
+
+  /** @param {boolean} isOpen */
+  focusPanel(isOpen) { this.#try.focus(isOpen); }
+
+  get panel() { return this.#try.element; }
+
+  #placeTry() {
+    const { opener } = this.#try;
+    if (opener.parentNode === (hasOwnTryRow.matches ? this.#tryRow : this.#row)) return;
+    if (hasOwnTryRow.matches) this.#tryRow.append(opener);
+    else this.#menu.element.before(opener);
   }
 
   /** @param {State} state */
@@ -144,10 +156,12 @@ export class Controls {
     setText(this.#line, state.line ?? "");
     setAttributes(this.#line,
       { "data-pointer": state.line && state.pointsToQuestion ? word(language, "question-below") : null });
-    setText(this.#refusal, state.refusal.replaceAll("`", ""));
+    const isInPanel = state.trying.isOpen && state.trying.isOffered;
+    setText(this.#refusal, isInPanel ? "" : state.refusal.replaceAll("`", ""));
     this.#showTime(state);
     this.#stepping.show(state);
-    this.#whatIf.show(state);
+    this.#placeTry();
+    this.#try.show(state);
     this.#row.classList.toggle("stepped", !!state.steps);
     this.#row.classList.toggle("game", !!state.game);
     if (state.game?.level) this.#placeTaught();

@@ -42,10 +42,3 @@ export function cuedParagraphOf(/** @type {HTMLElement} */ figure) {
   const mark = marks.find((other) => figureCuedBy(other) === figure);
   return mark && paragraphOf(mark);
 }
-
-/** The last one of a figure that its reader can come to without opening an aside. */
-export function lastCueOf(/** @type {HTMLElement} */ figure) {
-  const marks = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(cueSelector)]);
-  const mark = marks.findLast((other) => !other.closest("details:not([open])") && figureCuedBy(other) === figure);
-  return mark ? cueOf(mark) : null;
-}

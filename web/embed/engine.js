@@ -29,6 +29,12 @@
  * @typedef {{moves?: Move[], menu?: Move[], machine?: Machine, picture?: string, facts?: string,
  *   timeBar?: Box, hasNoSteps?: boolean,
  *   steps?: {closes?: boolean, escape?: string, isBranch?: boolean}}} Offer
+ * @typedef {{label: string, line: string}} Change
+ * @typedef {{line: string, cards: {heading: string, sentences: string[], tone?: string}[], verdict: string,
+ *   parting: Change, notes?: string[], sandbox?: string}} TryResult
+ * @typedef {{suggestions?: Change[], settings?: {name: string, present: string, values: Change[]}[],
+ *   faults?: Change[], result?: TryResult, results?: Record<string, TryResult>}} Try only a recording
+ *   has results, which are those of the tries that it cannot show
  *
  * @typedef {object} Report
  * @property {string} lesson
@@ -45,14 +51,15 @@
  * @property {boolean} [endless] its clock runs, so it has no range
  * @property {number} [height] of the picture, if the look has none or the reader has opened steps
  * @property {Parameter} [control]
+ * @property {Try} [try] once the engine has been asked to offer it
  * @property {Offer} [offer] what the reader can do in the picture
  * @property {{done: boolean, result: string, feedback: string, undoLine: string}} [goal] of its task
  *
  * @typedef {object} Resume where a figure was when its last engine closed
  * @property {string} choice the command that set the parameter, or empty
  * @property {string[]} moves the commands of the reader's moves
- * @property {Report} report from before any steps that the reader has opened
- * @property {string[]} steps the commands that lead from there to the step on screen
+ * @property {Report} report from before any steps or try that the reader has opened
+ * @property {string[]} steps the commands that lead from there to the step or the try on screen
  *
  * @typedef {object} Listener
  * @property {(report: Report) => void} report
@@ -61,6 +68,7 @@
  * @property {(text: string, line: string) => void} refuseChoice
  * @property {(text: string) => void} refuseSteps they could not be downloaded
  * @property {() => void} [askStepsAgain] the recording could not open those of the present value
+ * @property {() => void} [askForOffers] the recording has nothing for "Try it yourself"
  * @property {(share: number) => void} progress of the simulator's download
  * @property {(message: Record<string, any>) => void} emit
  *
@@ -97,6 +105,7 @@
  * @property {(lines: string[]) => void} [drag] likewise; a later call may replace its commands
  * @property {(line: string, ...more: string[]) => void} stepThrough opens the steps, closes them or
  *   follows one of their links. Only the simulator takes more than one command
+ * @property {() => void} offerTries makes its reports have the panel "Try it yourself"
  * @property {() => void} close
  */
 

@@ -10,12 +10,15 @@ import { closeLine, openLine } from "./step-trail.js";
 /**
  * @typedef {import("./engine.js").Look} Look
  * @typedef {import("./engine.js").Position & {file: string}} RecordedPosition
+ * @typedef {import("./engine.js").Try & {faultsAt: Record<string, import("./engine.js").Change[]>}} Panel
  * @typedef {object} Motion
  * @property {number} version
  * @property {number} rate
  * @property {string} lesson
  * @property {string} title
  * @property {string} still
+ * @property {string} [tries] the file with the panels of "Try it yourself"
+ * @property {Record<string, Panel>} [panels] alone, in that file
  * @property {string} [steps] the file with the take of "Step by step"
  * @property {number} [height] of such a take
  * @property {Record<string, string>} [attributes]
@@ -74,6 +77,7 @@ export class Recorded {
   /** Their take could not be downloaded just now. */ #lacksSteps = false;
   /** @type {Promise<unknown>} ends when the value that was last chosen is shown, or has failed */
   #arrival = Promise.resolve();
+  /** @type {Take["panels"]} */ #panels;
   #closed = false;
   /** @type {import("./engine.js").Listener} */ listener;
 
@@ -211,6 +215,13 @@ export class Recorded {
     this.#use(take);
     this.#frame = frame;
     this.pause();
+  }
+
+  async offerTries() {
+    const { tries } = await this.#load("");
+    this.#panels = tries ? (await this.#load(tries).catch(() => null))?.panels : undefined;
+    if (this.#panels) this.#report();
+    else if (!this.#closed) this.listener.askForOffers?.();
   }
 
   /** Loads the other values of the parameter, because the reader is about to move it. */
@@ -504,7 +515,9 @@ export class Recorded {
     const { lesson, title, still, stops, height } = this.#take;
     const { stop, step, caption, link, offer } = this.#moment;
     const choice = this.#control?.positions[this.#chosen]?.line ?? "";
+    const panel = this.#panels?.[choice];
     this.listener.report({ lesson, title, still, stops, stop, step, caption, offer, height,
+      try: panel && { ...panel, faults: panel.faultsAt[stop] ?? [] },
       endless: !!offer?.machine,
       link: String(new Link(link).with({ theme: this.options.look.theme })),
       position: this.#position, playing: !!this.#playing,

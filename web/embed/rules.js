@@ -1,6 +1,6 @@
 // Decides when a bare figure waits, plays and takes back. It needs no DOM. The window follows the same
 // rules in desktop/figure, and web/testdata/figure/rules.txt tests both.
-import { closeLine, openLine, StepTrail } from "./step-trail.js";
+import { closeLine, isCovered, openLine, StepTrail } from "./step-trail.js";
 
 /**
  * @typedef {import("./engine.js").Report} Report
@@ -18,13 +18,6 @@ import { closeLine, openLine, StepTrail } from "./step-trail.js";
  * @property {string[]} waits the stops at which the reader decides, as its markup has them
  * @property {string} opening the stop of its still, or empty for the last
  * @property {string} typed the parameter whose value can be typed, or empty
- * @property {WhatIf | null} whatIf
- * @property {Cue | null} lastCue of the text that moves it
- *
- * @typedef {object} WhatIf the branch that its scene's author has written
- * @property {string} name
- * @property {string} question
- * @property {string[]} choices the commands of the values that have it; the first stands in for any other
  *
  * @typedef {object} Memory what the reader has done with it
  * @property {Report} status
@@ -55,6 +48,7 @@ import { closeLine, openLine, StepTrail } from "./step-trail.js";
  * @property {() => void} askSimulator lets it take over from the recording, at the same moment
  * @property {(line: string, action: () => void) => void} whenAble runs an action once an engine can
  *   perform that command of the steps. A recording stays in use until then
+ * @property {() => void} forgetWish that such an action still waits for
  * @property {(lines: string[]) => Promise<boolean>} attempt tells whether the simulator accepted them
  */
 
@@ -92,6 +86,9 @@ export class Rules {
   #due = null;
   #hold;
   #figure;
+  /** The panel "Try it yourself" is open. */ isPanelOpen = false;
+  /** The command of the try that the reader has asked for, until the picture has it. */ awaitedTry = "";
+  /** The command of the try that a cue has closed. */ leftTry = "";
 
   /**
    * @param {Figure} figure
@@ -138,11 +135,14 @@ export class Rules {
   lineWith(lineOf) {
     const index = Math.floor(this.position);
     const ahead = index < this.position && this.status?.stops[index + 1];
-    return ahead && (ahead.action || lineOf(ahead.id)) || lineOf(this.#figure.stops()?.[index] ?? "");
+    const reached = this.hasTry ? this.status?.stops[index]?.id : this.#figure.stops()?.[index];
+    return ahead && (ahead.action || lineOf(ahead.id)) || lineOf(reached ?? "");
   }
 
   /** The line says so if nothing else keeps the figure still, or if a move would answer it unseen. */
-  get pointsToQuestion() { return this.#isHeld || this.#restsAtQuestion && !this.#figure.isQuestionInView(); }
+  get pointsToQuestion() {
+    return !this.hasTry && (this.#isHeld || this.#restsAtQuestion && !this.#figure.isQuestionInView());
+  }
 
   /** Whether its stops are the steps of a conversation. */
   get showsSteps() { return this.#traits.isStepped || !!this.status?.offer?.steps; }
@@ -155,15 +155,22 @@ export class Rules {
   }
 
   /** Whether it shows steps that can be closed. */
-  get hasOpenedSteps() { return !!this.#trail.figure; }
+  get hasOpenedSteps() { return !!this.status?.offer?.steps?.closes; }
 
-  /** The last report of the figure itself, and not of steps that were opened in it. */
+  /** Whether the picture has a try, and not the scene as told. */
+  get hasTry() { return !!this.status?.try?.result; }
+
+  get isCovered() { return isCovered(this.status); }
+
+  /** The last report of the figure itself, and not of steps or a try that were opened in it. */
   get figureStatus() { return this.#trail.figure ?? this.status; }
 
   /** @returns {import("./engine.js").Resume | null} */
   get resume() {
     const { choice, moves, figureStatus: report } = this;
-    return report && { choice, moves, report, steps: this.showsSteps ? this.#trail.linesTo(this.shownStep) : [] };
+    const tried = this.status?.try?.result?.line;
+    const steps = [...tried ? [tried, "end"] : [], ...this.showsSteps ? this.#trail.linesTo(this.shownStep) : []];
+    return report && { choice, moves, report, steps };
   }
 
   toggleSteps() { this.#stepThrough(this.hasOpenedSteps ? closeLine : openLine); }
@@ -178,43 +185,67 @@ export class Rules {
     });
   }
 
-  /** Whether it rests at its end, or under a cue at the moment of its last one. */
-  get #isFinished() {
-    const { lastCue, reduced } = this.#traits;
-    if (!this.isCued) return this.hasEnded && (this.played || reduced);
-    const hasValue = (this.status?.control?.choice ?? "") === (lastCue?.choice || this.#usualChoice);
-    return !!lastCue && hasValue && !this.status?.playing && this.position === this.#indexOf(lastCue.stop);
+  /** Whether it has the button that opens the panel. */
+  get offersTry() {
+    const { isMachine, isTask } = this.#traits;
+    return !isMachine && !isTask && !this.showsSteps && !this.status?.endless;
   }
 
-  /** The question under the figure. Any earlier than at its finish, it could give the story away. */
-  get whatIf() {
-    const { whatIf } = this.#traits;
-    if (!whatIf || this.showsSteps || !this.#isFinished) return null;
-    return { question: whatIf.question, value: this.#whatIfValue };
+  /** Opens the panel, or closes it with its try. */
+  togglePanel() {
+    const left = this.leftTry;
+    this.isPanelOpen = !this.isPanelOpen;
+    this.leftTry = "";
+    if (!this.isPanelOpen) this.closeTry();
+    else if (left) this.tryChange(left);
+    else if (!this.status?.try) this.#figure.whenReady(() => this.#engine?.offerTries());
   }
 
-  /** The value with which that branch opens, unless the present one has it. */
-  get #whatIfValue() {
-    const [control, choices] = [this.status?.control, this.#traits.whatIf?.choices ?? []];
-    if (!control || choices.includes(control.choice)) return undefined;
-    return control.positions.find(({ line }) => line === choices[0]);
-  }
-
-  /** A value that the branch needs is set in the steps, so closing them brings the reader's back. */
-  openWhatIf() {
-    const branch = `steps whatif=${this.#traits.whatIf?.name}`;
-    this.#figure.whenAble(branch, () => {
-      const lines = this.#whatIfValue ? [this.#whatIfValue.line, branch] : [branch];
-      this.#trail.beginInBranch(lines);
-      this.#engine?.stepThrough(openLine, ...lines);
+  /**
+   * A fault belongs to the moment at which it was pressed, though the figure may play on while it waits.
+   * @param {string} line the command of a change
+   * @param {string[]} more what follows it
+   */
+  tryChange(line, ...more) {
+    const position = this.#figure.isRecorded() ? this.position : -1;
+    this.isPanelOpen = true;
+    this.leftTry = "";
+    this.awaitedTry = line;
+    if (this.isCued && this.status?.playing && !this.isCovered) this.#due ??= { cue: this.#cue, plays: false };
+    this.#figure.whenAble(line, async () => {
+      if (position >= 0) this.#engine?.seek(position);
+      const isAccepted = await this.#figure.attempt([line, ...more]);
+      if (!isAccepted && this.awaitedTry === line) this.awaitedTry = "";
     });
   }
 
-  /** Tells whether an action on the figure itself has been put off until its steps have closed. */
+  /** @param {string} line the command that opens the step at which the try parts from the scene */
+  openParting(line) {
+    if (this.awaitedTry) this.tryChange(this.awaitedTry, line);
+    else this.#stepThrough(line);
+  }
+
+  /** Brings the scene back, and leaves the panel open. */
+  closeTry() {
+    if (this.awaitedTry) this.#figure.forgetWish();
+    if (this.hasTry || this.awaitedTry && !this.#figure.isRecorded()) this.#engine?.stepThrough("again");
+    this.awaitedTry = "";
+  }
+
+  /** Closes the panel for a reader who has read on. */
+  #leaveTry() {
+    if (this.hasOpenedSteps || !this.isPanelOpen) return;
+    this.leftTry = this.awaitedTry || this.status?.try?.result?.line || "";
+    this.isPanelOpen = false;
+    this.closeTry();
+  }
+
+  /** Tells whether an action on the figure itself has been put off until its steps or its try have closed. */
   #closesStepsFor(/** @type {() => void} */ action) {
-    if (!this.hasOpenedSteps) return false;
+    if (!this.isCovered) return false;
     this.#afterSteps = action;
-    this.toggleSteps();
+    if (this.hasTry) this.closeTry();
+    else this.toggleSteps();
     return true;
   }
 
@@ -250,7 +281,7 @@ export class Rules {
   /** Whether an untouched scene has moves that its picture does not offer now. */
   get hasMovesAhead() {
     return !this.#touched && this.#firstDecision >= 0 && !this.waits && !this.#handle?.awaited &&
-      !this.showsSteps;
+      !this.showsSteps && !this.hasTry;
   }
 
   /** The places whose findings are shown, or null. A handle has none until it has moved. */
@@ -280,7 +311,7 @@ export class Rules {
   /** The value that the reader has set, in words, while a cue has left the figure with another. */
   get replacedValue() {
     const own = this.#own?.control;
-    if (!own || this.showsSteps || own.choice === this.status?.control?.choice) return null;
+    if (!own || this.showsSteps || this.hasTry || own.choice === this.status?.control?.choice) return null;
     return own.positions[own.at]?.label ?? own.value ?? "";
   }
 
@@ -299,7 +330,7 @@ export class Rules {
 
   /** The text of the button that takes back: null without one, and empty while it cannot be used. */
   get takeBackKey() {
-    if (this.showsSteps) return null;
+    if (this.showsSteps || this.hasTry) return null;
     if (this.#traits.isMachine) return "start-again";
     if (this.replacedValue !== null) return "own-value";
     if (!this.status?.stops.some(({ waits }) => waits)) return null;
@@ -315,8 +346,10 @@ export class Rules {
   hear(status) {
     const wasPlaying = !!this.#trail.figure?.playing;
     this.#trail.hear(this.status, status);
-    if (this.hasOpenedSteps) {
+    if (isCovered(status)) {
       this.status = status;
+      this.isPanelOpen ||= this.hasTry && !this.leftTry; // a link can open on one
+      if (this.hasTry && !this.#figure.awaitsSteps()) this.awaitedTry = "";
       return true;
     }
     this.#interrupted ||= wasPlaying && !status.playing;
@@ -377,7 +410,7 @@ export class Rules {
    * @param {{seen: boolean, inView: boolean}} viewport whether any of it is seen, and whether enough is
    */
   follow({ seen, inView }) {
-    if (this.#traits.isTask || this.showsSteps) return;
+    if (this.#traits.isTask || this.showsSteps || this.hasTry) return;
     if (this.isCued && this.#interrupted) this.#due ??= { cue: this.#cue, plays: false }; // by the steps
     if (this.#due || this.isCued) {
       this.#takeCue(seen);
@@ -407,6 +440,7 @@ export class Rules {
   noteCue(cue, plays) {
     const { isMachine, isTask, isStepped } = this.#traits;
     if (isMachine || isTask || isStepped) return;
+    this.#leaveTry();
     this.#due = cue || this.isCued ? { cue, plays } : null;
   }
 
@@ -554,10 +588,10 @@ export class Rules {
     if (this.#hasCards && !this.#touched) this.status = null;
   }
 
-  /** Notes that the reader has taken over, and does what they asked. Opened steps leave the figure untouched. */
+  /** Notes that the reader has taken over, and does what they asked. Steps and tries leave the figure untouched. */
   act(/** @type {() => void} */ action) {
     if (this.#figure.hasFailed()) return;
-    if (!this.hasOpenedSteps) {
+    if (!this.isCovered) {
       this.played = this.#touched = true;
       this.#interrupted = false;
       this.#hold = "";
@@ -661,8 +695,12 @@ export class Rules {
     });
   }
 
-  /** Closes a sheet of the steps, or else the steps, and tells whether either was open. */
+  /** Closes a sheet of the steps, the steps or the panel, and tells whether one was open. */
   escape() {
+    if (this.isPanelOpen && this.offersTry) {
+      this.togglePanel();
+      return true;
+    }
     const line = this.status?.offer?.steps?.escape;
     if (line) this.#stepThrough(line);
     return !!line;
@@ -775,7 +813,7 @@ export class Rules {
       return true;
     }
     if (by === -1 && this.shownStep === 0 && this.status?.offer?.steps?.isBranch) {
-      this.#stepThrough(this.#trail.beganInBranch ? closeLine : "steps back");
+      this.#stepThrough("steps back");
       return true;
     }
     const round = by > 0 ? Math.floor : Math.ceil;

@@ -159,6 +159,8 @@ export class Simulated {
   /** @param {string[]} lines */
   stepThrough(...lines) { this.run(...lines); }
 
+  offerTries() { this.run("again offers"); }
+
   pause() { this.run("pause"); }
 
   next() { this.run("next"); }

@@ -1,4 +1,5 @@
 // The styles of a figure's shadow tree. An important rule here wins over the page's own.
+import { tryStyles } from "./try-styles.js";
 
 /** The place of a part that the prose points at. figure.css lights the words in the same colour. */
 export const litStyle = "fill: #f0a0201f; stroke: #e8930c; stroke-width: 3.5px; rx: 9px;";
@@ -218,12 +219,8 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .row.stepped .next:not(.again):focus-visible { outline-color: #e8930c; }
 .row .counter { min-width: 64px; white-space: nowrap; text-decoration: underline dotted;
   text-underline-offset: 4px; }
-.what-if { display: flex; justify-content: center; box-sizing: border-box; height: 34px; padding-top: 3px; }
-.what-if button { position: relative; overflow: hidden; padding: 0 14px; border-radius: 16px; background: none;
-  border: 1.5px solid color-mix(in srgb, var(--accent) 45%, transparent); color: inherit; font: inherit;
-  font-weight: 600; line-height: 1; cursor: pointer; touch-action: manipulation; }
-.what-if button:hover { border-color: var(--accent); }
-@media (max-width: 520px) { .what-if { height: 46px; font-size: 13px; } }
+${tryStyles}
+
 .steps { margin: 10px 0 0; padding-left: 32px; line-height: 1.45; }
 .steps li:last-child { font-weight: 600; }
 @media (max-width: 520px) {

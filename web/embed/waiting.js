@@ -2,8 +2,8 @@
 // has begun, such as that for a shared game, is shown over the picture.
 import { create, setAttributes, word } from "./basics.js";
 
-/** Play has a spinner of its own, and a menu closes. */
-const controls = "button:not(.play, .menu *), .moves span";
+/** Play has a spinner of its own, a menu closes, and a try waits only for its picture. */
+const controls = "button:not(.play, .menu *, .try-panel *), .moves span";
 
 export class Waiting {
   element = create("p", { className: "loading", role: "progressbar" });

@@ -164,6 +164,7 @@ class Session {
       if (refusal && attempt) break;
       if (refusal) this.port.postMessage({ type: "error", text: `${line}: ${refusal}` });
     }
+    this.#studying ||= !!attempt; // a try may have more to find out
     if (attempt) this.port.postMessage({ type: "attempted", serial, refusal });
     this.#size = size ?? this.#size;
     this.#serial = serial;

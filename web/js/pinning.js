@@ -21,7 +21,7 @@ function fit(figure) {
   const { style } = /** @type {HTMLElement} */ (figure.closest(".passage"));
   const image = figure.querySelector("img");
   if (!besideText.matches || !image || !figure.offsetWidth) return;
-  if (!figure.hasAttribute("data-steps")) {
+  if (!figure.matches("[data-steps], [data-try]")) {
     const rows = figure.clientHeight - image.offsetHeight;
     const barHeight = parseFloat(getComputedStyle(figure).getPropertyValue("--bar"));
     const room = document.documentElement.clientHeight - barHeight - air - rows;

@@ -13,7 +13,7 @@ const ignore = () => {};
 /** Reads words such as "at=b playing". */
 const wordsOf = (text) => Object.fromEntries(text.split(" ").map((word) => [...word.split("="), true]));
 
-function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, opened, branch, arriving }) {
+function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, opened, branch, arriving, offers, tried }) {
   const ids = [...traits.still || traits.machine ? "a" : "abcde"];
   return {
     stops: ids.map((id, i) => ({ id, beat: i * beatsPerStop, waits: traits.waits?.includes(id),
@@ -23,6 +23,7 @@ function reportOf(traits, { at = "a", n = "2", beyond, playing, choices, opened,
     control: { choice: `set n=${n}`, at: n - 1, positions: [..."123"].map((label) => ({ label, line: `set n=${label}` })),
       byMoves: traits["by-moves"], isAwaited: arriving,
       handle: { form: traits.form, preview: traits.preview, awaited: traits.awaited, places: [0, 0.5, 1] } },
+    try: tried ? { result: { line: `again ${tried}` } } : offers && {},
     offer: { moves: choices ? [{ choice: "set n=3" }] : [],
       machine: traits.cards && { game: {} }, steps: opened && { closes: true, escape: "steps off", isBranch: branch } },
   };
@@ -41,6 +42,7 @@ function open(traits, run) {
     drag: (lines) => run(...lines),
     move: ({ line }) => run(line),
     stepThrough: run,
+    offerTries: () => run("again offers"),
     pause: () => run("pause"),
     next: () => run("next"),
     previous: () => run("prev"),
@@ -48,8 +50,6 @@ function open(traits, run) {
   const rules = new Rules({
     traits: () => ({ isScene: traits.scene, isMachine: traits.machine, isTask: traits.task,
       isStepped: traits.steps, inBook: traits.book, playsThrough: traits.through,
-      whatIf: traits.whatif && { name: "w", question: "question", choices: [...traits.whatif].map((n) => `set n=${n}`) },
-      lastCue: traits.last && cueOf(`${traits.last} n=${traits["last-n"]}`),
       reduced: traits.reduced, question: traits.asks, typed: "n" }),
     stops: () => first.stops.map(({ id }) => id),
     engine: () => engine,
@@ -60,6 +60,7 @@ function open(traits, run) {
     whenReady: (action) => action(),
     whenAble: (_, action) => action(),
     askSimulator: ignore,
+    forgetWish: ignore,
     attempt: async (lines) => {
       run(...lines);
       return true;
@@ -97,8 +98,10 @@ const actionsOf = (rules, run, traits) => ({
   "press-term": inView(rules, (cue) => rules.askCue(cueOf(cue))),
   urged: () => rules.urgesTakeBack && run("urged"),
   replaced: () => rules.replacedValue && run(rules.replacedValue),
-  offer: () => rules.whatIf && run([rules.whatIf.question, rules.whatIf.value?.label].join(" ").trim()),
-  "what-if": () => rules.openWhatIf(),
+  offer: () => run(...rules.isPanelOpen && rules.offersTry ? ["panel"] : [], ...rules.leftTry ? ["return"] : []),
+  panel: () => rules.togglePanel(),
+  try: (change) => rules.tryChange(`again ${change}`),
+  "close-try": () => rules.closeTry(),
   pointer: () => rules.pointsToQuestion && run("question-below"),
   steps: () => rules.toggleSteps(),
   question: () => rules.showsQuestion && run("shown"),

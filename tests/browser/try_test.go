@@ -1,0 +1,71 @@
+//go:build full
+
+package browser
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
+
+// These are about the figure with the id f.
+const (
+	hasPanel   = `f.shadowRoot.querySelector(".try-panel").checkVisibility()`
+	hasTry     = `f.hasAttribute("data-try")`
+	tryCards   = `[...f.shadowRoot.querySelectorAll(".card")].map((card) => card.textContent)`
+	firstValue = `.changes button[aria-label]`
+)
+
+func TestReadingOnLeavesATryAndOnePressReturnsToIt(t *testing.T) {
+	p := openPassage(t, laptop(), "producer", "number")
+	p.do("readTo(own[0])")
+	p.await("the paragraph's moment", "isShown()")
+	p.pressPart("button.try")
+	p.await("the offers", `!!f.shadowRoot.querySelector("`+firstValue+`")`)
+	p.pressPart(firstValue)
+	p.await("the try", hasTry+" && "+tryCards+`[1]?.includes("duplicated")`)
+	assertValue(p, true, `isWhole(part("f", ".try-panel")) && isWhole(f)`)
+	assertValue(p, true, `lastMoment("f").link.includes("again=acks%3D1")`)
+	p.axe("a try")
+
+	p.do("readTo(own.at(-1))")
+	p.await("the scene as told", "isShown() && !"+hasTry+" && !"+hasPanel)
+	p.pressPart("button.try")
+	p.await("the try again", hasTry+" && "+hasPanel)
+
+	p.pressPart(".result .link")
+	p.await("the step at which they part", inSteps)
+	p.press(kb.Escape)
+	p.await("the try behind it", "!"+inSteps+" && "+hasTry+" && "+hasPanel)
+	p.press(kb.Escape)
+	p.await("the paragraph's moment", "isShown() && !"+hasTry+" && !"+hasPanel)
+}
+
+func TestAPhoneTriesAFaultAndATypedSettingAndComesBack(t *testing.T) {
+	s := phone()
+	s.before, s.media = savingData, reducedMotion()
+	p := openFigureWith(t, s, "replication", "[scene=slow-follower]")
+	assertValue(p, eval[string](p, `part("f", ".try-row").offsetHeight + "px"`),
+		`getComputedStyle(f).getPropertyValue("--highwater-try")`, "figure.css reserves the row")
+	p.do(`f.scrollIntoView({ block: "end", behavior: "instant" })`)
+	before := eval[string](p, figureState+` + lastMoment("f").link`)
+
+	p.tapPart("button.try")
+	const fault = `button[value*="kill b1"]`
+	p.await("the faults", "!!f.shadowRoot.querySelector('"+fault+"')")
+	p.do("part('f', '" + fault + "').click()")
+	p.await("the fault", hasTry+" && "+tryCards+`[1]?.includes("Switch off broker")`)
+
+	submit := func(text string) {
+		p.do(`part("f", ".try-panel input").value = "` + text + `"`)
+		p.do(`part("f", ".try-panel form").requestSubmit()`)
+	}
+	submit("acks=<b>7")
+	p.await("the refusal", `part("f", ".try-refusal").textContent.includes("<b>7")`)
+	submit("linger.ms = 1s")
+	p.await("the setting", tryCards+`[1]?.includes("linger.ms")`)
+
+	p.do(`part("f", ".try-panel .close").click()`)
+	p.await("the figure", "!"+hasTry+" && !"+hasPanel)
+	p.await("its moment", figureState+` + lastMoment("f").link === `+"`"+before+"`")
+}
