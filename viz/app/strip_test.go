@@ -141,7 +141,7 @@ func TestStillsLabelTheirIntervals(t *testing.T) {
 		"rolling&at=late": {
 			"50 min until timestamp, then segment.ms = 30 min", "1 h so far"},
 		"in-sync-is-safe&at=caught&set.pause=8s": {
-			"the rest of the 9 s broker.session.timeout.ms", "8.2 s"},
+			"until broker.session.timeout.ms = 9 s runs out", "8.2 s"},
 		"committed-becomes-aborted&at=leads&set.retain=3h&set.outage=4h30m": {
 			"2 h until countdown, then delete.retention.ms = 3 h", "4 h 30 min"},
 	} {

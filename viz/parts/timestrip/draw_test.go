@@ -98,8 +98,8 @@ func TestALaneShowsTheFullestTextThatFits(t *testing.T) {
 		text  string
 		shown bool
 	}{
-		{"a setting with its value", late, 900, "the rest of the 9 s broker.session", true},
-		{"in a row of its own on a phone", late, 360, "the rest of the 9 s broker.session", true},
+		{"a setting with its value", late, 900, "timeout.ms = 9 s runs out", true},
+		{"in a row of its own on a phone", late, 360, "timeout.ms = 9 s runs out", true},
 		{"or only its name", late, 230, "ISR broker.session.timeout.ms b3", true},
 		{"a length beside a name", late, 360, "b3 is offline 16 s", true},
 		{"a bar with a length is not called late", late, 900, "too late", false},

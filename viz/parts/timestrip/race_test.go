@@ -92,10 +92,10 @@ func TestALabelSaysWhatItsNumberIs(t *testing.T) {
 		"3 s so far":        {outage(later(10 * second))},
 		"stopped after 1 s": {{Kind: interval.Mirroring, From: known(0), Cancelled: known(second)}},
 
-		"no removal time yet":                           {outage(later(api.Day)), unstarted},
-		"broker.session.timeout.ms = 9 s":               {fencing(9 * second)},
-		"the rest of the 9 s broker.session.timeout.ms": {fencing(8 * second)},
-		"broker.session.timeout.ms = 9 s + a delay":     {fencing(12 * second)},
+		"no removal time yet":                            {outage(later(api.Day)), unstarted},
+		"broker.session.timeout.ms = 9 s":                {fencing(9 * second)},
+		"until broker.session.timeout.ms = 9 s runs out": {fencing(8 * second)},
+		"broker.session.timeout.ms = 9 s + a delay":      {fencing(12 * second)},
 	} {
 		got := Of(raceAt(t, 3*second, intervals...)).Lanes[0].Details[0]
 		assert.Equal(t, want, strings.ReplaceAll(got, i18n.NBSP, " "))
@@ -263,7 +263,7 @@ func TestALimitTellsWhatDecidesItsLength(t *testing.T) {
 	}{
 		{"no setting", begun(interval.Session, later(5*second)), "5 s"},
 		{"a hundredth less", fencing(9*second - hundredth), setting + " = 9 s"},
-		{"less still", fencing(9*second - hundredth - 1), "the rest of the 9 s " + setting},
+		{"less still", fencing(9*second - hundredth - 1), "until " + setting + " = 9 s runs out"},
 		{"a hundredth more", fencing(9*second + hundredth), setting + " = 9 s"},
 		{"more still", fencing(9*second + hundredth + 1), setting + " = 9 s + a delay"},
 		{"removed without a horizon", removed, "1 h"},
