@@ -26,7 +26,8 @@ var partsByScreen = []struct {
 	{[]string{"replicas", "mirror"}, []part{
 		{"epochs", "the leader epochs of each log. If the part is named, `replicas` also marks " +
 			"where a diverged follower is truncated, and where that epoch ends on the leader"},
-		{"producer-epochs", "the producer epoch of each replica and batch"},
+		{"producer-epochs", "the producer epoch of each replica and batch. If the part is " +
+			"named, also that of each transactional producer, in its card"},
 		{"watermarks", "† HW and LEO, even where they are equal"},
 		{"coordinator", "the card of the transaction coordinator"},
 		{"clients", "the cards of all clients"},

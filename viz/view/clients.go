@@ -149,8 +149,12 @@ func (in *Input) include(c *planner.Client, id api.NodeID, actions []*Action) {
 	if rank == cardOwner {
 		c.Owners = []string{c.Name, group}
 	}
+	in.includeEpoch(c)
 	statuses := &c.Lines[0].Texts
 	*statuses = append(*statuses, in.clientConfig(id))
+	if start := in.Stops()[0]; start.awaitsProducer(c.Name) {
+		*statuses = append(*statuses, in.Say("flow.not-started"))
+	}
 	actions = actions[max(len(actions)-measured, 0):]
 	for i, a := range actions {
 		if i < len(actions)-1 && (a.Step <= in.Cue.From || a.failed()) {

@@ -124,13 +124,21 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status cardStatus, held []arr
 	if card.first != nil {
 		client.Say = in.clientTitle(card.first)
 	}
+	if in.awaitsProducer(card.Client.Name) {
+		client = actor.Producer(in, in.Current(), card.Client.Name).Awaited()
+		status = cardStatus{text: in.Say("flow.not-started"), ink: k.T.Mute}
+	}
+	line := nodeview.Text{Forms: []string{status.text}, Words: k.T.Words(theme.Body).In(status.ink)}
+	lines, epoch := []nodeview.Text{line}, in.presentEpoch(card.Client.Name)
 	client = client.Telling(status.text)
+	if len(card.Lines) > epochLine {
+		lines, client = append(lines, epoch), client.Telling(epoch.Forms...)
+	}
 	client.Owners, client.Target.Say, client.Target.Tip = card.Client.Owners, client.Say, client.Say
 	if _, judged := in.OutcomeTone(client.Owners...); judged {
 		held = nil
 	}
-	line := nodeview.Text{Forms: []string{status.text}, Words: k.T.Words(theme.Body).In(status.ink)}
-	client.DrawCard(k, card.Card, []nodeview.Text{line}, func(k ui.Kit) {
+	client.DrawCard(k, card.Card, lines, func(k ui.Kit) {
 		rows, boxes := actor.WrapIn(status.text, line.Words, card.Lines[0])
 		for i, row := range rows {
 			tintKey(k, &status.deleted, boxes[i], line.Words, row)

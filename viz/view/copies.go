@@ -36,7 +36,8 @@ type Copy struct {
 	Record
 }
 
-// Attempt is a tombstone or a marker that a cleaner has removed below a limit, or has had to keep.
+// Attempt is a tombstone or a marker that a cleaner has removed below a limit, or has had to keep,
+// or a pass that has not begun.
 type Attempt struct {
 	Step int
 	// Event has its offset in From, and the limit in B.
@@ -59,7 +60,8 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 			e := &st.Events[i]
 			switch e.Why {
 			case why.TombstoneAboveLimit, why.MarkerAboveLimit,
-				why.TombstoneAgreed, why.MarkerAgreed, why.NothingToClean:
+				why.TombstoneAgreed, why.MarkerAgreed,
+				why.NothingToClean, why.BoundByHighWatermark:
 				c.Attempts = append(c.Attempts, Attempt{Step: n, Event: *e})
 			}
 			switch e.Kind {

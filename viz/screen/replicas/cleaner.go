@@ -142,7 +142,7 @@ func (b *broker) tipAtLimit(list []view.Attempt) float32 {
 	rest := min(b.ax.X+sizeIf(b.Name == 0, cleanerLeast), limit)
 	if len(list) == 0 {
 		for _, a := range b.copies.Attempts {
-			if b.hasMade(b.lane, &a) { // it has found nothing to remove below the limit
+			if b.hasMade(b.lane, &a) && !isHeldByHW(&a) { // it has found nothing below the limit
 				return draw.Lerp(rest, limit, b.progress(&a))
 			}
 		}

@@ -31,9 +31,10 @@ func (s *scene) follows(r logrow.Reader) bool {
 	return r.Group != "" && (subject.HasClient(r.Group) || isNamedMember())
 }
 
-// readers adds to a lane's pointers the place where consumers wait.
+// readers adds to a lane's pointers the place where consumers wait, unless the scene is about the
+// cleaner that waits there.
 func (s *scene) readers(l *lane) []logrow.Reader {
-	if waiting, ok := s.blocked(l); ok && l.state == leads {
+	if waiting, ok := s.blocked(l); ok && l.state == leads && !s.watchesCleaner(l) {
 		return append(s.pointers(l), waiting)
 	}
 	return s.pointers(l)

@@ -155,16 +155,16 @@ func (n *needs) brokerParts(c planner.Columns, cramped bool) []brokerPart {
 }
 
 func (n *needs) partsUnderLog(c planner.Columns) []brokerPart {
-	var producers float32
+	var producersHeight float32
 	for _, s := range n.stops {
-		producers = max(producers, float32(len(s.producers())))
+		producersHeight = max(producersHeight, float32(len(s.producers()))*(barRow+s.writersRow()))
 	}
 	bar := func(name string, priority int) planner.Row {
 		return planner.Row{Name: name, Size: barRow, Least: barRowLeast, Priority: priority}
 	}
 	transactions := bar(partTransactions, keepTransactions)
-	if producers > 0 {
-		transactions.Size, transactions.Least = producers*producerRows, 0
+	if producersHeight > 0 {
+		transactions.Size, transactions.Least = producersHeight, 0
 	}
 	table := sizeIf(n.tableBeside(c) == 0, rowHeight+4+sizeIf(n.anyIsolated, rowHeight))
 	return []brokerPart{

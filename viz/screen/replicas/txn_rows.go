@@ -22,14 +22,17 @@ func (b *broker) drawTransactions(row draw.Box) {
 		b.txnBars(list, list[0].pid, row)
 	}
 	for _, pid := range b.producers() {
-		if row.H < producerRows-1 {
+		if row.H < barRow+b.writersRow()-1 {
 			break
 		}
 		var bars, names draw.Box
 		bars, row = row.CutTop(barRow, 0)
-		names, row = row.CutTop(textRow, 0)
 		b.txnBars(list, pid, bars)
-		logview.Note(b.words, fmt.Sprint("pid ", pid), names, func() { b.drawWriters(pid, names) })
+		names, row = row.CutTop(b.writersRow(), 0)
+		if names.H > 0 {
+			logview.Note(b.words, fmt.Sprint("pid ", pid), names,
+				func() { b.drawWriters(pid, names) })
+		}
 	}
 }
 

@@ -43,8 +43,14 @@ func txnsOf(c strip.Content) []txn {
 	return out
 }
 
-// A single replica has a row of names and a row of bars for each of its first producers.
-const producerRows, producersMost = textRow + barRow, 3
+// A single replica has a row of bars for each of its first producers.
+const producersMost = 3
+
+// writersRow is the height of the names under a producer's bars. A subject with one producer needs
+// none, since that producer has a card.
+func (s *scene) writersRow() float32 {
+	return sizeIf(len(s.producers()) > 1 || s.in.Cue.Subject.HasAll(), textRow)
+}
 
 // producers are the producer ids whose transactions are drawn: those of a single replica, which has
 // no other to be compared with.

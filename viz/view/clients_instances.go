@@ -1,0 +1,59 @@
+package view
+
+import (
+	"slices"
+
+	"highwater/sim/world"
+	"highwater/viz/cluster"
+	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/planner"
+	"highwater/viz/theme"
+)
+
+// epochLine is the index of a producer's epoch among the lines of its card.
+const epochLine = 1
+
+// epochOf says which epoch a transactional producer has, in red once another instance has a later
+// one. It has no forms unless the stop names that part.
+func (in *Input) epochOf(w *world.World, name string) nodeview.Text {
+	text, p := nodeview.Text{Words: in.Theme.Words(theme.Body).Bold()}, w.Producer(name)
+	if p == nil || p.Client.Config.TransactionalID == "" || p.Client.ProducerID.PID < 0 ||
+		!in.Cue.Parts.Names("producer-epochs") {
+		return text
+	}
+	own := p.Client.ProducerID
+	key, ink := "clients.epoch", in.Theme.State.Edge
+	for _, other := range cluster.Producers(w) {
+		if id := other.Client.ProducerID; id.PID == own.PID && id.Epoch > own.Epoch {
+			key, ink = "clients.epoch-outdated", in.Theme.Gone.Edge
+		}
+	}
+	text.Forms, text.Words = []string{in.Say(key, "n", int(own.Epoch))}, text.Words.In(ink)
+	return text
+}
+
+// presentEpoch changes only as a step ends, after the marker that has caused the change.
+func (in *Input) presentEpoch(name string) nodeview.Text {
+	if in.Phase < 1 {
+		return in.epochOf(in.Before, name)
+	}
+	return in.epochOf(in.After, name)
+}
+
+// includeEpoch gives a card a line for the epoch that its producer has at this stop.
+func (in *Input) includeEpoch(c *planner.Client) {
+	epoch := in.epochOf(in.Cue.End, c.Name)
+	if epoch.Forms == nil {
+		return
+	}
+	if len(c.Lines) == epochLine {
+		c.Lines = append(c.Lines, planner.Line{Words: epoch.Words})
+	}
+	c.Lines[epochLine].Texts = append(c.Lines[epochLine].Texts, epoch.Forms...)
+}
+
+// awaitsProducer reports whether a producer is yet to be started in this scene.
+func (in *Input) awaitsProducer(name string) bool {
+	return in.Current().Producer(name) == nil && slices.ContainsFunc(in.Stops(),
+		func(stop *Input) bool { return stop.After.Producer(name) != nil })
+}
