@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/sim/world"
+	"highwater/core/producer"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
@@ -20,10 +20,10 @@ const hashRow, hashRows = 2, 2
 
 func hashWords(t *theme.Theme) draw.Words { return t.Words(theme.Body).Bold() }
 
-// hashTexts tell how a record with a key has got its partition. Two lines keep the card narrow.
-func hashTexts(w *world.World, key string, tp api.TP) [hashRows]string {
-	count := len(cluster.Topic(w, tp.Topic).Parts)
-	return [...]string{"hash(" + key + ")", fmt.Sprintf("mod %d = %d", count, tp.Partition)}
+// hashTexts tell which of some partitions a key gets. Two lines keep the card narrow.
+func hashTexts(key string, count int32) [hashRows]string {
+	partition := producer.PartitionForKey([]byte(key), count)
+	return [...]string{"hash(" + key + ")", fmt.Sprintf("mod %d = %d", count, partition)}
 }
 
 // hashLines have room for every key that the scene names.
@@ -32,8 +32,9 @@ func (c *cast) hashLines() []planner.Line {
 	lines := slices.Repeat([]planner.Line{{Words: words}}, hashRows)
 	for _, stop := range c.stops {
 		for _, tp := range Partitions(stop.After) {
+			count := int32(len(cluster.Topic(stop.After, tp.Topic).Parts))
 			for _, r := range recordsOf(stop, tp, stop.Cue.Subject) {
-				for i, text := range hashTexts(stop.After, r.Key, tp) {
+				for i, text := range hashTexts(r.Key, count) {
 					lines[i].Texts = append(lines[i].Texts, text)
 				}
 			}
@@ -61,20 +62,22 @@ func (f *flow) latestKey(id api.NodeID) (key string, in api.TP) {
 	return key, in
 }
 
-// drawHash is the part "hash". It is held back during a question, whose answer it may be.
+// drawHash is the part "hash", for the partitions that the producer knows of. It is held back
+// during a question, whose answer it may be.
 func (f *flow) drawHash(card *planner.Card) {
 	p := f.World.Producer(card.Client.Name)
 	if p == nil || len(card.Lines) <= hashRow || !f.draws(partHash) || f.in.Cue.Question {
 		return
 	}
 	key, tp := f.latestKey(p.ID)
-	if key == "" {
+	topic, has := p.Client.Topic(tp.Topic)
+	if key == "" || !has || !topic.Known {
 		return
 	}
 	words := hashWords(f.T).In(f.in.Cell(tp.Topic, &view.Record{Key: key}).Tint.Edge)
 	boxes := card.Lines[hashRow:]
 	logview.Part(f.Kit, partHash, boxes[0].Join(boxes[1]), func() {
-		for i, text := range hashTexts(f.in.After, key, tp) {
+		for i, text := range hashTexts(key, topic.Partitions) {
 			f.label(boxes[i], words, text)
 		}
 	})
