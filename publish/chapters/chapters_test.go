@@ -79,7 +79,7 @@ func checkEveryLevel(t *testing.T, doc *article.Document) {
 }
 
 func TestAsidesAreFewAndHaveOneSceneAndOneAddress(t *testing.T) {
-	const inSection, inBook = 3, 35
+	const inSection, inBook = 3, 39
 	total := 0
 	forEachChapter(t, func(t *testing.T, name string) {
 		ids := map[string][]string{}

@@ -1,0 +1,49 @@
+package app
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"highwater/viz/draw"
+)
+
+func TestAProducersCardTellsWhetherItRunsAndMayWrite(t *testing.T) {
+	s := open(t, Options{Start: "transactions", Chrome: Canvas, Lang: "en", Motion: "none"})
+	for _, c := range []struct{ stop, shown, hidden string }{
+		{"hung", "not started", "epoch 1, outdated"},
+		{"hung", "epoch 1", "bank, epoch 1"},
+		{"taken", "epoch 3", "not started"},
+		{"taken", "epoch 1, outdated", "epoch 1"},
+	} {
+		do(t, s, "seek stop="+c.stop)
+		texts := stageTexts(s, draw.P(760, 460))
+		assert.Contains(t, texts, c.shown, c.stop)
+		assert.NotContains(t, texts, c.hidden, c.stop)
+	}
+}
+
+func TestAKeysHashIsDividedByThePartitionsThatItsProducerKnowsOf(t *testing.T) {
+	s := open(t, Options{Start: "partitions", Chrome: Canvas, Lang: "en", Motion: "none"})
+	for stop, want := range map[string]string{"added": "mod 3 = 0", "order": "mod 4 = 2"} {
+		do(t, s, "seek stop="+stop)
+		assert.Contains(t, stageTexts(s, draw.P(760, 560)), want, stop)
+	}
+}
+
+func TestTheHighWatermarkStopsTheCleanerOnlyWhileItHoldsItBack(t *testing.T) {
+	s := open(t, Options{Start: "in-sync-is-safe", Chrome: Canvas, Lang: "en", Motion: "none"})
+	for _, c := range []struct {
+		pause, stop string
+		isStopped   bool
+	}{
+		{"1s", "behind", false}, {"1s", "waits", true}, {"1s", "caught", false},
+		{"30s", "waits", false},
+	} {
+		do(t, s, "set pause="+c.pause, "seek stop="+c.stop)
+		texts := stageTexts(s, draw.P(760, 560))
+		assert.Contains(t, texts, "cleaner", c)
+		assert.Equal(t, c.isStopped, slices.Contains(texts, "may not pass the HW"), c)
+	}
+}
