@@ -41,7 +41,7 @@ func lineWithSecret(t *rapid.T) string {
 	return command + " " + fmt.Sprintf(setting, password)
 }
 
-var packedText = regexp.MustCompile(`(?:history|j)=([\w-]+)`)
+var packedText = regexp.MustCompile(`(?:history|[#&]j|&amp;j)=([\w-]+)`)
 
 // assertNoSecret also looks into the links that an output has.
 func assertNoSecret(t assert.TestingT, what, output string) {

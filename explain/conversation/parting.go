@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -68,47 +69,100 @@ func (c *Conversation) byLikeness() map[likeness][]*Turn {
 	return alike
 }
 
-// PartFrom compares the conversation with that of the original run, and returns nil if they agree.
-// It looks at the turns that either tells. With evenFolded, it then looks at the others too.
-func (c *Conversation) PartFrom(original *Conversation, evenFolded bool) *Parting {
-	found := c.partAmong(original, c.Turns, original.Turns)
-	if found == nil && evenFolded {
-		return c.partAmong(original, c.all, original.all)
+// rulings are the controller's decisions that explain most differences, the weightiest first.
+var rulings = []event.Kind{event.LeaderChanged, event.ISRChanged}
+
+// PartFrom compares the conversation with that of the original run after a step, and returns nil if
+// they agree. It looks at the turns that either tells, and failing that at the others too. Two
+// turns
+// that readAlike are no difference.
+func (c *Conversation) PartFrom(original *Conversation, step int,
+	readAlike func(own, other *Turn) bool) *Parting {
+	s := partingSearch{own: c, original: original, step: step, readAlike: readAlike,
+		ownAlike: c.byLikeness(), otherAlike: original.byLikeness()}
+	told := s.among(c.Turns, original.Turns)
+	if told == nil {
+		return s.among(c.all, original.all)
 	}
-	return found
+	// An election or a smaller ISR may be the cause of that, even if the scene does not tell it.
+	// After a fault, which is itself the first difference, even a later one says most.
+	for _, kind := range rulings {
+		cause := s.among(c.onToldPartitions(kind), nil)
+		if cause != nil && (step > 0 || cause.since() <= told.since() && !told.Replaces) {
+			return cause
+		}
+	}
+	return told
 }
 
-func (c *Conversation) partAmong(original *Conversation, own, others []*Turn) (first *Parting) {
-	ownAlike, otherAlike := c.byLikeness(), original.byLikeness()
-	consider := func(t, o *Turn) {
-		p := &Parting{Turn: t, Original: o}
-		if t != nil {
-			p.After = api.Span(t.At - c.Start.Now)
-		}
-		if o != nil {
-			p.OriginalAfter = api.Span(o.At - original.Start.Now)
-		}
-		isAlike := t != nil && o != nil && (t.recurs() || !liesApart(p.After, p.OriginalAfter))
-		switch {
-		case isAlike:
-		case first == nil || p.since() < first.since():
-			first = p
-		case t == nil && first.Original == nil && p.since() == first.since() &&
-			o.From == first.Turn.From && o.likeness().record == first.Turn.likeness().record:
-			first.Original, first.OriginalAfter, first.Replaces = o, p.OriginalAfter, true
-		}
-	}
+// onToldPartitions lists the turns of a kind, told or not, on the partitions of the told ones.
+func (c *Conversation) onToldPartitions(kind event.Kind) []*Turn {
+	return slices.DeleteFunc(slices.Clone(c.all), func(t *Turn) bool {
+		return t.Event.Kind != kind || !slices.ContainsFunc(c.Turns,
+			func(told *Turn) bool { return told.Partition() == t.Partition() })
+	})
+}
+
+// partingSearch keeps what is needed to pair the turns of two runs.
+type partingSearch struct {
+	own, original        *Conversation
+	ownAlike, otherAlike map[likeness][]*Turn
+	step                 int
+	readAlike            func(own, other *Turn) bool
+}
+
+// among returns the earliest difference of some turns, or nil.
+func (s *partingSearch) among(own, others []*Turn) *Parting {
+	var found []*Parting
 	for _, t := range own {
-		if t = t.compared(); t != nil {
-			consider(t, counterpart(t, ownAlike, otherAlike))
+		if t = t.compared(); t != nil && t.Address.Step > s.step {
+			found = append(found, s.pair(t, counterpart(t, s.ownAlike, s.otherAlike)))
 		}
 	}
 	for _, o := range others {
-		if o = o.compared(); o != nil {
-			consider(counterpart(o, otherAlike, ownAlike), o)
+		if o = o.compared(); o != nil && o.Address.Step > s.step {
+			found = append(found, s.pair(counterpart(o, s.otherAlike, s.ownAlike), o))
 		}
 	}
-	return first
+	found = slices.DeleteFunc(found, (*Parting).isNone)
+	slices.SortStableFunc(found,
+		func(a, b *Parting) int { return cmp.Compare(a.since(), b.since()) })
+	for len(found) > 0 {
+		first := found[0]
+		i := slices.IndexFunc(found, first.standsFor)
+		if i < 0 {
+			return first
+		}
+		first.Original, first.OriginalAfter, first.Replaces = found[i].Original, first.After, true
+		if !s.readAlike(first.Turn, first.Original) {
+			return first
+		}
+		found = slices.Delete(found, i, i+1)[1:]
+	}
+	return nil
+}
+
+func (s *partingSearch) pair(t, o *Turn) *Parting {
+	p := &Parting{Turn: t, Original: o}
+	if t != nil {
+		p.After = api.Span(t.At - s.own.Start.Now)
+	}
+	if o != nil {
+		p.OriginalAfter = api.Span(o.At - s.original.Start.Now)
+	}
+	return p
+}
+
+func (p *Parting) isNone() bool {
+	return p.Turn != nil && p.Original != nil &&
+		(p.Turn.recurs() || !liesApart(p.After, p.OriginalAfter))
+}
+
+// standsFor reports whether a new turn is what the same node now does instead of a missing one.
+func (p *Parting) standsFor(missing *Parting) bool {
+	return p.Original == nil && missing.Turn == nil && p.since() == missing.since() &&
+		missing.Original.From == p.Turn.From &&
+		missing.Original.likeness().record == p.Turn.likeness().record
 }
 
 // compared is the turn that stands for this one among all, or nil if it is no effect of a change: a
@@ -126,7 +180,9 @@ func (t *Turn) compared() *Turn {
 }
 
 // recurs reports whether a turn may come again and again, so that its time tells nothing.
-func (t *Turn) recurs() bool { return t.Records.Count == 0 && t.role < mishap }
+func (t *Turn) recurs() bool {
+	return t.Records.Count == 0 && t.role < mishap && !slices.Contains(rulings, t.Event.Kind)
+}
 
 // counterpart is the turn of the other run that has as many like it before it, or nil.
 func counterpart(t *Turn, own, other map[likeness][]*Turn) *Turn {

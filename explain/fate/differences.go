@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/event"
 	"highwater/core/log"
 )
 
@@ -15,7 +16,9 @@ type Difference struct {
 	Place  Place
 	Broker api.NodeID
 	Reader string
-	// Is and Was count, or are 1 for yes and 0 for no.
+	// Table is the one of the two whose topic Place names. Their topics' numbers can differ.
+	Table *Table
+	// Is and Was count, are milliseconds for Kept, or are 1 for yes and 0 for no.
 	Is, Was int
 	// Answer and OtherAnswer take their place for Answered.
 	Answer, OtherAnswer Answer
@@ -44,6 +47,7 @@ const (
 	Held       Aspect = "held"       // whether one broker has it
 	Remote     Aspect = "remote"     // whether only remote storage has it
 	Harmed     Aspect = "harmed"     // whether the audit counts a harm that only this run has
+	Kept       Aspect = "kept"       // for how long, if both runs have removed it in the end
 	Requests   Aspect = "requests"   // how often it was sent
 	Recognised Aspect = "recognised" // that a leader knew a retry, if only in this run
 )
@@ -126,7 +130,7 @@ func (t *Table) Compare(other *Table, scope Scope) (differing, alike []ComparedR
 // ByGravity orders differences by their aspects.
 func ByGravity(a, b Difference) int {
 	order := []Aspect{Sent, Copies, Led, Given, Reordered, Answered, Reads, Held, Remote, Harmed,
-		Requests, Recognised}
+		Kept, Requests, Recognised}
 	return slices.Index(order, a.Aspect) - slices.Index(order, b.Aspect)
 }
 
@@ -141,11 +145,14 @@ func (c *ComparedRow) add(d Difference, isNotable bool) {
 
 func (r placedRow) compare(other placedRow, scope Scope) ComparedRow {
 	c := ComparedRow{Record: r.Record, Harms: r.Harms, OtherHarms: other.Harms}
-	var places []Place
-	for _, l := range slices.Concat(r.section.Logs, other.section.Logs) {
-		if !slices.Contains(places, l.Place) {
-			places = append(places, l.Place)
-			c.addPlace(l.Place, r.in(l.Place), other.in(l.Place))
+	var places []placeName
+	for _, section := range []*Section{r.section, other.section} {
+		for _, l := range section.Logs {
+			if name := section.table.nameOf(l.Place); !slices.Contains(places, name) {
+				places = append(places, name)
+				c.addPlace(Difference{Place: l.Place, Table: section.table},
+					r.in(name), other.in(name))
+			}
 		}
 	}
 	c.add(Difference{Aspect: Reordered, Is: one(slices.Contains(r.Harms, reorderedHarm)),
@@ -162,7 +169,8 @@ func (r placedRow) compare(other placedRow, scope Scope) ComparedRow {
 		c.add(Difference{Aspect: Harmed, Is: one(hasMore(r.Harms, other.Harms)),
 			Was: one(hasMore(other.Harms, r.Harms))}, false)
 	}
-	if c.Differences == nil && min(r.Journey.Requests, other.Journey.Requests) > 0 {
+	if c.Differences == nil && min(r.Journey.Requests, other.Journey.Requests) > 0 &&
+		r.Answer.Told != Failed {
 		c.add(Difference{Aspect: Requests, Is: r.Journey.Requests, Was: other.Journey.Requests},
 			false)
 		if r.Journey.WasRecognised && !other.Journey.WasRecognised {
@@ -179,30 +187,67 @@ func hasMore(harms, than []string) bool {
 }
 
 // addPlace notes only the gravest aspect in which one partition differs.
-func (c *ComparedRow) addPlace(at Place, is, was presence) {
-	c.add(Difference{Aspect: Copies, Place: at, Is: is.copies, Was: was.copies,
-		Removed: is.removed, OtherRemoved: was.removed}, true)
+func (c *ComparedRow) addPlace(at Difference, is, was presence) {
+	of := func(aspect Aspect, now, before int) Difference {
+		at.Aspect, at.Is, at.Was = aspect, now, before
+		return at
+	}
+	copies := of(Copies, is.copies, was.copies)
+	copies.Removed, copies.OtherRemoved = is.removed, was.removed
+	c.add(copies, true)
 	if is.copies != was.copies {
 		return
 	}
+	if shorter := min(is.kept, was.kept); is.copies == 0 && shorter > 0 &&
+		max(is.kept, was.kept)-shorter > max(shorter/5, api.Minute) { // less is a check's phase
+		c.add(of(Kept, int(is.kept.MS()), int(was.kept.MS())), false)
+	}
 	if is.copies > 0 && (!is.isLed || !was.isLed) {
-		c.add(Difference{Aspect: Led, Place: at, Is: one(is.isLed), Was: one(was.isLed)}, true)
+		c.add(of(Led, one(is.isLed), one(was.isLed)), true)
 	}
 	isComparable := is.isLed && was.isLed
-	c.add(Difference{Aspect: Given, Place: at, Is: one(isComparable && is.isGiven),
-		Was: one(isComparable && was.isGiven)}, isComparable && is.copies > 0 && !is.isGiven)
+	c.add(of(Given, one(isComparable && is.isGiven), one(isComparable && was.isGiven)),
+		isComparable && is.copies > 0 && !is.isGiven)
 	if is.isGiven != was.isGiven {
 		return
 	}
 	brokers := slices.Concat(is.holders, was.holders)
 	slices.Sort(brokers)
 	for _, id := range slices.Compact(brokers) {
-		c.add(Difference{Aspect: Held, Place: at, Broker: id,
-			Is:  one(slices.Contains(is.holders, id)),
-			Was: one(slices.Contains(was.holders, id))}, is.copies == 0)
+		held := of(Held, one(slices.Contains(is.holders, id)),
+			one(slices.Contains(was.holders, id)))
+		held.Broker = id
+		c.add(held, is.copies == 0)
 	}
-	c.add(Difference{Aspect: Remote, Place: at, Is: one(is.isRemote), Was: one(was.isRemote)},
-		is.isRemote)
+	c.add(of(Remote, one(is.isRemote), one(was.isRemote)), is.isRemote)
+}
+
+// placeName names a partition in any run of nearly the same commands, as call names a row.
+type placeName struct {
+	cluster   int
+	topic     string
+	earlier   int // deleted topics of that name
+	partition int32
+}
+
+func (t *Table) nameOf(at Place) placeName {
+	name := placeName{cluster: at.Cluster, topic: t.TopicName(at.Topic), partition: at.Partition}
+	for id := range at.Topic {
+		name.earlier += one(t.TopicName(id) == name.topic)
+	}
+	return name
+}
+
+// Counterpart finds the partition that stands for one of another run's table.
+func (t *Table) Counterpart(other *Table, at Place) (own Place, isThere bool) {
+	name, own := other.nameOf(at), at
+	for id, topic := range t.World.Topics() {
+		own.Topic = int32(id)
+		if t.nameOf(own) == name {
+			return own, int(own.Partition) < len(topic.Parts) || len(t.World.Clusters) > 1
+		}
+	}
+	return own, false
 }
 
 func one(isSo bool) int {
@@ -219,12 +264,13 @@ type presence struct {
 	isLed, isGiven, isRemote bool
 	holders                  []api.NodeID
 	removed                  *Cell
+	kept                     api.Span // until retention or compaction has removed it
 }
 
-func (r placedRow) in(at Place) (p presence) {
+func (r placedRow) in(at placeName) (p presence) {
 	for i := range r.section.Logs {
 		l := &r.section.Logs[i]
-		if l.Place != at {
+		if r.section.table.nameOf(l.Place) != at {
 			continue
 		}
 		copies := 0
@@ -232,7 +278,10 @@ func (r placedRow) in(at Place) (p presence) {
 			copies += one(c.IsThere())
 			p.isRemote = p.isRemote || c.IsThere() && c.IsRemote
 			if c.Removal != nil && (l.Leader != 0 || p.removed == nil) {
-				p.removed = &c
+				p.removed, p.kept = &c, 0
+				if c.Removal.Kind != event.Truncated {
+					p.kept = api.Span(c.Removal.Time - r.At)
+				}
 			}
 		}
 		if copies > 0 {

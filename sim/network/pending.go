@@ -46,6 +46,14 @@ func (n *Net) IsPending(fault Pending) bool {
 	return slices.ContainsFunc(n.pending, func(p pending) bool { return p.Pending == fault })
 }
 
+// Pending lists the faults that have not met their messages.
+func (n *Net) Pending() (faults []Pending) {
+	for _, p := range n.pending {
+		faults = append(faults, p.Pending)
+	}
+	return faults
+}
+
 // EndSends keeps the faults for one process's calls from the next, which counts from 1 again.
 func (n *Net) EndSends(client api.NodeID) {
 	n.pending = slices.Clone(n.pending)

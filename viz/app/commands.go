@@ -95,7 +95,7 @@ func init() { // the rows refer back to the table
 		"zoom":   {do: sets("how", (*Session).zoom)},
 		"scroll": {do: withValue("dx", (*Session).scroll)},
 
-		"lang":    {do: sets("lang", (*Session).setLang), keepsSteps: true},
+		"lang":    {do: (*Session).switchLang, keepsSteps: true},
 		"theme":   {do: sets("theme", (*Session).setTheme), keepsMenu: true, keepsSteps: true},
 		"motion":  {do: sets("motion", (*Session).setMotion), keepsSteps: true},
 		"ui":      {do: withValue("ui", (*Session).setLayout), closesTry: true},

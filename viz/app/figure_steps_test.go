@@ -44,8 +44,7 @@ func TestStepsInAFigureKeepOneHeightAndCloseToTheFigureAsItWas(t *testing.T) {
 	perform(t, s, "seek stop="+s.FigureReport().Stops[1].ID)
 	f, before := drawnReport(s, 360)
 	picture := f.String()
-	for _, link := range []string{"steps why", "steps whatif=", "steps list", "steps terms",
-		"steps records",
+	for _, link := range []string{"steps why", "steps list", "steps terms", "steps records",
 		"steps fields", "set "} {
 		perform(t, s, "steps on")
 		require.True(t, s.HasOpenedSteps())

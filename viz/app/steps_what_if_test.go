@@ -2,7 +2,6 @@ package app
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -70,15 +69,20 @@ func whatIfMenus(s *Session) (menus []string) {
 	return menus
 }
 
-func TestAWrittenBranchReplacesTheGeneralFaults(t *testing.T) {
-	assert.Contains(t, whatIfMenus(openBranched(t, withBranch(""), "")), "steps if=1;")
+// suggested has the commands of the written branches that "Try it yourself" offers.
+func suggested(t *testing.T, s *Session) (lines []string) {
+	do(t, s, "steps off", TryOffersLine)
+	for _, change := range s.FigureReport().Try.Suggestions {
+		lines = append(lines, change.Label+" "+change.Line)
+	}
+	return lines
+}
 
-	menus := whatIfMenus(openBranched(t, withBranch(lostAgain), ""))
-	assert.Regexp(t, `^ {3,}(steps whatif=again; ){3,}$`, strings.Join(menus, " ")+" ")
-
-	declared := withBranch("")
-	declared.Text = strings.Replace(declared.Text, "id=mine", "id=mine whatif=written", 1)
-	assert.Empty(t, strings.Join(whatIfMenus(openBranched(t, declared, "")), ""))
+func TestAScenesBranchIsOfferedInItsPanelAndNotInItsSteps(t *testing.T) {
+	assert.Empty(t, strings.Join(whatIfMenus(openBranched(t, withBranch(""), "")), ""))
+	s := openBranched(t, withBranch(lostAgain), "&ui=bare")
+	assert.Empty(t, strings.Join(whatIfMenus(s), ""))
+	assert.Equal(t, []string{"And again? again whatif=again"}, suggested(t, s))
 }
 
 func TestAWrittenBranchHasItsOwnEditsItsLinkAndTheScenesOutcome(t *testing.T) {
@@ -105,30 +109,8 @@ func TestAWrittenBranchHasItsOwnEditsItsLinkAndTheScenesOutcome(t *testing.T) {
 	assert.Contains(t, linked.caption(), "And again?")
 }
 
-func TestAPhoneListsSeveralQuestionsAndOpensASingleOneAtOnce(t *testing.T) {
-	const long = " Is this question too long for the row of links on a phone?"
-	pressable := func(s *Session) (lines []string) {
-		_, report := drawnReport(s, 360)
-		for _, move := range report.Offer.Moves {
-			lines = append(lines, move.Line)
-		}
-		return lines
-	}
-	s := openBranched(t, withBranch(lostAgain+long), "&ui=bare")
-	do(t, s, "steps to=99")
-	assert.Contains(t, pressable(s), "steps whatif=again")
-
-	second := strings.Replace(lostAgain, "whatif again", "whatif second", 1)
-	s = openBranched(t, withBranch(lostAgain+long+"\n\n"+second), "&ui=bare")
-	do(t, s, "steps to=99")
-	require.Contains(t, pressable(s), "steps faults")
-	do(t, s, "steps faults")
-	assert.Subset(t, pressable(s), []string{"steps whatif=again", "steps whatif=second"})
-}
-
-func TestAWrittenBranchIsOfferedOnlyWithItsValues(t *testing.T) {
+func TestAWrittenBranchIsPlayedOnlyWithItsValues(t *testing.T) {
 	s := openBranched(t, withBranch(lostAgain), "&set.idempotent=true")
-	assert.Empty(t, strings.Join(whatIfMenus(s), ""))
 	assert.ErrorContains(t, s.Do("steps whatif=again"), "again")
 	assert.Error(t, s.OpenLink("#lesson=mine&scene=retry&steps=start&whatif=other"))
 
@@ -177,21 +159,21 @@ consume reader t`)
 	do(t, s, "steps next", "steps to=1")
 	require.Contains(t, spaced(s.caption()), "sends `a=1`")
 	do(t, s, "steps if=1", "steps to=99")
-	assert.Equal(t, "The fault changes the fate of one record. `a=1`: one more copy in `t-0`, "+
-		"2 instead of 1; read by `reader` 2 times instead of 1.", spaced(s.caption()))
-	assert.Equal(t, 1, strings.Count(toldIn(s), "The fault changes"))
+	assert.Equal(t, "The fate of one record changes. Now, `a=1`: *duplicated*; 2 copies in the "+
+		"log; read by `reader` twice. Before, `a=1`: in the log once; read by `reader` once.",
+		spaced(s.caption()))
+	assert.Equal(t, 1, strings.Count(toldIn(s), "The fate of"))
 	assert.NotContains(t, toldIn(s), "repeats offset", "the harm has no result of its own")
 }
 
-func TestAScenesGeneralBranchEndsOnlyOnTheTopicsOfItsCast(t *testing.T) {
+func TestAScenesTryEndsOnlyOnTheTopicsOfItsCast(t *testing.T) {
 	ending := func(cast string) string {
 		source := withBranch("topic audit")
 		source.Text = strings.NewReplacer("as=switch", "as=switch cast=("+cast+")",
 			"drop-response shop", "produce shop audit key=carol value=seen").Replace(source.Text)
-		s := openBranched(t, source, "")
-		send := slices.Index(whatIfMenus(s), "steps if=1;steps if=2;")
-		do(t, s, fmt.Sprint("steps to=", send), "steps if=2", "steps to=99")
-		return s.caption()
+		s := openBranched(t, source, "&ui=bare")
+		do(t, s, "steps off", "again acks=0")
+		return fmt.Sprint(s.FigureReport().Try.Result.Cards)
 	}
 	assert.Contains(t, ending("orders, audit"), "carol=seen")
 	assert.NotContains(t, ending("orders"), "carol=seen")

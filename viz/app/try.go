@@ -7,6 +7,7 @@ import (
 	"highwater/book/lesson"
 	"highwater/book/link"
 	"highwater/sim/line"
+	"highwater/text/secret"
 	"highwater/viz/app/links"
 	"highwater/viz/app/player"
 	"highwater/viz/app/try"
@@ -140,9 +141,15 @@ func (s *Session) tryInFigure(l line.Line) error {
 	if do, isGiven := l.Get("do"); isGiven {
 		text = do.Typed()
 	}
+	changes := slices.DeleteFunc(slices.Clone(l.Args),
+		func(a line.Arg) bool { return a.Key == "at" })
+	_, stops := l.Get("stop")
 	switch settings := l.Extra(); {
-	case len(settings) > 1:
+	case len(changes) > 1:
 		return s.refuse("error.one-setting")
+	case stops:
+		s.trying.searches = nil
+		return nil
 	case len(settings) == 1:
 		text = settings[0].Key + "=" + settings[0].Typed()
 	case len(l.Args) == 0:
@@ -232,6 +239,20 @@ func (s *Session) showTry(t *try.Try, told player.Playhead, branch string) {
 	s.playhead.RestToRead()
 }
 
+// switchLang words a try anew, since its run has its words.
+func (s *Session) switchLang(l line.Line) error {
+	s.setLang(l.Value("lang"))
+	if s.trying.shown == nil {
+		return nil
+	}
+	again, err := line.Parse(s.trying.shown.Result.Line)
+	if err != nil {
+		return err
+	}
+	s.leaveTry()
+	return s.tryInFigure(again)
+}
+
 // leaveTry brings the scene back as its reader has left it.
 func (s *Session) leaveTry() {
 	if s.trying.shown == nil {
@@ -270,7 +291,7 @@ func (s *snapshot) tryLink() link.Link {
 // openLinkedTry shows the end of a link's try. A link to a branch's step opens that instead.
 func (s *Session) openLinkedTry(keys link.Link, invalid func(key string), report links.Report) {
 	key, command := "again", line.Line{Verb: "again",
-		Args: []line.Arg{{Key: "do", Vals: []string{keys.Get("again")}}}}
+		Args: []line.Arg{{Key: "do", Vals: []string{secret.Remove(keys.Get("again"))}}}}
 	if name := keys.Get("whatif"); name != "" && keys.Get("steps") == "" {
 		key, command.Args[0] = "whatif", line.Arg{Key: "whatif", Vals: []string{name}}
 	}

@@ -387,6 +387,7 @@ export class Bare extends View {
       status?.offer?.moves ?? [], language);
     this.controls.element.classList.toggle("machine", this.#isMachine);
     this.box.classList.toggle("moving", this.#rules.canHurry);
+    this.box.classList.toggle("outdated", !!this.#rules.awaitedTry);
     element.toggleAttribute("data-steps", showsSteps);
     element.toggleAttribute("data-try", this.#rules.hasTry);
     this.controls.show({ language, position, href: this.#href, count: (status?.stops ?? this.stops)?.length ?? 0,
@@ -466,7 +467,7 @@ export class Bare extends View {
 
   /** That of the try in the panel, which the picture may still be waiting for. */
   get #tryAddress() {
-    const awaited = this.#rules.awaitedTry.match(/^again (do|whatif)=\(?([^)]*)/);
+    const awaited = this.#offers?.results?.[this.#rules.awaitedTry]?.line.match(/^again (do|whatif)=\(?([^)]*)/);
     const key = awaited?.[1] === "do" ? "again" : "whatif";
     return awaited ? String(new Link(this.#href).with({ [key]: awaited[2] })) : this.#href;
   }

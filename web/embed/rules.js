@@ -89,6 +89,7 @@ export class Rules {
   /** The panel "Try it yourself" is open. */ isPanelOpen = false;
   /** The command of the try that the reader has asked for, until the picture has it. */ awaitedTry = "";
   /** The command of the try that a cue has closed. */ leftTry = "";
+  /** The position in the recording at which the reader has asked for the last try, or -1. */ #triedAt = -1;
 
   /**
    * @param {Figure} figure
@@ -197,17 +198,25 @@ export class Rules {
     this.isPanelOpen = !this.isPanelOpen;
     this.leftTry = "";
     if (!this.isPanelOpen) this.closeTry();
-    else if (left) this.tryChange(left);
+    else if (left) this.#awaitTry(left);
     else if (!this.status?.try) this.#figure.whenReady(() => this.#engine?.offerTries());
   }
 
   /**
    * A fault belongs to the moment at which it was pressed, though the figure may play on while it waits.
    * @param {string} line the command of a change
+   */
+  tryChange(line) {
+    this.#triedAt = this.#figure.isRecorded() ? this.position : -1;
+    this.#awaitTry(line);
+  }
+
+  /**
+   * @param {string} line the command of the last try
    * @param {string[]} more what follows it
    */
-  tryChange(line, ...more) {
-    const position = this.#figure.isRecorded() ? this.position : -1;
+  #awaitTry(line, ...more) {
+    const position = this.#triedAt;
     this.isPanelOpen = true;
     this.leftTry = "";
     this.awaitedTry = line;
@@ -221,7 +230,7 @@ export class Rules {
 
   /** @param {string} line the command that opens the step at which the try parts from the scene */
   openParting(line) {
-    if (this.awaitedTry) this.tryChange(this.awaitedTry, line);
+    if (this.awaitedTry) this.#awaitTry(this.awaitedTry, line);
     else this.#stepThrough(line);
   }
 

@@ -4,6 +4,8 @@
 export const ownRowQuery = "(max-width: 700px)";
 
 export const tryStyles = `
+/* Until a try has its own picture, the former one must not be taken for it. */
+.outdated > :not(.overlay), .outdated ::slotted(*) { opacity: .3; }
 .try-row { display: flex; justify-content: center; align-items: center; height: 40px; }
 .try-row:not(:has(> :not([hidden]))), .try-row:has([aria-expanded="true"]) { display: none; }
 .controls button.try { position: relative; flex: none; height: 32px; padding: 0 14px; border-radius: 16px;
@@ -34,7 +36,7 @@ export const tryStyles = `
 .try-panel input::placeholder { color: inherit; font-size: 14px; opacity: .7; }
 .try-refusal:not([data-text=""]) { padding-top: 4px; font-weight: 600; }
 
-.result:not(:empty) { display: grid; gap: 6px; margin-bottom: 6px; padding-bottom: 2px; border-bottom: 1px solid var(--edge); }
+.result:not(:empty) { container-type: inline-size; display: grid; gap: 6px; margin-bottom: 6px; padding-bottom: 2px; border-bottom: 1px solid var(--edge); }
 .verdict { font-weight: 600; }
 .cards { display: grid; grid-template-columns: 1fr 1fr; gap: 6px; }
 .card { display: grid; align-content: start; gap: 3px; min-width: 0; padding: 6px 9px; border: 1.5px solid var(--edge);
@@ -42,6 +44,7 @@ export const tryStyles = `
 .card.bad { border-color: #c8502a; background: #c8502a1f; }
 .card.warn { border-color: #dba02a; background: #dba02a1f; }
 .card .heading { font-weight: 600; }
+@container (max-width: 380px) { .cards { grid-template-columns: 1fr; } }
 .result .note { font-size: 13px; opacity: .8; }
 .result .links { display: flex; flex-wrap: wrap; align-items: center; column-gap: 16px; }
 .result :is(.link, a) { min-height: 24px; padding: 0; border: 0; background: none; color: inherit; line-height: 24px;

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -41,7 +42,16 @@ func Read(w *world.World, key, text string) (Change, error) {
 	return Change{Setting: setting, Value: value}, err
 }
 
+// topicDefaults are a broker's defaults for new topics. Every topic of a scene states its own, so a
+// reader who names one of these means that.
+var topicDefaults = map[string]string{"default.replication.factor": factorKey,
+	"num.partitions": partitionsKey}
+
 func named(w *world.World, key string) (*Setting, error) {
+	key = cmp.Or(topicDefaults[key], key)
+	if key == partitionsKey {
+		return &Setting{Key: key, scope: ofTopic, values: "1 2 3 4 5 6 7 8"}, nil
+	}
 	if offered := Find(key); offered != nil {
 		return offered, nil
 	}
@@ -123,6 +133,9 @@ func clusterValue(c *world.Cluster, key string) string {
 func topicValue(t *metadata.Topic, key string) string {
 	if key == factorKey {
 		return strconv.Itoa(len(t.Parts[0].Replicas))
+	}
+	if key == partitionsKey {
+		return strconv.Itoa(len(t.Parts))
 	}
 	if small, _ := t.Config.Get(smallSegmentKey); key == segmentKey && number(small) > 0 {
 		return small

@@ -104,6 +104,8 @@ func (c Change) apply(w *world.World, l line.Line) line.Line {
 		switch {
 		case s.Name == factorKey:
 			l.Args = withFactor(w, l, s.Value)
+		case s.Name == partitionsKey:
+			l.Args = withPartitions(l, s.Value)
 		case l.Verb == "consume":
 			given, _ := l.Get(argumentOfConsume[s.Name])
 			l.Args = slices.DeleteFunc(l.Args,
@@ -218,5 +220,17 @@ func withFactor(w *world.World, l line.Line, value string) []line.Arg {
 		partitions = append(partitions, strings.Join(replicas[:min(factor, len(replicas))], ":"))
 	}
 	args[at].Vals = partitions
+	return args
+}
+
+// withPartitions repeats an assignment's partitions, so that the same brokers have the topic.
+func withPartitions(l line.Line, value string) []line.Arg {
+	args := slices.DeleteFunc(l.Args, func(a line.Arg) bool { return a.Key == partitionsKey })
+	at := slices.IndexFunc(args, func(a line.Arg) bool { return a.Key == "assignment" })
+	if at < 0 {
+		return append(args, line.Arg{Key: partitionsKey, Vals: []string{value}})
+	}
+	count, _ := strconv.Atoi(value) // it is one of the setting's values
+	args[at].Vals = slices.Repeat(args[at].Vals, count)[:count]
 	return args
 }

@@ -112,11 +112,24 @@ func starts(l line.Line, producer string) bool {
 // inWorld gives a command the number that its message has in another run. It reports false if no
 // such message is under way there.
 func (m meaning) inWorld(w *world.World, entry trace.Entry) (trace.Entry, bool) {
-	if m.typed == "" || m.fault.Send != 0 {
+	if m.fault.Send != 0 {
+		return entry, true
+	}
+	return m.underWay(w, entry)
+}
+
+// underWay is inWorld for a command that is due now, even if it is about a record.
+func (m meaning) underWay(w *world.World, entry trace.Entry) (trace.Entry, bool) {
+	if m.typed == "" {
 		return entry, true
 	}
 	c, _ := aboutMessage(entry)
 	isMeant := func(x *network.Message) bool {
+		if m.fault.Send != 0 {
+			own := faultOfRecord(w, x)
+			own.Delay = m.fault.Delay
+			return own == m.fault && w.Net.OnTheWay(x.ID) != nil
+		}
 		return x.From == m.from && x.To == m.to && x.Request.Kind == m.kind &&
 			x.Answer == m.isAnswer && w.Net.OnTheWay(x.ID) != nil
 	}

@@ -10,6 +10,7 @@ import (
 	"highwater/sim/line"
 	"highwater/sim/trace"
 	"highwater/sim/world"
+	"highwater/viz/cluster"
 )
 
 // ErrNoOwner says that a scene has nothing to which a setting belongs.
@@ -137,7 +138,7 @@ func Believed(w *world.World) (changes []string) {
 	for _, key := range []string{"acks", "enable.idempotence", "min.insync.replicas"} {
 		values := strings.Fields(Find(key).safer)
 		if key == "min.insync.replicas" {
-			values = values[:min(len(values), len(w.Clusters[0].Brokers))]
+			values = values[:min(len(values), len(cluster.Brokers(w)))]
 		}
 		for _, value := range slices.Compact([]string{values[0], values[len(values)-1]}) {
 			changes = append(changes, key+"="+value)

@@ -10,6 +10,7 @@ import (
 	"highwater/explain/fate"
 	"highwater/explain/subject"
 	"highwater/sim/line"
+	"highwater/sim/network"
 	"highwater/sim/trace"
 	"highwater/sim/world"
 	"highwater/viz/cluster"
@@ -27,11 +28,14 @@ type Tried struct {
 	Timeline, Original *trace.Timeline
 	// RanOn is that wait, which lets the change have its effect. It is often 0.
 	RanOn api.Span
-	// Faulted is the step of the fault, or 0 for a setting.
-	Faulted int
+	// Shared is the last step before a fault, and Faulted the fault's last. Both are 0 for a
+	// setting.
+	Shared, Faulted int
 	Skipped []Skipped
 	// HasJumped says that a long wait has become a jump.
 	HasJumped bool
+	// IsUnmet says that the reader's fault has waited for a message in vain.
+	IsUnmet bool
 
 	script *Script
 	// played has, for each command of the script, the steps that it has taken.
@@ -53,6 +57,7 @@ type playing struct {
 	player  *trace.Player
 	changes []Change
 	casts   []subject.Cast // of each change
+	spent   int64          // in the units of Player.Work
 }
 
 // With plays the script from its start with other settings. An error says why Kafka refuses one.
@@ -71,26 +76,22 @@ func (s *Script) With(changes ...Change) (*Tried, error) {
 			return nil, err
 		}
 	}
-	for i, c := range s.commands {
-		if c.named != "" && p.player.World().Net.IsPending(c.meant.fault) {
-			p.Skipped = append(p.Skipped,
-				Skipped{Step: p.played[i].end, Original: c.entry.At + 1, Cause: ErrNoMessage})
-		}
-	}
-	slices.SortFunc(p.Skipped, func(a, b Skipped) int { return a.Original - b.Original })
 	return p.finish(0)
 }
 
 // WithFault gives some commands after a step, and then the rest of the script.
 func (s *Script) WithFault(step int, fault []string) (*Tried, error) {
-	p := &playing{Tried: Tried{script: s}, player: trace.NewPlayer(s.timeline, step)}
+	p := &playing{Tried: Tried{script: s, Shared: step},
+		player: trace.NewPlayer(s.timeline, step)}
+	known := p.player.World().Net.Pending()
 	for _, text := range fault {
-		// A wait that is under way must not go on before the next of these.
-		give := func() error { return p.player.Do(text, p.player.Len()+1) }
-		if err := p.within(commandWork, give); err != nil {
+		if err := p.giveFault(text); err != nil {
 			return nil, err
 		}
 	}
+	added := p.player.World().Net.Pending()
+	added = slices.DeleteFunc(added,
+		func(f network.Pending) bool { return slices.Contains(known, f) })
 	p.Faulted = p.player.Len()
 	faultedAt := p.player.World().Now
 	for i, c := range s.commands {
@@ -108,7 +109,35 @@ func (s *Script) WithFault(step int, fault []string) (*Tried, error) {
 			return nil, err
 		}
 	}
-	return p.finish(max(faultTime-api.Span(p.player.World().Now-faultedAt), 0))
+	tried, err := p.finish(max(faultTime-api.Span(p.player.World().Now-faultedAt), 0))
+	if err == nil {
+		tried.IsUnmet = slices.ContainsFunc(added, p.player.World().Net.IsPending)
+	}
+	return tried, err
+}
+
+// giveFault plays one of the reader's commands. A wait of the script's that is under way must not
+// go on before the next of them.
+func (p *playing) giveFault(text string) error {
+	l, err := line.Parse(text)
+	if err != nil {
+		return err
+	}
+	if typed := (command{line: l}); l.Verb == "wait" {
+		return p.pass(typed.span(), func() error { return p.player.Do(text, trace.StepsMax) })
+	}
+	return p.within(commandWork, func() error { return p.player.Do(text, p.player.Len()+1) })
+}
+
+// skipUnmet notes the script's faults whose record's message has not come.
+func (p *playing) skipUnmet() {
+	for i, c := range p.script.commands {
+		if c.named != "" && p.player.World().Net.IsPending(c.meant.fault) {
+			p.Skipped = append(p.Skipped,
+				Skipped{Step: p.played[i].end, Original: c.entry.At + 1, Cause: ErrNoMessage})
+		}
+	}
+	slices.SortFunc(p.Skipped, func(a, b Skipped) int { return a.Original - b.Original })
 }
 
 func wait(p *trace.Player, span api.Span) error {
@@ -140,9 +169,7 @@ func (p *playing) giveOrSkip(c *command) error {
 		p.Skipped = append(p.Skipped,
 			Skipped{Step: p.player.Len(), Original: c.entry.At + 1, Cause: cause})
 	}
-	meant := c.meant
-	meant.fault.Send = 0 // it is due now, so any message between the same nodes is meant
-	entry, isThere := meant.inWorld(w, c.entry)
+	entry, isThere := c.meant.underWay(w, c.entry)
 	changed := c.line
 	for i, change := range p.changes {
 		if s.gets(c, change, p.casts[i]) {
@@ -151,6 +178,10 @@ func (p *playing) giveOrSkip(c *command) error {
 	}
 	again := func() error { return p.player.Again(entry, trace.StepsMax) }
 	switch {
+	case !isThere && c.named != "": // a fault may have held that message up
+		if err := p.player.Do(c.named, trace.StepsMax); err != nil {
+			skip(ErrNoMessage)
+		}
 	case !isThere:
 		skip(ErrNoMessage)
 	case c.line.Verb == "wait" && c.span() > s.between(c.entry.At, c.end): // it was cut short
@@ -173,7 +204,7 @@ func isLimit(e *line.Error) bool { return e.Key == line.ErrManySteps || e.Key ==
 
 // span is the time that a wait asks for, or 0 if it waits for an event.
 func (c *command) span() api.Span {
-	parsed, _ := c.line.Command() // it has been played
+	parsed, _ := c.line.Command() // the player reports its error
 	return parsed.Span
 }
 
@@ -213,11 +244,15 @@ func unfinished(w *world.World) int64 {
 func (p *playing) finish(least api.Span) (*Tried, error) {
 	const longPause = 5 * api.Second
 	s := p.script
+	waitBoth := func(span api.Span, own, original *trace.Player) error {
+		return errors.Join(wait(original, span),
+			p.spend(own, commandWork, func() error { return wait(own, span) }))
+	}
 	p.Timeline, p.Original = p.player.Timeline(), trace.NewPlayer(s.timeline, s.last).Timeline()
 	p.RanOn = (least + api.Second - 1) / api.Second * api.Second
 	own := trace.NewPlayer(p.Timeline, p.Timeline.Len())
 	original := trace.NewPlayer(p.Original, s.last)
-	err := errors.Join(wait(own, p.RanOn), wait(original, p.RanOn))
+	err := waitBoth(p.RanOn, own, original)
 	for err == nil && p.RanOn < retryTime &&
 		unfinished(own.World()) > unfinished(original.World()) {
 		pause := longPause
@@ -225,13 +260,14 @@ func (p *playing) finish(least api.Span) (*Tried, error) {
 			pause = api.Second
 		}
 		p.RanOn += pause
-		err = errors.Join(wait(own, pause), wait(original, pause))
+		err = waitBoth(pause, own, original)
 	}
 	if err == nil && p.RanOn > 0 { // one wait reads better than many, once the lines are opened
 		original = trace.NewPlayer(p.Original, s.last)
 		err = errors.Join(wait(p.player, p.RanOn), wait(original, p.RanOn))
 		p.Timeline, p.Original = p.player.Timeline(), original.Timeline()
 	}
+	p.skipUnmet()
 	return &p.Tried, err
 }
 

@@ -15,21 +15,37 @@ var ErrTooMuchWork = errors.New("the change takes too much work to play")
 // so many steps. A wait gets less, because it can be jumped instead.
 const commandWork, waitWork, commandSteps = 1_000_000, 30_000, 4000
 
+// tryWork is the same for all commands together, with those that were taken back.
+const tryWork = 2 * commandWork
+
 // jumpLeast is the shortest wait that a jump can make cheaper.
 const jumpLeast = 10 * api.Minute
 
 // within gives a command, and takes it back if that exceeds some work.
-func (p *playing) within(work int64, give func() error) (err error) {
+func (p *playing) within(work int64, give func() error) error {
 	before := p.player.Timeline()
-	limit := p.player.Work() + work + 2*p.script.work
-	goesOn := func(api.Time) bool {
-		return p.player.Work() < limit && p.player.Len() < before.Len()+commandSteps+p.script.last
+	err := p.spend(p.player, work, give)
+	if errors.Is(err, ErrTooMuchWork) {
+		p.player = trace.NewPlayer(before, before.Len())
 	}
-	if p.player.While(goesOn, func() { err = give() }) && p.player.Len() < trace.StepsMax {
-		return err
+	return err
+}
+
+// spend lets a player do some work. After ErrTooMuchWork, that player must be discarded.
+func (p *playing) spend(player *trace.Player, work int64, give func() error) (err error) {
+	const scriptRuns = 4 // a wait may be tried and then jumped, and the last one is played twice
+	start, steps := player.Work(), player.Len()+commandSteps+p.script.last
+	limit := start + min(work+2*p.script.work, tryWork+scriptRuns*p.script.work-p.spent)
+	if limit <= start {
+		return ErrTooMuchWork
 	}
-	p.player = trace.NewPlayer(before, before.Len())
-	return ErrTooMuchWork
+	goesOn := func(api.Time) bool { return player.Work() < limit && player.Len() < steps }
+	isFinished := player.While(goesOn, func() { err = give() })
+	p.spent += player.Work() - start
+	if !isFinished || player.Len() >= trace.StepsMax {
+		return ErrTooMuchWork
+	}
+	return err
 }
 
 // pass lets some time go by with a wait. If clients retry all through a long one, it jumps instead,

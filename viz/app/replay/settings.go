@@ -29,6 +29,7 @@ const (
 	factorKey     = "replication.factor"
 	inFlightKey   = "max.in.flight.requests.per.connection"
 	isolationKey  = "isolation.level"
+	partitionsKey = "partitions"
 	resetKey      = "auto.offset.reset"
 	protocolKey   = "group.protocol"
 	sessionKey    = "session.timeout.ms"

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -89,9 +88,6 @@ func TestEveryOfferedChangeOfEverySceneCanBeTried(t *testing.T) {
 			require.NoError(t, s.Do(line))
 			result := s.FigureReport().Try.Result
 			require.NotNil(t, result, line)
-			if os.Getenv("SHOW") != "" {
-				fmt.Printf("%s %s\n%s\n", t.Name(), line, printed(result))
-			}
 			assert.NotEmpty(t, result.Verdict, line)
 			assert.NotRegexp(t, `\{[a-z]|\b(try|ending)\.[a-z]`, printed(result), line)
 			if result.IsSame {

@@ -23,12 +23,12 @@ func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *
 	sameStep := func(step int) int { return step }
 	asTold := s.Run.Tried(tried.Original, s.keptStops(sameStep, tried.Original.Len()), true)
 	var own *turns.Told
-	for _, first := range s.firstSteps(!t.Result.IsSame && tried.Faulted == 0) {
+	for _, first := range s.firstSteps(tried, t.Result.IsSame) {
 		t.Steps = endings.Range(t.Run, tried.StepOf(first-1)+1, tried.Original, s.stage)
 		own = turns.Tell(s.Texts, s.Lang, t.Run, t.Steps, nil)
 		original := turns.Tell(s.Texts, s.Lang, asTold,
 			endings.Range(asTold, first, tried.Original, s.stage), nil)
-		t.Result.Parting = s.parting(own, original, !t.Result.IsSame)
+		t.Result.Parting = s.parting(own, original, tried.Shared)
 		if t.Result.Parting.Line != "" {
 			break
 		}
@@ -39,12 +39,16 @@ func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *
 		t.Start = t.Run.StopBeat(fault)
 	}
 	t.Result.Notes = s.notes(tried, endings)
+	if t.Result.Verdict == s.say("ending.same") && t.Result.Parting.Line == "" &&
+		tried.Faulted == 0 {
+		t.Result.Notes = append(t.Result.Notes, s.say("try.same-steps"))
+	}
 	return t
 }
 
-// firstSteps are those from which to look for the parting: the scene's own first one, and with
-// evenEarlier that of the first send to its topics.
-func (s *Scene) firstSteps(evenEarlier bool) []int {
+// firstSteps are those from which to look for the parting: the scene's own first one, and for a
+// setting that matters an earlier one.
+func (s *Scene) firstSteps(tried *replay.Tried, isSame bool) []int {
 	first, end := s.steps.First, s.script.End()
 	isSend := func(e event.Event) bool {
 		return e.Kind == event.ClientAppended && e.Topic >= 0 &&
@@ -56,11 +60,15 @@ func (s *Scene) firstSteps(evenEarlier bool) []int {
 		}
 		return min(from, first)
 	}
-	steps := []int{firstSend(s.declared().From + 1)}
-	if evenEarlier {
-		steps = append(steps, firstSend(1))
+	own := firstSend(s.declared().From + 1)
+	switch {
+	case tried.Faulted > 0:
+	case len(s.skippedIn(tried)) > 0: // the cause precedes that command
+		return []int{1}
+	case !isSame:
+		return slices.Compact([]int{own, firstSend(1)})
 	}
-	return slices.Compact(steps)
+	return []int{own}
 }
 
 func (s *Scene) words(table *fate.Table) fates.Words {
@@ -78,7 +86,8 @@ func (s *Scene) cards(e *turns.Endings, name string) bare.TryResult {
 				Tone: string(changed.Tone)}}}
 	if at, differs := s.differingFiles(e); differs {
 		for i, table := range []*fate.Table{e.Original, e.Changed} {
-			result.Cards[i].Sentences = append(result.Cards[i].Sentences, s.words(table).Files(at))
+			card := &result.Cards[i]
+			card.Sentences = append(card.Sentences, s.words(table).Files(at[i]))
 		}
 		if result.IsSame {
 			result.Verdict = s.say("try.same-but-files")
@@ -113,31 +122,37 @@ func (s *Scene) rowsToTell(e *turns.Endings) []fate.ComparedRow {
 	return e.Alike
 }
 
-// differingFiles finds a partition on stage whose leader has another number of segments. Another
+// differingFiles finds, in each run, a partition on stage whose leader has another number of
+// segments. Another
 // size counts too, unless the records themselves explain it.
-func (s *Scene) differingFiles(e *turns.Endings) (at fate.Place, differs bool) {
+func (s *Scene) differingFiles(e *turns.Endings) (at [2]fate.Place, differs bool) {
 	isOnStage := func(row *fate.Row) bool {
 		return s.stage.Topics.Allows(e.Original.TopicName(row.Partition.Topic))
 	}
 	for _, section := range e.Original.Sections(isOnStage) {
-		was, is := e.Original.LeaderLog(section.Place), e.Changed.LeaderLog(section.Place)
+		own, isThere := e.Changed.Counterpart(e.Original, section.Place)
+		if !isThere {
+			continue
+		}
+		was, is := e.Original.LeaderLog(section.Place), e.Changed.LeaderLog(own)
 		if was != nil && is != nil && (len(was.Segments) != len(is.Segments) ||
 			len(e.Differing) == 0 && was.SizeInBytes() != is.SizeInBytes()) {
-			return section.Place, true
+			return [2]fate.Place{section.Place, own}, true
 		}
 	}
 	return at, false
 }
 
 // parting words the first step at which two conversations differ, with the rule behind it.
-func (s *Scene) parting(own, original *turns.Told, mustDiffer bool) bare.Change {
-	p := own.PartFrom(original.Conversation, mustDiffer)
-	if p == nil || len(own.Turns) == 0 {
-		return bare.Change{}
-	}
+func (s *Scene) parting(own, original *turns.Told, shared int) bare.Change {
 	said := func(told *turns.Told, t *conversation.Turn) string {
 		words := told.Words(t)
 		return strings.TrimSpace(words.Headline + " " + words.Explanation)
+	}
+	p := own.PartFrom(original.Conversation, shared,
+		func(t, o *conversation.Turn) bool { return said(own, t) == said(original, o) })
+	if p == nil || len(own.Turns) == 0 {
+		return bare.Change{}
 	}
 	var text string
 	var index int
@@ -152,25 +167,18 @@ func (s *Scene) parting(own, original *turns.Told, mustDiffer bool) bare.Change 
 		text = s.say("try.parting-instead", "told", said(original, p.Original), "step",
 			said(own, p.Turn))
 		index = own.Find(p.Turn.Address)
+	case p.Original == nil && shared > 0:
+		text = s.say("try.parting-fault", "step", said(own, p.Turn))
+		index = own.Find(p.Turn.Address)
 	case p.Original == nil:
 		text = s.say("try.parting-tried", "step", said(own, p.Turn))
 		index = own.Find(p.Turn.Address)
 	default:
-		text = s.say("try.parting-time", "step", said(own, p.Turn), "is", roughMS(p.After),
-			"was", roughMS(p.OriginalAfter))
+		text = s.say("try.parting-time", "step", said(own, p.Turn), "is", fates.RoughMS(p.After),
+			"was", fates.RoughMS(p.OriginalAfter))
 		index = own.Find(p.Turn.Address)
 	}
 	return bare.Change{Label: text, Line: "steps to=" + strconv.Itoa(index+1)}
-}
-
-// roughMS rounds a time to the largest unit of which it has ten.
-func roughMS(span api.Span) int64 {
-	for _, unit := range []api.Span{api.Hour, api.Minute, api.Second, 100 * api.Millisecond} {
-		if span >= 10*unit {
-			return ((span + unit/2) / unit * unit).MS()
-		}
-	}
-	return span.MS()
 }
 
 func (s *Scene) notes(tried *replay.Tried, e *turns.Endings) (notes []string) {
@@ -190,6 +198,12 @@ func (s *Scene) notes(tried *replay.Tried, e *turns.Endings) (notes []string) {
 		if !slices.Contains(known, note.Text) {
 			notes = append(notes, note.Text)
 		}
+	}
+	if scale := e.Changed.World.Link.Real(1); scale > 1 {
+		notes = append(notes, s.say("try.scale", "n", scale))
+	}
+	if tried.IsUnmet {
+		notes = append(notes, s.say("try.unmet"))
 	}
 	if tried.HasJumped {
 		notes = append(notes, s.say("try.jumped"))

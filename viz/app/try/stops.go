@@ -12,6 +12,7 @@ import (
 	"highwater/explain/conversation"
 	"highwater/viz/app/player"
 	"highwater/viz/app/replay"
+	"highwater/viz/words/fates"
 	"highwater/viz/words/turns"
 	"highwater/viz/words/verbs"
 )
@@ -71,8 +72,12 @@ func (s *Scene) runOf(tried *replay.Tried, name string, isHarmless bool) *player
 		stops = s.withStop(stops, faultStop, tried.Faulted, s.say("try.line", "change", name))
 	}
 	for i, skipped := range s.skippedIn(tried) {
+		key := "try.skipped-here"
+		if errors.Is(skipped.Cause, replay.ErrNoMessage) {
+			key = "try.skipped-message-here"
+		}
 		stops = s.withStop(stops, skippedStop+strconv.Itoa(i+1), skipped.Step,
-			s.say("try.skipped-here", "move", s.moveOf(skipped)))
+			s.say(key, "move", s.moveOf(skipped)))
 	}
 	return s.Run.Tried(tried.Timeline, stops, isHarmless)
 }
@@ -83,14 +88,20 @@ func (s *Scene) skippedIn(tried *replay.Tried) []replay.Skipped {
 		func(skipped replay.Skipped) bool { return skipped.Original <= s.declared().From })
 }
 
-// moveOf says what a command has done in the scene as told.
+// moveOf says which message a fault has met in the scene as told. Any other command is quoted,
+// since
+// Kafka may have done the same by itself by now.
 func (s *Scene) moveOf(skipped replay.Skipped) string {
+	command := code(s.Run.Timeline.Step(skipped.Original).Cause.Line)
+	if !errors.Is(skipped.Cause, replay.ErrNoMessage) {
+		return command
+	}
 	narrator := verbs.Narrator{Texts: s.Texts, Lang: s.Lang, Timeline: s.Run.Timeline,
 		World: s.Run.World}
 	if sentence, _ := narrator.Sentence(skipped.Original); sentence != "" {
 		return sentence
 	}
-	return code(s.Run.Timeline.Step(skipped.Original).Cause.Line) + "."
+	return command + "."
 }
 
 func (s *Scene) skippedNote(skipped replay.Skipped) string {
@@ -111,7 +122,7 @@ func (s *Scene) giveLines(r *player.Run, told *turns.Told, title string) {
 		line := title
 		if stop > s.stops[0] {
 			passed := api.Span(r.TimeAfter(r.Steps[stop]) - r.TimeAfter(r.Steps[stop-1]))
-			line = s.say("try.nothing-new", "ms", roughMS(passed))
+			line = s.say("try.nothing-new", "ms", fates.RoughMS(passed))
 			if passed < api.Second {
 				line = title
 			}

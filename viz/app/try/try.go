@@ -47,8 +47,11 @@ func (s *Scene) With(text string, step int) (*Try, error) {
 	if verb, isVerb := line.Find(first); isVerb && verb.Group == line.OnWorld {
 		return s.withFault(text, step)
 	}
-	if key, value, _ := strings.Cut(text, "="); key == "" || strings.TrimSpace(value) == "" {
+	switch key, value, _ := strings.Cut(text, "="); {
+	case key == "" || strings.TrimSpace(value) == "":
 		return nil, s.Refuse("try.form")
+	case strings.Contains(value, "="):
+		return nil, s.Refuse("error.one-setting")
 	}
 	change, err := s.read(text)
 	if err != nil {

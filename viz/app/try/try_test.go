@@ -1,6 +1,9 @@
 package try_test
 
 import (
+	"encoding/json"
+	"fmt"
+	"net/url"
 	"strings"
 	"testing"
 
@@ -69,7 +72,7 @@ func TestAnImpossibleMoveIsSaidAtItsMoment(t *testing.T) {
 	for _, stop := range s.FigureReport().Stops {
 		lines = append(lines, strings.ReplaceAll(stop.Title, "\u00a0", " "))
 	}
-	assert.Contains(t, lines, "This move of the scene is now impossible. Broker 1 crashed.")
+	assert.Contains(t, lines, "The scene's command kill b1 no longer applies.")
 }
 
 func TestATryHasNoSentenceOfTheSceneAsTold(t *testing.T) {
@@ -141,5 +144,17 @@ func BenchmarkTry(b *testing.B) {
 				require.NoError(b, s.Do("again min.insync.replicas=3"))
 			}
 		})
+	}
+}
+
+func TestASecretInALinksTryIsNeitherShownNorLinkedAgain(t *testing.T) {
+	for _, text := range []string{"ssl.key.password=hunter2",
+		"producer p ssl.key.password=hunter2"} {
+		s := session(t, source(t, "leader-change"))
+		err := s.OpenLink("#ui=bare&lesson=leader-change&scene=early-ok&again=" +
+			url.QueryEscape(text))
+		report, _ := json.Marshal(s.FigureReport()) // it has only plain values
+		require.Contains(t, fmt.Sprint(err)+string(report), "ssl.key.password")
+		assert.NotContains(t, fmt.Sprint(err)+string(report)+s.Link(), "hunter2")
 	}
 }

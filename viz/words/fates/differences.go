@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/core/api"
 	"highwater/explain/fate"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/fateview"
@@ -124,7 +125,7 @@ func (w Words) ending(row *fate.ComparedRow, namesPlaces bool) string {
 	for i := range aspects {
 		d, place := &aspects[i], w.say("ending.the-log")
 		if d.Aspect == fate.Copies && namesPlaces {
-			place = w.placeName(d.Place)
+			place = Words{Table: d.Table, Texts: w.Texts, Lang: w.Lang}.placeName(d.Place)
 		} else if d.Is == 0 && isOnFollower {
 			place = w.say("ending.the-leader")
 		}
@@ -159,6 +160,8 @@ func (w Words) aspect(d *fate.Difference, place string) string {
 			"error", code(fate.ErrorName(d.Answer.Code, d.Answer.Why)))
 	case d.Aspect == fate.Answered:
 		return w.say("ending.told-" + string(d.Answer.Told))
+	case d.Aspect == fate.Kept:
+		return w.say(key, "ms", RoughMS(api.Span(d.Is)*api.Millisecond))
 	case d.Aspect == fate.Harmed, d.Aspect == fate.Reordered && d.Is == 1,
 		d.Aspect == fate.Recognised && d.Is == 0:
 		return ""
@@ -195,4 +198,15 @@ func (w Words) Files(at fate.Place) string {
 	}
 	return w.say("ending.files", "place", w.placeName(at), "n", len(l.Segments),
 		"size", l.SizeInBytes())
+}
+
+// RoughMS rounds a time to the largest unit of which it has ten.
+func RoughMS(span api.Span) int64 {
+	for _, unit := range []api.Span{24 * api.Hour, api.Hour, api.Minute, api.Second,
+		100 * api.Millisecond} {
+		if span >= 10*unit {
+			return ((span + unit/2) / unit * unit).MS()
+		}
+	}
+	return span.MS()
 }

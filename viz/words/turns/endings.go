@@ -51,12 +51,25 @@ func readEndings(b *conversation.Branch, stage subject.Cast, progress *passes) *
 		conversation.ComparableUntil(tables[0].World, tables[1].World))
 }
 
-// Headline says for how many records the change matters.
+// differOnlyIn reports whether no record differs in any aspect but these.
+func (e *Endings) differOnlyIn(aspects ...fate.Aspect) bool {
+	isOther := func(d fate.Difference) bool { return !slices.Contains(aspects, d.Aspect) }
+	return !slices.ContainsFunc(e.Differing,
+		func(row fate.ComparedRow) bool { return slices.ContainsFunc(row.Differences, isOther) })
+}
+
+// Headline says for how many records the change matters, or in what little way.
 func (e *Endings) Headline(texts *i18n.Texts, lang i18n.Lang) string {
-	switch len(e.Differing) {
-	case 0:
+	switch {
+	case len(e.Differing) == 0:
 		return texts.Say(lang, "ending.same")
-	case 1:
+	case e.differOnlyIn(fate.Requests, fate.Recognised):
+		return texts.Say(lang, "ending.differs-in-attempts")
+	case e.differOnlyIn(fate.Answered, fate.Requests, fate.Recognised):
+		return texts.Say(lang, "ending.differs-in-answers")
+	case e.differOnlyIn(fate.Kept):
+		return texts.Say(lang, "ending.differs-in-time")
+	case len(e.Differing) == 1:
 		return texts.Say(lang, "ending.differs-one")
 	}
 	return texts.Say(lang, "ending.differs", "n", len(e.Differing))
