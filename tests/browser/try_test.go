@@ -26,6 +26,9 @@ func TestReadingOnLeavesATryAndOnePressReturnsToIt(t *testing.T) {
 	p.await("the try", hasTry+" && "+tryCards+`[1]?.includes("duplicated")`)
 	assertValue(p, true, `isWhole(part("f", ".try-panel")) && isWhole(f)`)
 	assertValue(p, true, `lastMoment("f").link.includes("again=acks%3D1")`)
+	p.do(`window.card = part("f", ".card").getBoundingClientRect()`)
+	assertValue(p, true, `document.elementFromPoint(card.x + 20, card.y + 20) === f`,
+		"the prose does not lie over the panel")
 	p.axe("a try")
 
 	p.do("readTo(own.at(-1))")
