@@ -50,7 +50,8 @@ func TestToolsAppearWhenTheReaderAsksOrActs(t *testing.T) {
 			require.NotContains(t, u.visibleControls(), tool)
 		}
 		assert.Contains(t, u.visibleControls(), "@toolbar/Step by step", "it needs no experiment")
-		u.click("experiment on")
+		assert.NotContains(t, u.visibleControls(), "experiment on")
+		u.do("experiment on")
 		assert.Subset(t, u.visibleControls(), tools, "%v", size)
 		assert.Contains(t, u.text(), strings.Join(strings.Fields(u.session.Status().Clock), " "))
 		u.click("experiment off")
@@ -114,8 +115,8 @@ func TestAReaderSeesFewControls(t *testing.T) {
 				})
 				assert.LessOrEqual(t, len(controls), limit, "%s/%s %v: %q", l.ID, stop.ID, size,
 					controls)
-				assert.Subset(t, controls, []string{"prev", "next", "seek", "experiment on",
-					"@toolbar/Menu"}, "%s/%s %v", l.ID, stop.ID, size)
+				assert.Subset(t, controls, []string{"prev", "next", "seek", "@toolbar/Menu"},
+					"%s/%s %v", l.ID, stop.ID, size)
 			}
 		}
 	}

@@ -337,12 +337,12 @@ func (p *tab) open(address string) *tab {
 	return p
 }
 
-// experiment presses the button that shows all controls, unless they are shown.
+// experiment shows all controls, unless they are shown.
 func (p *tab) experiment() *tab {
 	p.t.Helper()
 	const shown = `document.documentElement.dataset.mode === "experimenting"`
 	if !eval[bool](p, shown) {
-		p.click("#experiment")
+		p.say("experiment on")
 		p.await("the controls", shown)
 	}
 	return p

@@ -70,7 +70,8 @@ func TestAReaderSeesFewControls(t *testing.T) {
 					at := id + "/" + status[string](p, "stop")
 					controls := eval[[]string](p, visibleControls)
 					assert.LessOrEqual(t, len(controls), size.most, "%s: %q", at, controls)
-					assert.Subset(t, controls, []string{"Назад", "Далее", "playhead", "experiment"})
+					assert.Subset(t, controls, []string{"Назад", "Далее", "playhead"})
+					assert.NotContains(t, controls, "experiment", at)
 					assert.Equal(t, !p.visible("#question .asked"), p.visible("#caption"), at)
 					p.assertHidden("#heading", "%s: Next has led to advice", at)
 					assertValue(p, []string{}, cutText, at)
@@ -93,7 +94,7 @@ func TestControlsAppearOnRequestAndAfterAnAction(t *testing.T) {
 	p.atRest()
 	const all = "#action-bar button, #undo, #share, #buttons button, #more"
 	next := p.box("#buttons .next")
-	p.clickAndWait("#experiment")
+	p.experiment()
 	p.assertOnScreen(all)
 	assert.Equal(t, next, p.box("#buttons .next"), "Next stays under the pointer")
 	p.clickAndWait("#experiment")

@@ -25,7 +25,6 @@ var keys = [...]key{
 	{"ArrowDown", "↓", "walk next", "key.walk-next"},
 	{"ArrowUp", "↑", "walk prev", "key.walk-prev"},
 	{"Enter", "Enter", "panel verbs", "key.verbs"},
-	{"KeyE", "E", "experiment", "key.experiment"},
 	{"KeyF", "F", "picture", "key.picture"},
 	{"BracketLeft", "[", "slide less", "key.slide"},
 	{"BracketRight", "]", "slide more", "key.slide"},

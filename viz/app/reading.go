@@ -9,7 +9,7 @@ import (
 )
 
 // The player is either being read or being experimented with. While it is read, a front end shows
-// Back, Next, the stops, the question, the choices of this stop and the Experiment button.
+// Back, Next, the stops, the question and the choices of this stop. An action shows the rest.
 
 // reader is what the learner has done with the texts of the open lesson.
 type reader struct {
@@ -67,14 +67,10 @@ func (s *Session) setExperiment(state string) error {
 	return nil
 }
 
-// experimentControl switches between reading and experimenting. It is off where only one applies.
+// experimentControl leads back to reading. It is off unless the reader can return there.
 func (s *snapshot) experimentControl() Control {
-	if !s.experimenting() {
-		return Control{ID: "experiment", Label: s.say("ui.experiment"),
-			Short: s.say("ui.experiment-short"), Line: "experiment on", Keys: keyOf("experiment")}
-	}
-	return Control{ID: "experiment", Label: s.say("ui.reading"), Short: s.say("ui.reading-short"),
-		Line: "experiment off", Keys: keyOf("experiment"), On: true, Off: s.handsOn()}
+	return Control{ID: "experiment", Label: s.say("ui.reading"), Line: "experiment off",
+		On: s.experimenting(), Off: !s.experimenting() || s.handsOn()}
 }
 
 // heading stands above the caption of advice.

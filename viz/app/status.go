@@ -87,7 +87,7 @@ type Status struct {
 
 	// Experimenting is false while the lesson is read, when a front end shows few controls.
 	Experimenting bool          `json:"experimenting"`
-	Experiment    Control       `json:"experiment"` // switches between the two
+	Experiment    Control       `json:"experiment"` // leads back to reading
 	Choices       []ChoiceGroup `json:"choices"`    // Variants and Try, where they matter
 	Heading       string        `json:"heading"`    // above the caption of a stop with advice
 

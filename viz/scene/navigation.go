@@ -17,8 +17,8 @@ const (
 // play is a position in Panel.Transport.
 const play = 2
 
-// transport draws Back, Next, the stops and the way into experimenting. While the reader
-// experiments, it has the tools above them and the lanes below.
+// transport draws Back, Next and the stops. While the reader experiments, it has the tools above
+// them and the lanes below.
 func transport(k ui.Kit, in *view.Input, b draw.Box, f view.Form) {
 	band(k, b, b.Y)
 	p := in.Panel
@@ -90,8 +90,8 @@ func sayOf(it view.Button) ui.Say {
 	return ui.Say{Line: it.Line, Tip: it.Tip, Name: it.Label, Off: it.Off, On: it.On}
 }
 
-// modeButton draws the switch between reading and experimenting at the right end of a row, with
-// that for the full picture where it fits, and returns what is left of the row.
+// modeButton draws the way back to reading at the right end of a row, with the switch
+// for the full picture where it fits, and returns what is left of the row.
 func modeButton(k ui.Kit, p *view.Panel, row draw.Box) draw.Box {
 	const timelineLeast = 320
 	for i, it := range []view.Button{p.Experiment, p.Picture} {

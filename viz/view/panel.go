@@ -40,9 +40,9 @@ type Panel struct {
 	Commands       []Button // code spans of the texts that are buttons
 	Cure           Button   // shows both outcomes; has no line unless the stop offers a cure
 
-	// Reading asks for few controls: Navigation, the stops, Question, Choices and Experiment.
+	// Reading asks for few controls: Navigation, the stops, Question and Choices.
 	Reading    bool
-	Experiment Button        // switches to experimenting and back; Off where only one applies
+	Experiment Button        // leads back to reading; Off unless the reader can return there
 	Choices    []ChoiceGroup // variants and parameters, each once, where they matter
 	Heading    string        // above the caption of a stop with advice
 

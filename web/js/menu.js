@@ -132,7 +132,7 @@ function place() {
   const [x, y, w, h] = shown.anchor;
   const button = find(opener === "#stage" ? "#sandbox-bar button, html:not([data-sandbox]) #action-bar button" : opener);
   const object = w > 0 ? new DOMRect(stage.x + x, stage.y + y, w, h)
-    : (button?.offsetParent ? button : find("#experiment"))?.getBoundingClientRect() ?? stage;
+    : (button?.offsetParent ? button : find("#tools"))?.getBoundingClientRect() ?? stage;
   const maxLeft = document.documentElement.clientWidth - popup.offsetWidth - margin;
   const maxTop = window.innerHeight - popup.offsetHeight - margin;
   const before = object.left - popup.offsetWidth - margin;

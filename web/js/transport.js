@@ -60,7 +60,7 @@ function at(share, attrs, ...inside) {
   return e;
 }
 
-// navigation writes the buttons, the timeline and the way into experimenting.
+// navigation writes the buttons, the timeline and the way back to reading.
 export function navigation(s) {
   part($("buttons"), [s.navigation, s.transport], ([labelled, [, , play]]) => [
     // One key for play and pause: whoever pressed the one has the focus on the other.
@@ -70,11 +70,8 @@ export function navigation(s) {
     labelled.map((c) => control(c, { class: `nav ${c.id}` },
       el("span", { class: c.short ? null : "unseen" }, c.label), icon(icons.skip))),
   ]);
-  const { label, short, line, off } = s.experiment;
-  if ($("experiment").dataset.say !== line) $("experiment").dataset.say = line;
-  $("experiment").setAttribute("aria-disabled", String(off));
-  text($("experiment-label"), label);
-  text($("experiment-short"), short);
+  $("experiment").setAttribute("aria-disabled", String(s.experiment.off));
+  text($("experiment-label"), s.experiment.label);
 
   $("menu-picture").hidden = !s.picture;
   setAttribute($("menu-picture"), "aria-pressed", String(!!s.picture?.on));
