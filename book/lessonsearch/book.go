@@ -63,7 +63,7 @@ func (p Place) Heading(texts *i18n.Texts, lang, title string) string {
 	if p.Lesson == course.Sandbox {
 		return cmp.Or(p.Scenario.In(lang), title)
 	}
-	return texts.Say(i18n.Lang(lang), "embed.lesson") + " › " + title
+	return texts.Say(i18n.Lang(lang), "search.scene") + " › " + title
 }
 
 // Find returns the section that draws a stop or, without one, the lesson. It may be nil.

@@ -19,7 +19,8 @@ type chapterFiles struct {
 	Page []string `json:"page"`
 	// Stills has those of its cues, with their motion.
 	Stills []string `json:"stills"`
-	// Simulator has what its figures need to run live, besides the Program and its frame.
+	// Simulator has what its figures need to run live and in full screen, besides the Program and
+	// its frame.
 	Simulator []string `json:"simulator"`
 	Program   string   `json:"program"`
 	Delivery  delivery `json:"delivery"`
@@ -34,14 +35,16 @@ func scriptsAndStyles(page *file) (names []string) {
 	return names
 }
 
-// addChapterList needs the chapter's page and the simulator's frame to be in the site.
+// addChapterList needs the chapter's page, that of a scene and the simulator's frame in the site.
 func (s site) addChapterList(p chapterPage) error {
 	page, frame := s[p.Chapter.Href+"index.html"], s[simulatorFrame]
+	fullScreen := append(scriptsAndStyles(s[scenePageOf(p.Lang)+"index.html"]), scenePageOf(p.Lang))
 	asset := func(name string) string { return path.Join(assetDir, p.names[name]) }
 	build := func(to site) error {
 		list := chapterFiles{Program: asset(svgProgram), Delivery: p.Delivery, Stills: []string{},
 			Page:      append(scriptsAndStyles(page), embedScript, figureStyles),
 			Simulator: append(scriptsAndStyles(frame), asset(languageFile(p.Lang)))}
+		list.Simulator = append(list.Simulator, fullScreen...)
 		figures, recorded := site{}, []*article.Figure{}
 		for _, block := range p.Chapter.doc.Figures {
 			f, err := figures.addFigure(p.sheet, chapterBlock(p.Lang, block))

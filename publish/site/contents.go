@@ -6,6 +6,7 @@ import (
 	"path"
 	"strings"
 
+	"highwater/book/course"
 	"highwater/book/lesson"
 	"highwater/book/lessonsearch"
 	"highwater/publish/article"
@@ -15,19 +16,20 @@ import (
 const (
 	openPage     = "open" // the player without a lesson, for lesson files
 	contentsPage = "contents"
+	sandboxPage  = course.Sandbox // on a site without that lesson, it opens only histories
 )
 
-// readBook reads the chapters that the site has.
+// readBook reads the lessons, and the chapters that the site has.
 func (g *guide) readBook(src sources) (err error) {
-	if src.articles() == nil {
-		return nil
-	}
 	for _, source := range g.lessons {
 		l, err := lesson.Parse(source.Name, []byte(source.Text))
 		if err != nil {
 			return err
 		}
 		g.parsed = append(g.parsed, l)
+	}
+	if src.articles() == nil {
+		return nil
 	}
 	parse := func(chapter, lang string) (*article.Document, error) {
 		return src.docs.parse(articleSource(chapter, lang))

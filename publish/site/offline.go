@@ -49,9 +49,11 @@ func (s site) addKeeper(src sources, a hashed, whole site) error {
 	if err != nil {
 		return err
 	}
-	var lessons []string
+	lessons := []string{sandboxPage}
 	for _, l := range src.lessons {
-		lessons = append(lessons, idOf(l))
+		if idOf(l) != sandboxPage {
+			lessons = append(lessons, idOf(l))
+		}
 	}
 	scripts := webFiles{keeper: src.keeper}
 	scripts.add("js", src.js)

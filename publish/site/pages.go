@@ -61,13 +61,16 @@ type lessonPage struct {
 	account
 	Languages []titledPage
 	Draft     string // path of the lesson's file, if the server follows its changes
+	// Home and HasScenes tell web/js/way.js where the lesson's links lead.
+	Home      string
+	HasScenes bool
 }
 
 // addLessons renders the page of every lesson.
 func (s site) addLessons(t *template.Template, base sheet) error {
 	base.Up = "../../"
 	for _, l := range base.lessons.byLang[base.Lang] {
-		p := lessonPage{sheet: base}
+		p := lessonPage{sheet: base, Home: base.homeOf(l.id), HasScenes: base.isInLibrary(l.id)}
 		if file := base.published[l.id]; file != "" && base.Delivery == served {
 			p.Draft = (&url.URL{Path: "/" + file}).EscapedPath()
 		}
@@ -90,6 +93,11 @@ func (s site) addLessons(t *template.Template, base sheet) error {
 	}
 	empty := lessonPage{sheet: base,
 		account: account{Title: base.words["file-open"], Moments: []moment{{}}}}
+	if !base.hasLesson(sandboxPage) {
+		if err := s.render(t, empty, path.Join(base.Lang, sandboxPage, "index.html")); err != nil {
+			return err
+		}
+	}
 	return s.render(t, empty, path.Join(base.Lang, openPage, "index.html"))
 }
 
@@ -121,6 +129,7 @@ func (s site) addPages(g guide, src sources, a hashed, lessons renderedLessons) 
 		add        func(*template.Template, sheet) error
 	}{
 		{"index.html", "page.", s.addLessons},
+		{"scene.html", "front.", s.addScenePage},
 		{"contact-sheet.html", "page.", s.addContactSheets},
 		{"front.html", "front.", s.addFront},
 		{"authors.html", "front.", s.addAuthors},

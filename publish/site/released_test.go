@@ -36,7 +36,7 @@ func TestReleasedRoutes(t *testing.T) {
 			"articles/producer", "articles/compaction-bug", "articles/mirroring", "routes/basics",
 			"routes/tour", "routes/storage", "routes/producer", "routes/compaction-bug",
 			"routes/mirroring", "articles/basics", "articles/replication", "procedures",
-			"glossary", "articles/design"} {
+			"glossary", "articles/design", "scene"} {
 			routes = append(routes, path.Join(lang, page, "index.html"))
 		}
 		for _, l := range lessons {

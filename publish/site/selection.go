@@ -12,6 +12,7 @@ import (
 	"highwater/book/course"
 	"highwater/book/lesson"
 	"highwater/book/lessonfile"
+	"highwater/book/lessonsearch"
 	"highwater/book/migrate"
 	"highwater/viz/app"
 )
@@ -201,7 +202,7 @@ func isHistoryFile(file string) bool {
 }
 
 // reservedIDs are the directories that lie beside the lessons.
-var reservedIDs = []string{"articles", "files", contentsPage, openPage}
+var reservedIDs = []string{"articles", "files", contentsPage, openPage, lessonsearch.ScenePage}
 
 // checkPublishable plays every variant, and rejects names that would collide as file names.
 func checkPublishable(l *lesson.Lesson) error {

@@ -184,9 +184,12 @@ func (p sheet) summarize(lessons []account, place lessonsearch.Place) (summary, 
 	}
 	a := &lessons[i]
 	page := link.Link{Page: path.Join(lang, a.ID) + "/"}.WithOptional("at", place.Stop)
+	page = page.WithOptional("variant", place.Variant)
+	if p.isInLibrary(a.ID) {
+		page = lessonsearch.SceneLink(link.To(a.ID).Merge(page)).On(scenePageOf(lang))
+	}
 	out := summary{Title: place.Heading(p.texts, lang, a.Title),
-		Caption: cmp.Or(plain(place.Summary.In(lang)), a.Claim),
-		Href:    page.WithOptional("variant", place.Variant).String()}
+		Caption: cmp.Or(plain(place.Summary.In(lang)), a.Claim), Href: page.String()}
 	stop := lessonsearch.Place{Lesson: place.Lesson, Variant: place.Variant, Stop: place.Stop}
 	if place.Stop != "" && !a.Places[stop] {
 		return out, fmt.Errorf("lesson %s has no stop %q in variant %q", a.ID, place.Stop,

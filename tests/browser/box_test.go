@@ -84,9 +84,10 @@ func TestTheBoxAnswersAPasteAndKeepsItsSecrets(t *testing.T) {
 	p.visit(link)
 	p.awaitAnswer("sasl.jaas.config")
 	p.assertText("pasted", `[name="segment.ms"] + small`)
-	p.visit(eval[string](p, `document.querySelector(".answer-see").href`))
-	p.await("the scene", loaded)
-	assert.Contains(t, status[string](p, "caption"), "3\u00a0d")
+	p.goTo(eval[string](p, `document.querySelector(".answer-see").href`))
+	p.awaitScenePage()
+	p.await("the reader's value",
+		`f.shadowRoot.querySelector("svg").textContent.includes("3\u00a0d")`)
 }
 
 const stuckReader = "My hush consumer gets nothing new, but the topic grows.\n" +

@@ -111,7 +111,7 @@ func TestFailures(t *testing.T) {
 			if a.script == "" {
 				p.intercept("*.wasm", a)
 			}
-			p.visit(siteURL + lesson + "#lesson=compaction&at=pass")
+			p.visit(siteURL + lesson + "#ui=player&lesson=compaction&at=pass")
 			p.await("a sentence", `!document.getElementById("failure").hidden`)
 			said := eval[string](p, `document.getElementById("failure-text").textContent`)
 			assert.Contains(t, said, a.says)
@@ -122,7 +122,7 @@ func TestFailures(t *testing.T) {
 			assert.GreaterOrEqual(t, p.box("#failure").Y, stage.Y+stage.H, "it covers no picture")
 			assertValue(p, true, `document.getElementById("retry").offsetHeight > 0`)
 			link := eval[string](p, `document.getElementById("failure-link").href`)
-			assert.True(t, strings.HasSuffix(link, "#lesson=compaction&at=pass"), link)
+			assert.True(t, strings.HasSuffix(link, "#ui=player&lesson=compaction&at=pass"), link)
 		})
 	}
 }
@@ -171,7 +171,7 @@ func TestProgramEnds(t *testing.T) {
 	require.NoError(t, err)
 
 	p.intercept("*.wasm", answer{code: 200, body: string(program)})
-	p.visit(siteURL + lesson)
+	p.visit(inPlayer(siteURL + lesson))
 	p.await("a sentence", `!document.getElementById("failure").hidden`)
 	assert.Contains(t, eval[string](p, `document.getElementById("failure-text").textContent`),
 		"Симулятор остановился")

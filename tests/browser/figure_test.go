@@ -69,8 +69,8 @@ func TestBareFigureFromAttributesAlone(t *testing.T) {
 		`part("f", "svg").viewBox.baseVal.height === part("f", ".box").offsetHeight`)
 	assertValue[int](p, 1, frameCount)
 	assertValue(p, "<b>K</b> stays", `part("f", ".caption").innerText`)
-	assert.Regexp(t, `/en/deleted-comes-back/#lesson=[a-z-]+&variant=kafka&rename=alice%3DK&`+
-		`at=first-pass&lang=en&back=http[^&]+%23f$`,
+	assert.Regexp(t, `/en/scene/#lesson=deleted-comes-back&variant=kafka&rename=alice%3DK&`+
+		`at=first-pass&.*from=.*&back=http[^&]+%23f$`,
 		eval[string](p, `part("f", "a").href`))
 	assert.Contains(t, eval[string](p, `part("f", "[role=img]").ariaLabel`), "roker")
 

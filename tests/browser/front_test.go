@@ -45,16 +45,15 @@ func TestFrontFits(t *testing.T) {
 	}
 }
 
-// TestLinkFromAnywhere: a link to a moment finds its lesson, wherever on the site it is opened.
+// TestLinkFromAnywhere: a link to a moment finds its scene, wherever on the site it is opened.
 func TestLinkFromAnywhere(t *testing.T) {
-	p := newTab(t, setup{})
+	p := newTab(t, setup{before: figureProbes})
 	for _, from := range []string{"", "en/"} {
-		p.visit(siteURL + from + "#lesson=compaction&at=pass&lang=ru")
-		p.await("first picture", loaded)
-		p.atRest()
-		assertValue(p, "/ru/compaction/", "location.pathname")
-		assertStatus(p, "pass", "stop")
-		assertStatus(p, "ru", "lang")
+		p.goTo(siteURL + from + "#lesson=compaction&at=pass&lang=ru")
+		p.awaitScenePage()
+		assertValue(p, "/ru/scene/", "location.pathname")
+		assertValue(p, "pass", `lastMoment("f").stop`)
+		assert.Contains(t, eval[string](p, `lastMoment("f").link`), "lang=ru")
 	}
 }
 

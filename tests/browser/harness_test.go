@@ -329,8 +329,30 @@ func (p *tab) expect(part string) {
 	p.expected = append(p.expected, part)
 }
 
-// open goes to a page of the site and waits for its first picture.
+// inPlayer asks for a lesson's own player, unless the address has a layout or is a history's. The
+// sandbox's lesson is its prepared clusters.
+func inPlayer(address string) string {
+	key := "ui=player"
+	if strings.Contains(address, "/sandbox/") {
+		key = "lesson=sandbox"
+	}
+	switch {
+	case regexp.MustCompile(`[#&](ui=|lesson=(lines|sandbox))`).MatchString(address):
+		return address
+	case strings.Contains(address, "#"):
+		return address + "&" + key
+	}
+	return address + "#" + key
+}
+
+// open goes to the player at an address of the site, and waits for its first picture.
 func (p *tab) open(address string) *tab {
+	p.t.Helper()
+	return p.openAsItIs(inPlayer(address))
+}
+
+// openAsItIs is open for an address that has to lead to the player by itself.
+func (p *tab) openAsItIs(address string) *tab {
 	p.t.Helper()
 	p.visit(siteURL + address)
 	p.await(`first picture`, loaded)

@@ -43,7 +43,7 @@ func (p *tab) assertPreview(lines, title, note string) {
 
 func TestALinkShowsItsHistoryWhileTheSimulatorLoads(t *testing.T) {
 	p := newTab(t, setup{w: 390, h: 844, before: holdSimulator})
-	p.visit(siteURL + "en/open/#lesson=lines&history=" + packed.Pack(markedUpLines))
+	p.visit(siteURL + "en/sandbox/#lesson=lines&history=" + packed.Pack(markedUpLines))
 	p.awaitText("#preview-title", markedUpTitle)
 	p.await("the progress", `!document.getElementById("wait").hidden`)
 	p.assertOnScreen("#wait-bar")

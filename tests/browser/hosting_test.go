@@ -122,7 +122,7 @@ func firstVisit(p *tab, site *staticHost) int64 {
 }
 
 func visitWithOfflineCopy(p *tab, root string) {
-	p.visit(root + "ru/compaction/")
+	p.visit(inPlayer(root + "ru/compaction/"))
 	p.await("the lesson, and its offline copy", loaded+" && "+workerActive)
 }
 
@@ -194,6 +194,6 @@ func TestPageFallsBackToTheGzipCopies(t *testing.T) {
 	}))
 	t.Cleanup(server.Close)
 	p := newTab(t, setup{})
-	p.visit(server.URL + "/en/reorder/")
+	p.visit(inPlayer(server.URL + "/en/reorder/"))
 	p.await("the lesson", loaded)
 }

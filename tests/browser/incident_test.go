@@ -101,7 +101,7 @@ func TestIncidentPanelKeepsItsPlaceWhileLoading(t *testing.T) {
 	for _, size := range []setup{{}, {w: 390, h: 844, touch: true}} {
 		p := newTab(t, size)
 		release := p.holdSimulator()
-		p.visit(siteURL + "en/sandbox/")
+		p.visit(siteURL + "en/sandbox/#lesson=sandbox")
 		p.await("the page", `window.highwater && document.fonts.ready`)
 		stage := p.box("#stage")
 		p.await("the progress", `document.getElementById("wait-bar").checkVisibility()`)

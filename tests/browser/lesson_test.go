@@ -232,7 +232,7 @@ func TestAnAddressThatIsStillToBeWrittenDoesNotUndoALink(t *testing.T) {
 	p.do(`window.setTimeout = realTimeout;
 		addEventListener("popstate", () => timers.forEach((run) => run()));
 		addEventListener("hashchange", () => { window.followed = true; });
-		location.hash = "#lesson=compaction&at=second"`)
+		location.hash = "#lesson=compaction&at=second&ui=player"`)
 	p.await("the link", "window.followed === true")
 	p.afterFrames(2)
 	p.atRest()

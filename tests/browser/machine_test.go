@@ -220,7 +220,7 @@ func TestTheBlockAndThePageOfARetiredMachineLeadToItsSuccessor(t *testing.T) {
 	p.pressPart(moveButton("slow on=b2"))
 	p.partBox(moveButton("fast on=b2"))
 	for _, link := range []string{eval[string](p, `part("f", "a").href`),
-		siteURL + "en/machine-replication/"} {
+		siteURL + "en/machine-replication/#at=free"} {
 		p.visit(link)
 		p.await("its successor", loaded+` && highwater.last.lesson === "machine-acks"`)
 		assert.Empty(t, status[string](p, "alert"))

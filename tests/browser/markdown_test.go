@@ -82,11 +82,13 @@ func checkOwnPost(p *tab, address string) {
 	}
 	p.do(`document.querySelectorAll("highwater-figure")[0].id = "f"`)
 	p.checkStepsByKeys()
-	for i, want := range []string{`variant === "article"`, `caption === "My caption"`} {
-		p.visit(links[i])
-		p.await("the whole lesson", loaded+" && highwater.last."+want)
-		assert.Equal(p.t, post, eval[string](p, wayBack+`.split("#")[0]`))
-	}
+	p.visit(links[0])
+	p.awaitScenePage()
+	assert.Contains(p.t, eval[string](p, `f.getAttribute("link")`), "variant=article")
+	assertValue(p, post, `document.getElementById("back").href.split("#")[0]`)
+	p.visit(links[1])
+	p.await("the author's whole lesson", loaded+` && highwater.last.caption === "My caption"`)
+	assert.Equal(p.t, post, eval[string](p, wayBack+`.split("#")[0]`))
 }
 
 func TestArticleInAHugoPageBundle(t *testing.T) {

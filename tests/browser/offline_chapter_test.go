@@ -67,9 +67,13 @@ func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
 		assert.Greater(t, p.showEveryFigure(), 1)
 		p.do(firstFigure + `.id = "f"`)
 		p.checkStepsByKeys()
+		fullScreen := eval[string](p, `part("f", ".menu a").href`)
 		p.do(`f.removeAttribute("id")`)
 		p.do(`document.querySelector("[machine]").id = "f"; f.scrollIntoView()`)
 		p.awaitSimulator()
+		p.expect("net::ERR_FAILED") // a scene's stills are not kept
+		p.visit(fullScreen)
+		p.awaitScenePage()
 		return eval[string](p, "document.documentElement.dataset.build")
 	}
 

@@ -98,12 +98,12 @@ func TestWithoutANetwork(t *testing.T) {
 		p.await("a lesson", loaded)
 		return eval[string](p, `document.documentElement.dataset.program`)
 	}
-	first := open("/en/compaction/")
+	first := open(inPlayer("/en/compaction/"))
 	p.await("the site on the device",
 		`navigator.serviceWorker.getRegistration().then((r) => !!r?.active)`)
 
 	h.newer.Store(true)
-	assert.Contains(t, open("/en/compaction/"), newProgram)
+	assert.Contains(t, open(inPlayer("/en/compaction/")), newProgram)
 
 	h.CloseClientConnections()
 	h.Close()

@@ -213,7 +213,7 @@ func TestOtherBrowsers(t *testing.T) {
 			assert.Regexp(t, `^rgb\(\d`, r.ask(`getComputedStyle(`+firstFigure+
 				`.shadowRoot.querySelector("text")).fill`), "a colour from a CSS variable")
 			r.pageThrough()
-			r.visit(siteURL + "en/compaction/#at=before")
+			r.visit(siteURL + "en/compaction/#at=before&ui=player")
 			r.await("first picture", loaded)
 			assert.Equal(t, "before", r.ask("highwater.last.stop"))
 			r.ask(`highwater.say("play")`)

@@ -88,7 +88,8 @@ func TestAHistoryIsPastedEditedSharedAndReopened(t *testing.T) {
 		list.dispatchEvent(new Event("change")); }`)
 	p.await("the image with the steps", fmt.Sprint(imageHeight, " > ", short))
 
-	phone := newTab(t, setup{w: 390, h: 844, scale: 1}).open(strings.TrimPrefix(link, siteURL))
+	phone := newTab(t, setup{w: 390, h: 844, scale: 1}).
+		openAsItIs(strings.TrimPrefix(link, siteURL))
 	phone.awaitText("#steps-said", said)
 	phone.assertText(markedUpTitle, "#title")
 	phone.click("#history-toggle")

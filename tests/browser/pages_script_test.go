@@ -51,7 +51,7 @@ func TestTheWorkflowsScriptPublishesTheBookAndAPostUnderASubPath(t *testing.T) {
 		}
 	}
 	open("ru/glossary/", "")
-	open("ru/compaction/", "")
+	open(inPlayer("ru/compaction/"), "")
 	open("en/articles/producer/", "[scene=number]:not([steps])")
 	p.pressPart(".opener")
 	p.await("the steps", inSteps)

@@ -167,11 +167,11 @@ func (p *tab) holdSimulator() (release func()) {
 func TestStillsDoNotStandInForAnotherScenario(t *testing.T) {
 	p := newTab(t, setup{})
 	release := p.holdSimulator()
-	p.visit(siteURL + "en/deleted-comes-back/#at=back&set.outage=6h")
+	p.visit(siteURL + "en/deleted-comes-back/#at=back&set.outage=6h&ui=player")
 	p.await("the page's script", "window.highwater")
 	assert.False(t, p.visible("#caption") || p.visible("#still") || p.visible("#poster"))
 
-	p.visit(siteURL + "en/deleted-comes-back/#at=back&variant=coordinated")
+	p.visit(siteURL + "en/deleted-comes-back/#at=back&variant=coordinated&ui=player")
 	p.await("the variant's own still", visibility(`#poster [src^="back.coordinated."]`))
 	release()
 	p.await("the simulator", loaded)

@@ -60,7 +60,7 @@ func TestReleasedRecordingsPlay(t *testing.T) {
 	assertValue(p, "One broker misses the tombstone.", fmt.Sprintf(line, "f0"))
 	assert.NotEmpty(t, eval[string](p, fmt.Sprintf(line, "f2")), "a stop's title is its line")
 	assert.Contains(t, eval[string](p, `part("f0", "a").href`),
-		siteURL+"en/deleted-comes-back/")
+		siteURL+"en/scene/#lesson=deleted-comes-back")
 
 	for id, slider := range map[string]string{"f0": ".row", "f1": ".parameter", "f2": ".row"} {
 		picture := fmt.Sprintf(`part(%q, ".drawn svg").textContent`, id)

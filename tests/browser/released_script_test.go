@@ -70,10 +70,10 @@ func checkPublishedValue(p *tab) {
 
 	p.pressPart(".more")
 	p.pressPart(".menu a")
-	p.await("the full screen", loaded)
-	assertStatus(p, "back", "stop")
-	assert.Contains(p.t, status[string](p, "link"), "set.outage=9h")
-	assert.Empty(p.t, status[string](p, "alert"))
+	p.awaitScenePage()
+	assertValue(p, "back", `lastMoment("f").stop`)
+	assert.Contains(p.t, eval[string](p, machineLink), "set.outage=9h")
+	assert.Empty(p.t, eval[[]string](p, failures))
 }
 
 func checkPublishedSteps(p *tab) {

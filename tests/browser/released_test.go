@@ -53,12 +53,29 @@ func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
 				document.body.dispatchEvent(new DragEvent("drop", { dataTransfer })); }`, source))
 			p.await("the lesson", loaded)
 		} else {
-			p.open(link.Link)
+			p.openReleased(link)
 		}
 		p.atRest()
 		got := p.wholeStatus()
 		t.Run(link.Name, func(t *testing.T) { link.Check(t, got) })
 	}
+}
+
+// openReleased ends in the player. A link that leads to a scene's page must first open there.
+func (p *tab) openReleased(old released.Link) {
+	p.t.Helper()
+	p.goTo(siteURL + old.Link)
+	const isElsewhere = `/\/(scene|articles\/.*)\/$/.test(location.pathname)`
+	p.await(old.Name, "("+loaded+") || "+isElsewhere)
+	if !eval[bool](p, isElsewhere) {
+		return
+	}
+	assert.NotRegexp(p.t, `[#&](j|whatif|ui)=`, old.Link, "it needs the player")
+	if !eval[bool](p, `location.pathname.includes("/articles/")`) {
+		p.awaitScenePage()
+		assert.Empty(p.t, eval[[]string](p, failures), old.Name)
+	}
+	p.open(old.Link)
 }
 
 // todaysStop is the nearest one to the stop that a link showed when it was made.
@@ -114,10 +131,11 @@ func TestReleasedBoxAddressOpensOnTheFrontPage(t *testing.T) {
 }
 
 func TestReleasedPlaceAndVisitedStopsAreKept(t *testing.T) {
-	p := newLearner(t, setup{}, "en", map[string]string{"highwater.place": "tour segments full",
-		"highwater.visited": "compaction/pass"})
-	p.enterLesson("#learn", "segments")
-	assertStatus(p, "full", "stop")
+	p := newLearner(t, setup{before: figureProbes}, "en", map[string]string{
+		"highwater.place": "tour segments full", "highwater.visited": "compaction/pass"})
+	p.click("#learn")
+	p.awaitScenePage()
+	assertValue(p, []string{"segments", "full"}, `[lastMoment("f").lesson, lastMoment("f").stop]`)
 	assert.Contains(t, eval[string](p, `localStorage.getItem("highwater.visited")`),
 		"compaction/pass")
 	p.do("localStorage.clear()")
@@ -139,11 +157,11 @@ func TestReleasedFileMessages(t *testing.T) {
 }
 
 func TestReleasedLinksToStepsShowThem(t *testing.T) {
-	p := newTab(t, setup{})
+	p := newTab(t, setup{before: heard})
 	for _, link := range released.Read[released.Link](t, "links.json", released.Dir8a5aeb5a,
 		released.DirA8dde53f, released.Dir3ed2c29a, released.Dir63d0f311) {
 		if strings.Contains(link.Link, "&steps=") {
-			p.open(link.Link)
+			p.openReleased(link)
 			if strings.Contains(link.Link, "&steps=records") { // the table, which has no turns
 				p.await(link.Name, visibility("#fates tbody td"))
 			} else {

@@ -12,7 +12,7 @@ import (
 func (p *tab) rendererAt(url string) string {
 	p.t.Helper()
 	p.visit("about:blank")
-	p.visit(url)
+	p.visit(inPlayer(url))
 	p.await("the picture", `window.highwater?.last && document.getElementById("poster").hidden`)
 	p.assertHidden("#notice")
 	return eval[string](p, `document.querySelector("#stage canvas") ? "canvas" : "svg"`)

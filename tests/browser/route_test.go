@@ -25,13 +25,6 @@ func newLearner(t *testing.T, s setup, lang string, stored map[string]string) *t
 	return p
 }
 
-func (p *tab) enterLesson(selector, lesson string) {
-	p.t.Helper()
-	p.click(selector)
-	p.await(lesson, fmt.Sprintf("window.highwater?.last?.lesson === %q && %s", lesson, loaded))
-	p.atRest()
-}
-
 func TestDamagedProgressIsIgnored(t *testing.T) {
 	p := newLearner(t, setup{}, "en", map[string]string{"highwater.read": `{"] \ segments <b>`,
 		"highwater.visited": "[null", "highwater.place": `"] gone <i>`})

@@ -36,7 +36,7 @@ func visitSandbox(t *testing.T, size setup, lang string) visitor {
 func enterSandbox(t *testing.T, size setup) visitor {
 	v := visitor{newTab(t, size), mirror(t, "motion full")}
 	v.visit(siteURL + "en/")
-	v.do(`document.querySelector('header a[href$="/open/#lesson=lines"]').click()`)
+	v.do(`document.querySelector('header a[href$="/sandbox/"]').click()`)
 	v.await("the running clock", loaded+" && highwater.last.playing")
 	return v
 }
@@ -287,10 +287,11 @@ func TestTheFirstPictureHasTheSizeThatItKeeps(t *testing.T) {
 			const size = document.querySelector("#still > svg")?.getAttribute("viewBox");
 			if (size) sizes.add(size);
 		}).observe(document, { subtree: true, childList: true, attributeFilter: ["viewBox"] });`
-	for _, address := range []string{"en/open/#lesson=lines", "en/sandbox/"} {
+	for _, address := range []string{"en/open/#lesson=lines", "en/sandbox/",
+		"en/sandbox/#lesson=sandbox"} {
 		for _, size := range []setup{{w: 1440, h: 800}, {w: 390, h: 664, touch: true}} {
 			size.before, size.pixels = watchSizes, true // fewer frames would hide the first
-			p := newTab(t, size).open(address)
+			p := newTab(t, size).openAsItIs(address)
 			p.say("pause")
 			p.atRest()
 			assert.Len(t, eval[[]string](p, "[...sizes]"), 1, "%s at %d", address, size.w)

@@ -6,6 +6,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"regexp"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -51,23 +53,27 @@ func TestPageAndCLIRankAlike(t *testing.T) {
 		for i, place := range want {
 			href := place.Summary.EN
 			assert.Equal(t, siteURL+href, got[i], query)
-			assert.Regexp(t, "/articles/|/procedures/#|/"+place.Lesson+"/(#at=)?"+place.Stop+
-				"([#&]variant=)?"+place.Variant+"$", href, query)
+			assert.Regexp(t, "/articles/|/procedures/#|/(scene/#lesson=)?"+place.Lesson+
+				"/?([#&]at=)?"+place.Stop+"([#&]variant=)?"+place.Variant+"(&scene=)?$",
+				href, query)
 		}
 	}
 }
 
 func TestSearchOpensTheMatchingStop(t *testing.T) {
-	p := newTab(t, setup{})
+	p := newTab(t, setup{before: figureProbes})
 	p.visit(siteURL + "en/")
 	assert.Empty(t, p.search("kubernetes"))
 	assertValue(p, false, `document.getElementById("nothing").hidden`)
 	p.search("last stable offset")
 	assert.Contains(t, eval[string](p, `document.querySelector(".definition").textContent`), "LSO")
 	assert.Contains(t, p.search("why are there duplicates?")[0], "/articles/producer/#a-lost-")
-	p.visit(p.search("zombie producer is fenced")[0])
-	p.await("first picture", loaded)
-	assertStatus(p, "zombie", "stop")
+	found := p.search("What breaks if the MTRO ignores offline replicas?")
+	at := slices.IndexFunc(found, regexp.MustCompile(`/scene/#lesson=take-a-rule`).MatchString)
+	require.GreaterOrEqual(t, at, 0, found)
+	p.visit(found[at])
+	p.awaitScenePage()
+	assertValue(p, "take-a-rule-away", `lastMoment("f").lesson`)
 	p.visit(siteURL + "en/")
 	p.visit(p.search("rack awareness")[0])
 	p.await("first picture", loaded)

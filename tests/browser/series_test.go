@@ -111,7 +111,7 @@ func TestClientSideNavigationBetweenPosts(t *testing.T) {
 	p.do(fmt.Sprintf(`history.pushState(null, "", "/second/"); document.body.innerHTML = %q`,
 		second))
 	p.awaitStop("f", "dropped")
-	assert.Contains(t, eval[string](p, `part("f", "a").href`), assets+"en/retention/")
+	assert.Contains(t, eval[string](p, `part("f", "a").href`), assets+"en/scene/#lesson=retention")
 	p.await("the fonts, without CORS headers", `[...document.fonts].length === 4`)
 	assertValue(p, "<b>Gone</b>", `part("f", ".line").textContent`)
 	assert.Empty(t, eval[[]string](p, failures))
@@ -196,8 +196,8 @@ func TestAPostSurvivesAStrictAndUnreliableHost(t *testing.T) {
 	link := eval[string](p, `part("f", "a").href`)
 	assert.NotContains(t, link, "motion=")
 	p.visit(link)
-	p.await("the reason", visibility("#failure"))
-	assert.Contains(t, p.text("#failure"), "wasm-unsafe-eval")
+	p.await("the reason", `(document.getElementById("problem").innerText +
+		`+firstFigure+`.shadowRoot.textContent).includes("wasm-unsafe-eval")`)
 	p.assertNoSimulator()
 
 	call(p, emulation.SetScriptExecutionDisabled,

@@ -58,7 +58,8 @@ const timeAside = `{
 // timeStop notes when a stop's picture is on screen.
 const timeStop = `{
 	const timer = setInterval(() => {
-		if (!document.querySelector("#poster .linked, #still text")?.checkVisibility()) return;
+		const figure = document.querySelector("#scene highwater-figure");
+		if (!figure?.ready && !figure?.querySelector("img")?.naturalWidth) return;
 		window.timed = performance.now();
 		clearInterval(timer);
 	}, 20);

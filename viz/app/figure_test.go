@@ -167,3 +167,18 @@ func TestFigureTakesThePagesColours(t *testing.T) {
 	require.NoError(t, s.Do("colours"))
 	assert.Equal(t, plain, s.Frame(720, 300).String())
 }
+
+func TestAnEmptySceneIsTheOneAroundTheLinksPlace(t *testing.T) {
+	s := open(t, Options{})
+	for keys, want := range map[string]string{
+		"lesson=deleted-comes-back":             "at=setting .*from=setting",
+		"lesson=deleted-comes-back&at=hole":     "at=hole .*from=setting",
+		"lesson=deleted-comes-back&at=hole~1":   "at=hole .*from=setting",
+		"lesson=deleted-comes-back&at=free":     "at=setting .*from=setting", // a task
+		"lesson=take-a-rule-away&at=production": "control=ignores",           // advice
+		"lesson=deleted-comes-back&at=guess":    "at=setting .*from=setting", // a question
+	} {
+		require.NoError(t, s.OpenLink("#ui=bare&scene=&"+keys), keys)
+		assert.Regexp(t, want, strings.ReplaceAll(s.Link(), "&", " "), keys)
+	}
+}

@@ -80,10 +80,7 @@ func (s *snapshot) captionOf(r *player.Run, beat float32) string {
 
 func (s *snapshot) stopOf() string {
 	r := s.run()
-	path := s.excerptPath()
-	if path == nil {
-		path = r.Path()
-	}
+	path := r.Path()
 	reached, _ := slices.BinarySearch(path, r.StopAt(s.playhead.Beat)+1)
 	if reached == 0 {
 		return s.say("ui.before-stops")

@@ -3,6 +3,7 @@
 import { loadDetour, storeDetour } from "../js/detour.js";
 import { Link } from "../js/fragment.js";
 import { postKey } from "../js/post.js";
+import { sandboxPage, scenePage } from "../js/way.js";
 import { Announcer } from "./announcer.js";
 import { create, reducedMotion, setAttributes, setText, word } from "./basics.js";
 import { Controls } from "./controls.js";
@@ -11,7 +12,7 @@ import { LevelProgress } from "./level.js";
 import { LevelWait } from "./level-wait.js";
 import { colourProbes, layOut, lookOf, shapeStill } from "./look.js";
 import { copyItem, sourceItem } from "./menu.js";
-import { keysOf, lessonKeys } from "./place.js";
+import { fullScreenKeys, keysOf, lessonKeys } from "./place.js";
 import { reader } from "./reader.js";
 import { Recorded } from "./recorded.js";
 import { Recovery } from "./recovery.js";
@@ -152,12 +153,12 @@ export class Bare extends View {
   get #isInBook() { return !!this.element.closest("[data-route] [data-scene]"); }
 
   #beginDetour() {
-    const { exercise, language } = this;
+    const { exercise } = this;
     const { memory } = this.#rules;
     const figure = this.element.getAttribute("recording");
     const isKept = memory && figure && this.#isInBook && (this.#edited || !this.#isMachine);
     if (!isKept) return;
-    storeDetour({ figure, language, memory, heading: this.#heading,
+    storeDetour({ figure, address: this.#href, memory, heading: this.#heading,
       edited: this.#edited && !this.#returnsToRecording,
       answer: exercise instanceof Prediction ? exercise.answer : -1 });
   }
@@ -255,7 +256,8 @@ export class Bare extends View {
     const { still, theme } = this;
     const keys = this.keys.with({ at: this.keys.get("at") ?? this.keys.get("to") ?? "" });
     const listed = still.own && (this.element.hasAttribute("stops") || this.#isMachine);
-    still.lookUp(this.file || listed || !keys.has("lesson") ? "" : this.page, keys);
+    const hasNone = this.file || !keys.has("lesson") || this.element.hasAttribute("data-no-still");
+    still.lookUp(hasNone || listed ? "" : this.page, keys);
     if (still.own) still.showOwn(theme === "dark");
     else still.showSite(keys, theme === "dark");
     super.update();
@@ -335,7 +337,7 @@ export class Bare extends View {
     return this.element.hasAttribute("lines") || this.#rules.hasTry ? this.#rules.lineWith((stop) => this.#lineOf(stop)) : null;
   }
 
-  /** The lesson's page at the figure's moment, if it has one. */
+  /** The page of its scene or its lesson, at the figure's moment, if it has one. */
   get #href() { return this.#addressOf(this.#status?.link); }
 
   #addressOf(/** @type {string | undefined} */ link) {
@@ -344,12 +346,14 @@ export class Bare extends View {
     const stop = this.#rules.showsSteps || this.#rules.hasTry ? null : this.#status?.stops[Math.floor(this.#rules.position)];
     const post = postAddress(this.element.id || this.#headingID);
     if (post) keys.set(postKey, post);
+    const isScene = !this.file && !this.#isMachine && !this.#status?.endless && !keys.has("j") && !keys.has("history");
+    if (isScene) return String(fullScreenKeys(this.keys, keys, stop?.id).on(this.pageBeside(scenePage)));
     return String(lessonKeys(keys, stop?.id ?? "").on(this.page + this.fileQuery));
   }
 
   /** Opens the commands that lead to the figure's moment as a history. */
   #openLines() {
-    const link = new Link(this.#href);
+    const link = lessonKeys(new Link(this.#href), "").on(this.pageBeside(sandboxPage));
     location.assign(String(link.with({ lesson: "lines", of: link.get("lesson") ?? "" })));
   }
 
@@ -460,7 +464,7 @@ export class Bare extends View {
     const { offersTry, isPanelOpen, awaitedTry, leftTry } = this.#rules;
     const offers = this.#status?.try ?? this.#offers;
     const result = awaitedTry ? this.#offers?.results?.[awaitedTry] ?? offers?.result : offers?.result;
-    const sandbox = result?.sandbox && this.#href && String(new Link(result.sandbox).on(this.page));
+    const sandbox = result?.sandbox && this.#href && String(new Link(result.sandbox).on(this.pageBeside(sandboxPage)));
     return { isOffered: offersTry, isOpen: isPanelOpen, offers, result, line: awaitedTry || result?.line || "",
       canReturn: !!leftTry, sandbox: sandbox || "" };
   }

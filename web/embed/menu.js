@@ -46,7 +46,7 @@ export class Menu {
   /** @param {() => void} leave is called when the reader follows the link */
   constructor(leave) {
     this.#link.onclick = leave;
-    this.#link.part.add("lesson");
+    this.#link.part.add("lesson", "full-screen");
     this.#list.append(this.#link);
     this.element.append(this.#button, this.#list);
     this.#button.onclick = () => this.#setOpen(!!this.#list.hidden);
@@ -98,7 +98,7 @@ export class Menu {
 
   /**
    * @param {string} language
-   * @param {string} href of the lesson; empty if it has no page
+   * @param {string} href of its full screen; empty if it has no page
    * @param {Item[]} items
    */
   show(language, href, items) {

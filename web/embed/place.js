@@ -38,3 +38,14 @@ export function lessonKeys(figure, stop) {
   const at = stop || (figure.get("at") ?? figure.get("to"));
   return at && !keys.has("j") ? keys.with({ at }) : keys;
 }
+
+/**
+ * The keys that open a bare figure's moment on its scene's page.
+ * @param {Link} figure its own keys
+ * @param {Link} moment its link, which has a range in place of a scene
+ * @param {string} [stop] the last one reached, if that is known
+ */
+export function fullScreenKeys(figure, moment, stop) {
+  const keys = moment.without("ui", "theme", "motion", "lang").merge(figure.filter((key) => key === "scene"));
+  return stop ? keys.with({ at: stop }) : keys;
+}

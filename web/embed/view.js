@@ -69,8 +69,11 @@ export class View {
   /** The address of the lesson's page. */
   get page() {
     const lesson = this.file ? "open" : this.keys.get("lesson") ?? "";
-    return `${this.site}${this.language}/${encodeURIComponent(lesson)}/`;
+    return this.pageBeside(`${encodeURIComponent(lesson)}/`);
   }
+
+  /** @param {string} page its address from the directory of a language */
+  pageBeside(page) { return `${this.site}${this.language}/${page}`; }
 
   /** Tells a frame where the lesson file is. It may fetch only from its own origin. */
   get fileQuery() {

@@ -1,5 +1,6 @@
 // A classic script that runs before the lesson page is shown, even where modules cannot load.
 import { currentLink, Link } from "./fragment.js";
+import { isBare, needsPlayer, sandboxPage, sceneKeys, scenePage } from "./way.js";
 
 (() => {
   const data = document.documentElement.dataset;
@@ -8,8 +9,23 @@ import { currentLink, Link } from "./fragment.js";
   const directory = location.pathname.split("/").at(-2);
   if (!data.lesson && directory !== "open") data.lesson = directory;
 
-  // A bare figure has a page of its own.
+  // The sandbox opens a history, unless the link names one of its prepared clusters.
+  if (`${directory}/` === sandboxPage) {
+    const named = currentLink();
+    if (isBare(named) && !named.has("lesson")) history.replaceState(history.state, "", String(named.with({ lesson: "lines" })));
+    if (currentLink().get("lesson") === "lines") data.lesson = "";
+  }
+
+  // A lesson of the library is told in the book, or else scene by scene.
   const link = currentLink();
+  if ((link.get("lesson") ?? data.lesson) === data.lesson && !needsPlayer(link)) {
+    const pages = `${data.root}${["en", "ru"].find((lang) => lang === link.get("lang")) ?? data.lang}/`;
+    const keys = new Link().with({ lesson: data.lesson ?? "" }).merge(link).without("lang");
+    if (data.home && isBare(link)) location.replace(pages + data.home);
+    else if ("hasScenes" in data) location.replace(String(sceneKeys(keys).on(pages + scenePage)));
+  }
+
+  // A bare figure has a page of its own.
   if (link.get("ui") === "bare") {
     const own = ["lesson", "lang"].filter((key) => data[key]).map((key) => [key, data[key]]);
     const keys = new Link().with(Object.fromEntries(own)).merge(link);

@@ -7,6 +7,7 @@ import { countText, scenesOf } from "./marks.js";
 import { wirePinning } from "./pinning.js";
 import { leaveAt, readScenes, recordScene } from "./progress.js";
 import { keepReadingPlace, readingLine } from "./reading-place.js";
+import { keepPlaceOverLinks } from "./return-place.js";
 import { wireSource } from "./snippet.js";
 import { defineTerm, wireTerms } from "./terms.js";
 
@@ -83,6 +84,7 @@ showPlace();
 showProgress();
 fetchFigures(wireScene);
 keepReadingPlace(all("main")[0]);
+keepPlaceOverLinks(all("main")[0]);
 besideText.addEventListener("change", foldContents);
 for (const item of items) item.addEventListener("click", foldContents);
 addEventListener("scroll", showPlace, { passive: true });

@@ -1,11 +1,11 @@
-// What a figure leaves in its tab when the reader follows "Full screen". The lesson's page names its
+// What a figure leaves in its tab when the reader follows "Full screen". The scene's page names its
 // place by that, and the figure takes it back when the reader returns.
 
 /**
  * @typedef {object} Detour
  * @property {string} figure tells it from all others, and from its own earlier builds
  * @property {string} heading under which it stands
- * @property {string} language
+ * @property {string} address that the reader has followed
  * @property {import("../embed/rules.js").Memory} memory
  * @property {boolean} edited it shows something that its recording does not have
  * @property {number} answer the index of the reader's prediction, or -1

@@ -12,7 +12,7 @@ import { currentLink } from "./fragment.js";
   if (asked.has("lesson")) {
     const all = lessons.split(" ");
     // An unknown one is for the program to refuse: it can say what there is instead.
-    const other = asked.get("lesson") === "lines" ? "open" : all[0]; // a history has no page of its own
+    const other = asked.get("lesson") === "lines" ? "sandbox" : all[0];
     const to = all.includes(asked.get("lesson")) ? asked.get("lesson") : other;
     const wanted = languages.includes(asked.get("lang")) ? asked.get("lang") : mine;
     location.replace(String(asked.on(`${root}${wanted}/${to}/`)));

@@ -43,4 +43,4 @@ speak(lang);
 wireBox();
 followFormerAnchor();
 window.addEventListener("hashchange", followFormerAnchor);
-window.addEventListener("pageshow", offerContinue); // back from a lesson
+window.addEventListener("pageshow", offerContinue); // back from a chapter

@@ -1,5 +1,6 @@
 // The address always names the moment, and a link may say how it is to be shown.
 import { currentLink, Link } from "./fragment.js";
+import { sandboxPage } from "./way.js";
 
 // asked reads what the address wants of the page itself; the program reads the rest of it.
 export function asked() {
@@ -28,10 +29,16 @@ const fileQueries = new Map([[historyID, ""]]);
 export const useFilePage = (lesson, query) => fileQueries.set(lesson, query);
 export const isFromFile = (lesson) => fileQueries.has(lesson);
 
+// pageOf is a lesson's address from the directory of a language.
+function pageOf(lesson) {
+  if (lesson === historyID && !fileQueries.get(lesson)) return sandboxPage;
+  return isFromFile(lesson) ? `open/${fileQueries.get(lesson)}` : `${lesson}/`;
+}
+
 // name puts the link of the moment into the address. Another lesson is another page: it gets its own
 // path, and the back button leads to the one before.
 export function name({ link, lang, lesson }) {
-  const page = isFromFile(lesson) ? `open/${fileQueries.get(lesson)}` : `${lesson}/`;
+  const page = pageOf(lesson);
   want = { lesson, address: String(new Link(link).on(`${root}${lang}/${page}`)) };
   if (timer) return;
   timer = setTimeout(nameNow, every);

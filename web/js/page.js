@@ -14,7 +14,7 @@ import { showActionBar, showMenu, wireMenu } from "./menu.js";
 import { side } from "./side.js";
 import { focusOnPress } from "./press-focus.js";
 import { say } from "./program.js";
-import { excerptOf, showRoute } from "./route.js";
+import { showRoute } from "./route.js";
 import { showForm, wireForm } from "./form.js";
 import { language, speak, t } from "./say.js";
 import { showSlider, wireSlider } from "./slider.js";
@@ -93,9 +93,8 @@ export function show(s) {
 
 // showStop writes what a reader needs.
 function showStop(s) {
-  const { first, last } = excerptOf(s);
-  const [n, of] = [s.stopIndex, last].map((end) =>
-    s.stops.slice(first, end + 1).filter((stop) => !stop.aside).length);
+  const [n, of] = [s.stopIndex, s.stops.length].map((end) =>
+    s.stops.slice(0, end + 1).filter((stop) => !stop.aside).length);
   part($("place"), [n, of], () => of ? [
     el("span", { "aria-hidden": "true" }, `${n} / ${of}`),
     el("span", { class: "unseen" }, t("stop-of", { n, of })),
@@ -125,7 +124,7 @@ export function over(thing) {
 
 function head(s) {
   showRoute(s);
-  text($("title"), excerptOf(s).title);
+  text($("title"), s.title);
   document.title = `${s.title} · Highwater`;
   part($("keys"), s.keys, (list) => list.map(([key, does]) =>
     [el("dt", {}, key), el("dd", {}, does)]));

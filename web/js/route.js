@@ -1,18 +1,15 @@
 // The way from a lesson's page back to the book, or to the post from which it was opened.
 import { addressOf, sectionOf } from "./book.js";
-import { loadDetour } from "./detour.js";
 import { byID, setAttribute, text } from "./dom.js";
 import { isFromFile } from "./link.js";
 import { linkedPost } from "./post.js";
 import { say } from "./program.js";
-import { language, t } from "./say.js";
+import { t } from "./say.js";
 
 const framed = window.parent !== window; // a figure in an article stays a figure
 
 /** Where the reader has entered the lesson. A reload keeps it. @type {import("./book.js").Place} */
 let entry = history.state?.entry ?? { lesson: "" };
-
-const detour = framed ? null : loadDetour();
 
 /** A reload keeps it too. @type {import("./post.js").Post | null} */
 const post = framed ? null : history.state?.post ?? linkedPost();
@@ -27,22 +24,7 @@ function stepBack(event) {
 }
 
 /**
- * Among the stops of the figure from which the reader has come, the page has that figure's heading,
- * and counts only those stops. Session.NameExcerpt does the same for the window.
- * @param {{lesson: string, title: string, stopIndex: number, stops: {id: string}[]}} s
- * @returns {{title: string, first: number, last: number}}
- */
-export function excerptOf({ lesson, title, stopIndex, stops }) {
-  const whole = { title, first: 0, last: stops.length - 1 };
-  if (!detour || detour.language !== language()) return whole;
-  const figure = detour.memory.status;
-  const [first, last] = [0, -1].map((end) => stops.findIndex(({ id }) => id === figure.stops.at(end)?.id));
-  const isInside = figure.lesson === lesson && !figure.endless && first >= 0 && first <= stopIndex && stopIndex <= last;
-  return isInside ? { title: detour.heading, first, last } : whole;
-}
-
-/**
- * Points the links at the post, or else at the section in which the detour began. Returns that section.
+ * Points the links at the post, or else at the section that draws the lesson. Returns that section.
  * @param {import("./book.js").Place} place
  * @param {string} [chapter] stands in for a section
  */

@@ -2,6 +2,7 @@
 import { Link } from "./fragment.js";
 import { openedFiles } from "./lesson-file.js";
 import { historyID } from "./link.js";
+import { sandboxPage } from "./way.js";
 import { escapeHTML, snippet } from "./snippet.js";
 
 /**
@@ -51,12 +52,12 @@ export function element(attributes) {
 
 /** @param {{lang: string, lesson: string}} moment */
 export const pageAddress = ({ lang, lesson }) =>
-  `${root}${lang}/${openedFiles.has(lesson) ? `open/${location.search}` : lesson === historyID ? "open/" : `${lesson}/`}`;
+  `${root}${lang}/${openedFiles.has(lesson) ? `open/${location.search}` : lesson === historyID ? sandboxPage : `${lesson}/`}`;
 
-/** A link that is shared from a figure opens the whole page. @param {string} link */
+/** A shared link leaves the layout to the site. @param {string} link */
 export function sharedLink(link) {
   const keys = new Link(link);
-  return keys.get("ui") === "figure" ? keys.without("ui") : keys;
+  return ["figure", "player"].includes(keys.get("ui") ?? "") ? keys.without("ui") : keys;
 }
 
 /**

@@ -3,7 +3,6 @@
 import { hasMachineBar, showBoard, wireBoard } from "./board.js";
 import { $, el, icon, part, setAttribute, text } from "./dom.js";
 import { say } from "./program.js";
-import { excerptOf } from "./route.js";
 
 const icons = {
   play: "M6 3.5v13L17 10z",
@@ -79,8 +78,7 @@ export function navigation(s) {
 
   showBoard(s.board);
   if (hasMachineBar()) return;
-  const { first, last } = s.experimenting ? { first: 0, last: s.stops.length } : excerptOf(s);
-  stops = s.stops.slice(first, last + 1).filter((stop) => !stop.aside);
+  stops = s.stops.filter((stop) => !stop.aside);
   const [length, position] = reading() ? [stops.length - 1, stopPosition] : [s.beats, (beat) => beat];
   const share = (beat) => length > 0 ? position(beat) / length : 0;
   const range = $("playhead");

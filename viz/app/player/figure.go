@@ -32,13 +32,9 @@ type Figure struct {
 	ControlValue string
 	// HasLines says that its player shows lines, which need time to be read.
 	HasLines bool
-	Excerpt  Excerpt
 	dormant  []renaming // of names that the current variant and parameters do not use
 	parting  parting
 }
-
-// Excerpt is the part of a lesson that a figure of a text shows, under its heading there.
-type Excerpt struct{ Title, Lang, First, Last string }
 
 // Reset drops what belongs to the open lesson.
 func (f *Figure) Reset() {

@@ -1,0 +1,153 @@
+// A scene's own page, which is the full screen of its figure. The address holds the figure's link.
+import { loadDetour } from "./detour.js";
+import { byID, text } from "./dom.js";
+import { currentLink, Link } from "./fragment.js";
+import { linkedPost, postKey } from "./post.js";
+import { keepFitted } from "./scene-size.js";
+import { sceneKeys } from "./way.js";
+
+/**
+ * What publish/site/scene_page.go lists.
+ * @typedef {{name: string, stops: string[], heading?: string, address?: string}} Scene
+ * @typedef {{title: string, scenes: Scene[]}} Lesson
+ * @typedef {import("../embed/element.js").Figure} Figure
+ */
+
+const { root, lang, stillsLang, library = "{}" } = document.documentElement.dataset;
+const lessons = new Map(Object.entries(/** @type {Record<string, Lesson>} */ (JSON.parse(library))));
+const [back, next, otherLanguage] = /** @type {HTMLAnchorElement[]} */ (["back", "next", "language"].map(byID));
+
+/** Browsers refuse to be told a new address more often than this for long, in milliseconds. */
+const addressPause = 400;
+
+/**
+ * Where the reader has come from. A reload keeps it.
+ * @type {{heading: string, post: import("./post.js").Post | null, isStepBack: boolean}}
+ */
+let origin = history.state?.origin ?? originOfVisit();
+let addressTimer = 0;
+let stopFitting = () => {};
+
+function originOfVisit() {
+  const detour = loadDetour();
+  const isFromChapter = detour?.address === location.href && history.length > 1;
+  const post = linkedPost();
+  return { heading: isFromChapter ? detour.heading : "", post, isStepBack: isFromChapter || !!post?.historyLength };
+}
+
+/**
+ * Names the scene, and leads to the text that tells it, or else on to its lesson's next scene.
+ * @param {Link} link
+ */
+function showPlace(link) {
+  const lesson = lessons.get(link.get("lesson") ?? "");
+  const { scenes = [] } = lesson ?? {};
+  const stop = link.get("from") ?? link.get("at") ?? link.get("to") ?? "";
+  const scene = scenes.find(({ name }) => name === link.get("scene")) ?? scenes.find(({ stops }) => stops.includes(stop));
+  const heading = origin.heading || scene?.heading || lesson?.title || "";
+  text(byID("title"), heading || "Highwater");
+  document.title = [heading, "Highwater"].filter(Boolean).join(" · ");
+  const section = scene?.address ?? scenes.find(({ address }) => address)?.address;
+  back.href = origin.post?.address ?? `${root}${lang}/${section ?? "contents/"}`;
+  text(back, back.dataset[origin.post || section ? "toText" : "contents"] ?? "");
+  const following = scene && !scene.address && scenes[scenes.indexOf(scene) + 1];
+  next.hidden = !following;
+  if (following) next.href = String(link.filter((key) => key === "lesson").with({ scene: following.name }));
+  otherLanguage.hash = link.without("lang").fragment;
+}
+
+/**
+ * Writes the figure's moment into the address.
+ * @param {Link} opened the keys with which the page opened it
+ * @param {string} reported its link
+ */
+function followFigure(opened, reported) {
+  const isPagesOwn = (/** @type {string} */ key) => ["scene", "theme", "motion", postKey].includes(key);
+  const link = new Link(reported).without("ui", "lang", "theme", "motion").merge(opened.filter(isPagesOwn));
+  showPlace(link);
+  clearTimeout(addressTimer);
+  addressTimer = window.setTimeout(() => history.replaceState({ origin }, "", String(link)), addressPause);
+}
+
+/**
+ * A link to a later stop waits there. Any other plays the scene from its start.
+ * @param {Figure} figure
+ * @param {Link} link
+ */
+function listenTo(figure, link) {
+  let firstStop = "", hasOpened = false;
+  figure.addEventListener("highwater", (event) => {
+    const { type, stops, stop, link: reported, text: reason, fatal } = /** @type {CustomEvent} */ (event).detail;
+    if (type === "ready") firstStop = stops[0];
+    if (type === "ready" || fatal) byID("wait").hidden = true;
+    if (fatal && !hasOpened) recover(link, reason);
+    if (type !== "moment") return;
+    const waits = !hasOpened && link.has("at") && !["steps", "again", "whatif"].some((key) => link.has(key)) && stop !== firstStop;
+    hasOpened = true;
+    followFigure(link, reported);
+    if (waits && stop) figure.say({ moment: stop });
+  });
+}
+
+/**
+ * A figure refuses a link with any mistake, so the page names the mistake and opens less of the link.
+ * @param {Link} link
+ * @param {string} reason
+ */
+function recover(link, reason) {
+  text(byID("problem"), reason.replaceAll("`", ""));
+  const kept = sceneKeys(link.filter((key) => ["lesson", "theme", "motion", postKey].includes(key)));
+  if (lessons.has(link.get("lesson") ?? "") && kept.fragment !== link.fragment) showFigure(kept);
+  else byID("problem").hidden = !byID("scene").querySelector("img"); // or else the figure says it
+}
+
+/** @param {Link} link */
+function showFigure(link) {
+  const figure = /** @type {Figure} */ (document.createElement("highwater-figure"));
+  const keys = link.without(postKey).with({ ui: "bare", lang: link.get("lang") ?? lang ?? "en" });
+  figure.setAttribute("link", String(keys.on("")));
+  figure.toggleAttribute("lines", true);
+  // The site has a still of each stop, but none of a scene as a whole.
+  const isStop = lessons.get(link.get("lesson") ?? "")?.scenes.some(({ stops }) => stops.includes(link.get("at") ?? ""));
+  figure.toggleAttribute("data-no-still", !isStop || (stillsLang || lang) !== keys.get("lang"));
+  listenTo(figure, link);
+  stopFitting();
+  byID("wait").hidden = false;
+  byID("scene").toggleAttribute("data-scene", !link.has("at")); // as in a chapter, it then keeps its result back
+  byID("scene").replaceChildren(figure);
+  stopFitting = keepFitted(byID("scene"), figure);
+}
+
+function openAddress() {
+  const link = sceneKeys(currentLink());
+  clearTimeout(addressTimer);
+  if (!link.has("lesson")) {
+    location.replace(`${root}${lang}/contents/`);
+    return;
+  }
+  const theme = link.get("theme") ?? "";
+  document.documentElement.dataset.theme = ["light", "dark"].includes(theme) ? theme : "";
+  history.replaceState({ origin }, "");
+  text(byID("problem"), "");
+  byID("problem").hidden = false;
+  showPlace(link);
+  showFigure(link);
+}
+
+/** Only the browser's own way back finds the paragraph again. */
+back.addEventListener("click", (event) => {
+  if (!origin.isStepBack || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  event.preventDefault();
+  history.back();
+});
+addEventListener("keydown", (event) => { // the figure has kept any that closed its steps or its menu
+  const isTyping = event.composedPath()[0] instanceof HTMLInputElement;
+  if (event.key === "Escape" && origin.isStepBack && !isTyping) history.back();
+});
+addEventListener("popstate", () => clearTimeout(addressTimer));
+addEventListener("hashchange", () => {
+  origin = history.state?.origin ?? { heading: "", post: origin.isStepBack ? null : origin.post, isStepBack: false };
+  openAddress();
+});
+// A figure reads its attributes when it is connected, so its script must have run.
+customElements.whenDefined("highwater-figure").then(openAddress);
