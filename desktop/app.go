@@ -200,7 +200,7 @@ func (a *App) Title() string {
 	case lessonScreen:
 		parts = append(parts, a.session.Status().Title)
 	case pageScreen:
-		parts = append(parts, a.book.page.title())
+		parts = append(parts, a.pageTitle(a.book.page))
 	case answerScreen:
 		parts = append(parts, a.say("box.kind."+string(a.boxView().Kind)))
 	case filesScreen:
@@ -381,12 +381,12 @@ func (a *App) rememberPlace() {
 		a.settings.Place = place{Title: p.title(), Link: p.address().Readable()}
 		return
 	}
-	if !a.started {
+	if !a.started || a.book.isLatest && a.book.page.scene != nil {
 		return
 	}
 	status, s := a.session.Status(), &a.settings
 	s.Place = place{Title: status.Title,
-		Link: withoutLook(readLink(status.Link)).Without("lang").String()}
+		Link: withoutLook(readLink(status.Link)).Without("lang").With("ui", "player").String()}
 	if file := a.ownLessons[status.Lesson]; file != nil {
 		s.Place.File = file.path
 	}

@@ -69,12 +69,14 @@ func TestEveryLinkOfTheChaptersOpens(t *testing.T) {
 			if !strings.HasPrefix(address, "../") {
 				continue
 			}
+			p.place.goTo(0, 0)
 			u.followInPage(p, &article.Link{Address: address}, u.layout.content)
 			_, isTerm := u.linkedTerm(address)
 			if strings.Contains(address, "/glossary/") {
 				assert.True(t, isTerm, address)
 			}
-			assert.True(t, u.dialog != nil || u.screen == lessonScreen || u.book.page != p, address)
+			hasLeft := u.screen == lessonScreen || u.book.page != p || p.place.block > 0
+			assert.True(t, u.dialog != nil || hasLeft, address)
 			assert.Empty(t, u.os.terminal+u.os.clipboard, address)
 			u.showPage(p)
 		}
@@ -168,7 +170,7 @@ func TestEveryFigureOpensAsLinesThatLeadToTheSameWorld(t *testing.T) {
 				if len(f.player.Report.Stops) > 1 && !f.player.Report.Endless {
 					f.player.Scrub(1)
 				}
-				link := f.player.LessonLink().String()
+				link := f.player.LessonLink().With("ui", "player").String()
 				require.NoError(t, u.openLink(link))
 				u.do("steps off")
 				want := shown()

@@ -246,7 +246,8 @@ func (a *App) leaveAnswer(lesson string) {
 	case a.screen == answerScreen:
 		a.own.scene, a.own.back = lesson, func() { a.showAnswer(nil) }
 	default:
-		a.own.scene, a.own.back = lesson, a.linkOpener(a.session.Link())
+		here := readLink(a.session.Link()).With("ui", "player")
+		a.own.scene, a.own.back = lesson, a.linkOpener(here.String())
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"highwater/book/lessonsearch"
+	"highwater/book/link"
 	"highwater/desktop/art"
 	"highwater/viz/app"
 	"highwater/viz/draw"
@@ -93,6 +94,11 @@ const cardPictureWidth, cardPictureMargin = 88, 5
 
 func (a *App) lessonOpener(p lessonsearch.Place) func() {
 	return func() {
+		if l := a.libraryLesson(p.Lesson); l != nil && lessonsearch.HasScenes(l) {
+			place := link.To(p.Lesson).WithOptional("variant", p.Variant).WithOptional("at", p.Stop)
+			a.reportOpenError(a.openScene(place))
+			return
+		}
 		a.leaveAnswer(p.Lesson)
 		a.do("lesson " + p.Lesson)
 		if p.Variant != "" {

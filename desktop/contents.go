@@ -68,6 +68,8 @@ func (a *App) backAction() action {
 	switch {
 	case a.screen == lessonScreen && (a.canGoBack() || a.session.Status().Route != nil):
 		return action{label: "← " + a.say("page.to-book"), run: a.backToBook}
+	case a.screen == pageScreen && a.book.page.scene.isFromText():
+		return action{label: "← " + a.say("page.to-book"), run: a.goBack}
 	case a.canGoBack():
 		return action{label: "← " + a.say("desktop.back"), run: a.goBack}
 	}

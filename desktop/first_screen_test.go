@@ -109,7 +109,7 @@ func TestNothingThatReplacesTheLinesLosesThem(t *testing.T) {
 		"an example, from the table": func(u *user) {
 			u.click("All records", "Examples…", "When does a segment roll?")
 		},
-		"a lesson": func(u *user) { require.NoError(t, u.openLink("#lesson=basics")) },
+		"a lesson": func(u *user) { require.NoError(t, u.openLink("#lesson=basics&ui=player")) },
 		"a link with the same title": func(u *user) {
 			text := "# " + u.session.Status().Title + "\ncluster"
 			require.NoError(t, u.openLink("#lesson=lines&at=end&history="+packed.Pack(text)))

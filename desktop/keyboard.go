@@ -224,7 +224,7 @@ func (a *App) escape() {
 		a.panel.tab = ""
 	case a.presenting || a.system.Fullscreen():
 		a.present(false)
-	case a.screen == pageScreen:
+	case a.screen == pageScreen && a.book.page.scene == nil:
 	case a.canGoBack():
 		a.goBack()
 	case a.screen == startScreen && a.session.Status().History != nil: // Esc has led here

@@ -8,7 +8,9 @@ import (
 	"regexp"
 	"strings"
 
+	"highwater/book/course"
 	"highwater/book/lesson"
+	"highwater/book/lessonsearch"
 	"highwater/book/link"
 	"highwater/book/migrate"
 	"highwater/ops/box"
@@ -64,7 +66,7 @@ func (a *App) openLink(address string) error {
 	return errors.Join(a.goTo(l), err)
 }
 
-// goTo opens a place in the book or a moment of a lesson. The user's theme stays.
+// goTo opens a place in the book, a scene or a moment of a lesson. The user's theme stays.
 func (a *App) goTo(l link.Link) error {
 	if !l.Has("machine") { // a shared game's page may be a post that the app does not have
 		if isOwn, err := a.openBookLink(l); isOwn {
@@ -77,6 +79,14 @@ func (a *App) goTo(l link.Link) error {
 	}
 	if !a.canOpenLesson(id) {
 		return errors.New(a.say("desktop.unknown-lesson", "name", id))
+	}
+	if id == course.Sandbox && !l.Has("lesson") && lessonsearch.IsBare(l) {
+		a.takeLanguage(l)
+		a.openSandbox()
+		return nil
+	}
+	if isOpened, err := a.openInBook(id, l); isOpened {
+		return err
 	}
 	l = withoutLook(l)
 	history := a.session.HistoryOpenedBy(l.On("").String())
@@ -102,11 +112,15 @@ func (a *App) siteAddress() string {
 
 // hasLink reports whether a site has what is on screen.
 func (a *App) hasLink() bool {
-	return a.screen == lessonScreen || a.screen == pageScreen && a.book.page.chapter != nil
+	return a.screen == lessonScreen || a.screen == pageScreen && a.book.page.path == ""
 }
 
 func (a *App) link() string {
 	p := a.book.page
+	if a.screen == pageScreen && p.scene != nil {
+		here := p.sceneLink()
+		return here.On(a.siteAddress() + here.Page).String()
+	}
 	if a.screen == pageScreen {
 		here := p.address()
 		return here.On(a.siteAddress() + p.lang + here.Page).Readable()

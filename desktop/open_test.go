@@ -14,7 +14,7 @@ import (
 )
 
 func TestLinks(t *testing.T) {
-	u := launch(t, Options{Link: "https://example.org/kafka/en/lost-response/retry/"})
+	u := launch(t, Options{Link: "https://example.org/kafka/en/lost-response/retry/#ui=player"})
 	assert.Equal(t, "retry", u.session.Status().Stop)
 	u.click("Menu", "Console")
 	u.enter("kill b1")
@@ -39,7 +39,8 @@ func TestALinkOpensWhatCanBeReadAndNamesTheRest(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	err := u.openLink("#lesson=compaction&amp;variant=100%&at=pass")
 	assert.ErrorContains(t, err, "variant=100%")
-	assert.Equal(t, "pass", u.session.Status().Stop)
+	u.look()
+	assert.Equal(t, "pass", u.player(0).Report.Stop)
 }
 
 func TestLessonFileIsReloadedAndItsErrorsAreShown(t *testing.T) {

@@ -71,6 +71,9 @@ func (a *App) openRequested(o Options) error {
 		return nil
 	}
 	if o.Link != "" {
+		if o.Lesson+o.At != "" && isLink(o.Link) { // those flags speak to the lesson's player
+			o.Link = readLink(o.Link).With("ui", "player").String()
+		}
 		if err := a.openLink(o.Link); err != nil {
 			return fmt.Errorf("-link: %w", err)
 		}

@@ -43,6 +43,8 @@ type page struct {
 	// chapter is nil for an author's own article, which has a path and the stamp of its files.
 	chapter     *course.Route
 	path, stamp string
+	// scene is set if the page is the full screen of one figure. It then has neither.
+	scene *ownScene
 
 	passages []passage
 	cues     []cuedParagraph
@@ -86,6 +88,13 @@ func eachBlock(blocks []article.Block, visit func(*article.Block)) {
 		visit(&blocks[i])
 		eachBlock(blocks[i].Blocks, visit)
 	}
+}
+
+func (a *App) pageTitle(p *page) string {
+	if p.scene != nil {
+		return a.sceneTitle(p.scene)
+	}
+	return p.title()
 }
 
 // title is the first heading, or else the name of the file.
@@ -230,7 +239,7 @@ func stampOf(paths ...string) (stamp string) {
 // reloadArticle follows the saves of an author's article and of its lesson files.
 func (a *App) reloadArticle() {
 	p := a.book.page
-	if a.screen != pageScreen || p.chapter != nil {
+	if a.screen != pageScreen || p.path == "" {
 		return
 	}
 	own := stampOf(p.path)
@@ -248,9 +257,12 @@ func (a *App) rereadPage() {
 	var fresh *page
 	var err error
 	a.dirty = true
-	if old.chapter != nil {
+	switch {
+	case old.chapter != nil:
 		fresh = a.chapterPage(old.chapter)
-	} else {
+	case old.scene != nil:
+		fresh, err = a.scenePage(old.scene)
+	default:
 		fresh, err = a.articlePage(old.path)
 	}
 	if err != nil {

@@ -190,8 +190,8 @@ func (v figureView) menuItems() (items []action) {
 		items = append(items, action{label: v.say("embed.share-design"),
 			run: func() { v.copyAddress(v.TourLink()) }})
 	}
-	if !v.IsInline {
-		items = append(items, action{label: v.say("embed.full-screen"), run: v.openLesson})
+	if !v.IsInline && v.page.scene == nil {
+		items = append(items, action{label: v.say("embed.full-screen"), run: v.showFullScreen})
 	}
 	if h := v.Handle(); v.Typed != "" && h != nil && h.Form == "" {
 		items = append(items, action{label: v.say("embed.type-value"), run: v.showTyping})
@@ -200,7 +200,7 @@ func (v figureView) menuItems() (items []action) {
 		items = append(items, action{label: v.say("embed.copy-link"),
 			run: func() { v.copyAddress(v.LessonLink()) }})
 	}
-	if v.page.chapter != nil && v.File == "" {
+	if (v.page.chapter != nil || v.page.scene != nil) && v.File == "" {
 		items = append(items, action{label: v.say("embed.open-lines"), run: func() {
 			l := v.LessonLink()
 			asLines := l.With("lesson", lesson.LinesID).With("of", l.Get("lesson"))
@@ -210,18 +210,14 @@ func (v figureView) menuItems() (items []action) {
 	return append(items, action{label: v.say("embed.source"), run: v.showSource})
 }
 
+// openLesson is the full screen of a game, an author's own lesson and a reader's own commands.
 func (v figureView) openLesson() {
 	var err error
 	if v.File != "" {
 		err = v.openLessonFile(v.File)
 	}
 	if err == nil {
-		err = v.goTo(v.LessonLink())
-	}
-	stops := v.Report.Stops
-	if err == nil && v.page.chapter != nil && v.Scene != "" &&
-		!v.ShowsSteps() {
-		v.session.NameExcerpt(v.page.headingOf(v.index), stops[0].ID, stops[len(stops)-1].ID)
+		err = v.goTo(v.LessonLink().With("ui", "player"))
 	}
 	v.reportOpenError(err)
 }

@@ -134,8 +134,8 @@ func (v figureView) placePicture(f *pageFigure, under float32) draw.Box {
 	scale := v.width / v.Frame.W
 	if v.Frame.W == narrowFigure {
 		scale = min(scale, mostNarrowScale)
-	} else if v.view.H < largeHeight { // so that it fits with the words that lead to it
-		scale = min(scale, lowScale)
+	} else if v.view.H < largeHeight && v.page.scene == nil {
+		scale = min(scale, lowScale) // so that it fits with the words that lead to it
 	}
 	least := float32(lowScale)
 	switch {

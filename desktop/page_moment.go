@@ -27,6 +27,10 @@ func momentOf(player *figure.Player) moment {
 		keys := withoutLook(link.MustParse(player.Report.Link)).Without("lesson", "lang")
 		return moment{isOwn: true, game: keys.Fragment(), playing: player.Report.Playing}
 	}
+	return sceneMomentOf(player)
+}
+
+func sceneMomentOf(player *figure.Player) moment {
 	m := moment{isOwn: true, share: player.Share()}
 	if control := player.Report.Control; control != nil {
 		m.choice = control.Choice

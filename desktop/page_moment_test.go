@@ -190,7 +190,7 @@ func TestAPanicInTheLessonPlayerLeavesTheWindowOpen(t *testing.T) {
 		"a key":   func(u *user) { u.Key("ArrowRight") },
 	} {
 		t.Run(name, func(t *testing.T) {
-			u := launch(t, Options{Args: []string{defaultSite + "en/#lesson=compaction&at=pass"}})
+			u := launch(t, Options{Link: defaultSite + "en/#lesson=compaction&at=pass&ui=player"})
 			u.save()
 			*u.session = app.Session{}
 			provoke(u)

@@ -41,7 +41,11 @@ func (o *figureOpening) run() error {
 	if err != nil {
 		return err
 	}
-	o.player, err = figure.New(live, o.look, o.page.chapter != nil)
+	if scene := o.page.scene; scene != nil {
+		o.player, err = scene.open(live, o.look)
+	} else {
+		o.player, err = figure.New(live, o.look, o.page.chapter != nil)
+	}
 	if err != nil {
 		return err
 	}

@@ -38,6 +38,10 @@ func (a *App) drawPage(area draw.Box) {
 		a.drawSlide(p, area)
 		return
 	}
+	if p.scene != nil {
+		a.drawScene(p, area)
+		return
+	}
 	width := min(area.W-2*pageMargin, pageWidth)
 	left := float32(int(area.W-width) / 2)
 	if a.hasContents() {
@@ -88,6 +92,9 @@ func (c pageColumn) opening() {
 
 // pageName stands in the toolbar, with the number of the scene that is being read.
 func (a *App) pageName(p *page) string {
+	if p.scene != nil {
+		return a.sceneTitle(p.scene)
+	}
 	if p.chapter == nil {
 		return filepath.Base(p.path)
 	}
@@ -227,7 +234,7 @@ func (c *column) contentsRow(entry contentsEntry, offer func(draw.Box) bool) {
 
 // pageTools are the groups of the toolbar above a page, from right to left.
 func (a *App) pageTools() (groups [][]action) {
-	if !a.hasContents() && !a.isTalking() {
+	if a.book.page.scene == nil && !a.hasContents() && !a.isTalking() {
 		groups = append(groups, []action{a.contentsAction()})
 	}
 	return append(groups, []action{a.presentAction()}, a.languageActions())
@@ -235,6 +242,9 @@ func (a *App) pageTools() (groups [][]action) {
 
 func (a *App) contentsAction() action {
 	label := a.say("page.contents")
+	if a.book.page.scene != nil {
+		return action{label: label, run: a.showContents}
+	}
 	return action{label: label, run: func() {
 		a.setDialog(&dialog{title: label, body: func(c *column) {
 			for _, entry := range a.contents(a.book.page) {

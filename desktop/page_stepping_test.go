@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestAFigureIsSteppedByItsButtonsAndKeysAndOpensItsStepInTheLesson(t *testing.T) {
+func TestAFigureIsSteppedByItsButtonsAndKeysAndOpensItsStepInFullScreen(t *testing.T) {
 	u, _ := openPost(t, "```highwater\nlesson: idempotence\nscene: number\nsteps: on\n```\n")
 	u.do("motion full")
 	assert.Contains(t, u.text(), "0 of ")
@@ -21,8 +21,8 @@ func TestAFigureIsSteppedByItsButtonsAndKeysAndOpensItsStepInTheLesson(t *testin
 	caption := u.player(0).Report.Caption
 	assert.Contains(t, u.text(), "2 of ")
 	u.click("More", "Full screen")
-	require.NotNil(t, u.session.Status().Turn)
-	assert.Equal(t, caption, u.session.Status().Caption)
+	require.NotNil(t, u.book.page.scene)
+	assert.Equal(t, caption, u.player(0).Report.Caption)
 }
 
 func TestAHurriedFigureGoesOnFromItsNextStopButNotPastADecision(t *testing.T) {

@@ -74,6 +74,7 @@ func TestAnAnchorStaysInPlaceWhileTheFiguresAboveItArrive(t *testing.T) {
 
 func TestReleasedAddressesOfChaptersOpen(t *testing.T) {
 	for address, title := range map[string]string{
+		"en/routes/tour/":                        "Storage", // which has its first lesson
 		"en/routes/storage/":                     "Storage",
 		"en/articles/storage/index.html#unknown": "Storage",
 		"en/articles/basics/#follower-away":      "Replication",
@@ -82,7 +83,6 @@ func TestReleasedAddressesOfChaptersOpen(t *testing.T) {
 		u := openChapter(t, address)
 		assert.Equal(t, title, u.say(u.book.page.chapter.TitleKey()), address)
 	}
-	assert.Equal(t, "tour", openChapter(t, "en/routes/tour/").session.Status().Route.ID)
 	assert.Contains(t, openChapter(t, "en/articles/nothing/").text(), `no chapter "nothing"`)
 }
 
@@ -196,7 +196,7 @@ func TestBackReturnsFromALinkToTheSamePlace(t *testing.T) {
 	u.scrollTo("More")
 	page, before := u.book.page, u.text()
 	u.click("More", "Full screen")
-	assert.Equal(t, lessonScreen, u.screen)
+	assert.NotNil(t, u.book.page.scene)
 	u.click("← Back to the text")
 	assert.Equal(t, before, u.text())
 

@@ -100,6 +100,9 @@ func checkSettings(t *testing.T, dir, button string, want ...string) *user {
 	u := launchWithReleasedSettings(t, dir)
 	u.click(button)
 	got := u.session.Status()
+	if u.screen == pageScreen { // a place in a lesson of the library is now one in its scene
+		got = u.player(0).Session.Status()
+	}
 	shown := []string{got.Lesson, got.Stop, got.Lang, got.Theme, got.Variant}
 	assert.Equal(t, want, shown[:len(want)])
 	return u
