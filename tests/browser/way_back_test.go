@@ -30,7 +30,7 @@ func TestALessonLeadsBackOnlyToAWebAddress(t *testing.T) {
 
 func TestASceneAndTheSandboxLeadBackToTheirLink(t *testing.T) {
 	p := newTab(t, setup{})
-	for _, lesson := range []string{"sandbox", "power-loss"} {
+	for _, lesson := range []string{"sandbox", "recovery"} {
 		link := `document.querySelector('article a[href*="/` + lesson + `/"][href*="back="]')`
 		p.visit(siteURL + "en/articles/replication/")
 		p.await("the link", link)
