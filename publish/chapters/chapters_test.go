@@ -103,7 +103,7 @@ func TestAsidesAreFewAndHaveOneSceneAndOneAddress(t *testing.T) {
 	assert.LessOrEqual(t, total, inBook)
 }
 
-func TestLinksLeadSomewhereAndNeverIntoTheMiddleOfALesson(t *testing.T) {
+func TestLinksLeadSomewhereAndNeverIntoTheMiddleOfAScene(t *testing.T) {
 	forEachChapter(t, func(t *testing.T, name string) {
 		var shared [2][]string
 		for i, lang := range languages {
@@ -131,7 +131,7 @@ func TestLinksLeadSomewhereAndNeverIntoTheMiddleOfALesson(t *testing.T) {
 	})
 }
 
-// checkLessonLink requires the start of a variant of today's file.
+// checkLessonLink requires the start of a variant or of a scene of today's file.
 func checkLessonLink(t *testing.T, link string) {
 	page, fragment, _ := strings.Cut(link, "#")
 	id := path.Base(page)
@@ -140,9 +140,11 @@ func checkLessonLink(t *testing.T, link string) {
 	require.NoError(t, err)
 	l, err := lesson.Parse(id, readLesson(t, id))
 	require.NoError(t, err)
-	_, err = l.Outline(keys.Get("variant"))
+	stops, err := l.Outline(keys.Get("variant"))
 	require.NoError(t, err, link)
-	assert.False(t, keys.Has("at") || keys.Has("scene"), "%s opens the middle of a lesson", link)
+	assert.False(t, keys.Has("at"), "%s opens the middle of a scene", link)
+	isNamed := func(stop lesson.Section) bool { return stop.Scene == keys.Get("scene") }
+	assert.True(t, !keys.Has("scene") || slices.ContainsFunc(stops, isNamed), link)
 }
 
 func rightAnswer(q article.Question) string {
