@@ -80,13 +80,13 @@ func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
 	p.visit(chapter)
 	p.await("the page", firstFigure+".ready && "+workerActive)
 	assertValue(p, 0, frameCount, "the reader has done nothing yet")
+	itsLesson := eval[string](p, firstFigure+`.getAttribute("lesson")`)
 	p.do("scrollBy(0, 10)")
 	first := readOffline()
 
 	p.await("the lessons", fmt.Sprintf(`caches.keys().then(([name]) => caches.open(name))
 		.then((cache) => cache.keys()).then((kept) => kept.some(({ url }) => url.match(%q)))`,
 		lessonsFile))
-	itsLesson := eval[string](p, firstFigure+`.getAttribute("lesson")`)
 	isDown.Store(true)
 	p.expect("net::ERR_FAILED")          // the player for the next page
 	p.expect("when fetching the script") // the worker that would keep a player

@@ -195,9 +195,19 @@ func TestAPostSurvivesAStrictAndUnreliableHost(t *testing.T) {
 
 	link := eval[string](p, `part("f", "a").href`)
 	assert.NotContains(t, link, "motion=")
+	p.assertNoSimulator()
+	p.expect("X-Frame-Options")
 	p.visit(link)
-	p.await("the reason", `(document.getElementById("problem").innerText +
-		`+firstFigure+`.shadowRoot.textContent).includes("wasm-unsafe-eval")`)
+	p.await("the way to the player, which needs no frame", visibility("#player"))
+	link = eval[string](p, `document.getElementById("player").href`)
+	assert.Contains(t, link, "set.outage=")
+	p.visit("about:blank")
+	p.check() // which forgets the request for that frame
+	p.expect("'data:,'")
+	p.expect("/figures/")
+	p.visit(link)
+	p.await("the reason", visibility("#failure"))
+	assert.Contains(t, p.text("#failure"), "wasm-unsafe-eval")
 	p.assertNoSimulator()
 
 	call(p, emulation.SetScriptExecutionDisabled,

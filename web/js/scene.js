@@ -15,7 +15,8 @@ import { sceneKeys } from "./way.js";
 
 const { root, lang, stillsLang, library = "{}" } = document.documentElement.dataset;
 const lessons = new Map(Object.entries(/** @type {Record<string, Lesson>} */ (JSON.parse(library))));
-const [back, next, otherLanguage] = /** @type {HTMLAnchorElement[]} */ (["back", "next", "language"].map(byID));
+const [back, next, otherLanguage, player] =
+  /** @type {HTMLAnchorElement[]} */ (["back", "next", "language", "player"].map(byID));
 
 /** Browsers refuse to be told a new address more often than this for long, in milliseconds. */
 const addressPause = 400;
@@ -91,14 +92,21 @@ function listenTo(figure, link) {
 
 /**
  * A figure refuses a link with any mistake, so the page names the mistake and opens less of the link.
+ * If that fails too, the host may forbid frames, which only the lesson's player does without.
  * @param {Link} link
  * @param {string} reason
  */
 function recover(link, reason) {
   text(byID("problem"), reason.replaceAll("`", ""));
+  const lesson = link.get("lesson") ?? "";
   const kept = sceneKeys(link.filter((key) => ["lesson", "theme", "motion", postKey].includes(key)));
-  if (lessons.has(link.get("lesson") ?? "") && kept.fragment !== link.fragment) showFigure(kept);
-  else byID("problem").hidden = !byID("scene").querySelector("img"); // or else the figure says it
+  if (lessons.has(lesson) && kept.fragment !== link.fragment) {
+    showFigure(kept);
+    return;
+  }
+  byID("problem").hidden = !byID("scene").querySelector("img"); // or else the figure says it
+  player.hidden = !lessons.has(lesson);
+  player.href = String(currentLink().without("scene", "show", "hide").with({ ui: "player" }).on(`${root}${lang}/${lesson}/`));
 }
 
 /** @param {Link} link */
@@ -130,6 +138,7 @@ function openAddress() {
   history.replaceState({ origin }, "");
   text(byID("problem"), "");
   byID("problem").hidden = false;
+  player.hidden = true;
   showPlace(link);
   showFigure(link);
 }
