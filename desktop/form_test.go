@@ -43,7 +43,7 @@ func TestYourTopicByKeyboardAndByPasting(t *testing.T) {
 	u.click("cleanup.policy", "compact")
 	assert.Contains(t, u.text(), "A broker may be away")
 	assert.Equal(t, 1, strings.Count(u.text(), "Back to the lesson"))
-	u.click("See it with your values", "Back to the answer", "Back to the lesson")
+	u.click("See it with your values", "← Back", "Back to the lesson")
 	assert.True(t, u.session.Status().InTask)
 }
 
