@@ -47,7 +47,7 @@ export class Bare extends View {
   /** It has asked for the takes of its presses. */ #prefetched = false;
   /** @type {string[]} the values of its cues, until it has asked for their takes */ #cuedChoices = [];
   /** @type {import("./engine.js").Try | undefined} the panel's last contents, which outlast an engine */ #offers;
-  /** The command of the try whose result was last brought into view. */ #revealedTry = "";
+  /** Names the try whose result was last brought into view. */ #revealedTry = "";
   /** The page has given it a command, which may name any lesson or language. */ #commanded = false;
   /** The reader has made a move in its machine, which brought all of that into view. */ #hasMoved = false;
   /** The last moment that the page was told of. */ #emitted = { link: "", stop: "" };
@@ -394,6 +394,7 @@ export class Bare extends View {
     this.box.classList.toggle("outdated", !!this.#rules.awaitedTry);
     element.toggleAttribute("data-steps", showsSteps);
     element.toggleAttribute("data-try", this.#rules.hasTry);
+    element.toggleAttribute("data-panel", trying.isOffered && trying.isOpen);
     this.controls.show({ language, position, href: this.#href, count: (status?.stops ?? this.stops)?.length ?? 0,
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
       pointsToQuestion: this.#rules.pointsToQuestion, isBranch: !!status?.offer?.steps?.isBranch,
@@ -496,13 +497,16 @@ export class Bare extends View {
     this.controls.panel.scrollIntoView({ block: "nearest", behavior: this.#reduced ? "instant" : "smooth" });
   }
 
-  /** With a new result, the picture comes into view, and as much of that result as fits under it. */
+  /** A new result's cards come into view, and as much of the picture as fits above them. */
   #revealTry(/** @type {string} */ line) {
-    const isNew = line && line !== this.#revealedTry && this.#rules.isPanelOpen && this.share > 0;
-    this.#revealedTry = line;
-    if (!isNew) return;
+    const { panel } = this.controls, cards = panel.querySelector(".cards");
+    const shown = line && `${line} ${this.#rules.hasTry}`; // the try's own picture has another height
+    const isNew = shown && shown !== this.#revealedTry && this.#rules.isPanelOpen && this.share > 0;
+    this.#revealedTry = shown;
+    if (!isNew || !cards) return;
+    panel.scrollTop = 0;
     const { top, bottom } = this.element.getBoundingClientRect();
-    if (top < 0 || bottom > innerHeight) this.#reveal("start");
+    if (top < 0 || bottom > innerHeight) cards.scrollIntoView({ block: "end", behavior: this.#reduced ? "instant" : "smooth" });
   }
 
   askStepsAgain() { this.#rules.toggleSteps(); }

@@ -67,10 +67,6 @@ export class TryPanel {
   #submit = create("button", { type: "submit" });
   #refusal = create("p", { className: "try-refusal", role: "alert" });
   #actions;
-  /** The reader has pressed, and has not been shown the result yet. */
-  #isAwaited = false;
-  /** The command of the result that was shown at that press. */
-  #former = "";
 
   /** @param {TryActions} actions */
   constructor(actions) {
@@ -85,7 +81,7 @@ export class TryPanel {
     form.onsubmit = (event) => {
       event.preventDefault();
       const text = this.#field.value.replace(/[()]/g, " ").trim();
-      if (text) this.#tryChange(`again do=(${text})`);
+      if (text) actions.tryChange(`again do=(${text})`);
     };
     // A key that edits the text must not turn a slide.
     this.#field.onkeydown = (event) => /^(Escape|Page)/.test(event.key) || event.stopPropagation();
@@ -104,7 +100,6 @@ export class TryPanel {
     this.element.hidden = this.opener.hidden || !isOpen;
     setText(this.opener, say(canReturn ? "try-return" : "try"));
     setAttributes(this.opener, { "aria-expanded": String(isOpen), "data-returns": canReturn ? "" : null });
-    this.#isAwaited &&= !this.element.hidden;
     if (this.element.hidden) return;
     setText(this.#title, say("try-title"));
     setText(this.#submit, say("try-submit"));
@@ -125,18 +120,6 @@ export class TryPanel {
     for (const button of this.#settings.element.querySelectorAll("button")) {
       setAttributes(button, { "aria-pressed": String(button.value === line) });
     }
-    if (this.#isAwaited && result && result.line !== this.#former) {
-      this.#isAwaited = false;
-      this.#result.element.querySelector(".cards")?.scrollIntoView({ block: "nearest", behavior: "instant" });
-      this.#result.element.firstElementChild?.scrollIntoView({ block: "nearest", behavior: "instant" });
-    }
-    if (!this.#isAwaited) this.#former = result?.line ?? "";
-  }
-
-  /** @param {string} line */
-  #tryChange(line) {
-    this.#isAwaited = true;
-    this.#actions.tryChange(line);
   }
 
   /** @param {string} text */
@@ -159,7 +142,7 @@ export class TryPanel {
       if (name) button.ariaLabel = `${name}: ${label}`;
       button.onclick = () => {
         if (!this.#settings.element.contains(button)) this.focus(true); // it is about to go
-        if (line) this.#tryChange(line);
+        if (line) this.#actions.tryChange(line);
         else this.#actions.closeTry();
       };
       return button;

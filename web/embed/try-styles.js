@@ -38,7 +38,7 @@ export const tryStyles = `
 
 .result:not(:empty) { container-type: inline-size; display: grid; gap: 6px; margin-bottom: 6px; padding-bottom: 2px; border-bottom: 1px solid var(--edge); }
 .verdict { font-weight: 600; }
-.cards { display: grid; grid-template-columns: 1fr 1fr; gap: 6px; }
+.cards { display: grid; grid-template-columns: 1fr 1fr; gap: 6px; scroll-margin-bottom: 64px; }
 .card { display: grid; align-content: start; gap: 3px; min-width: 0; padding: 6px 9px; border: 1.5px solid var(--edge);
   border-radius: 10px; background: var(--highwater-card, none); font-size: 13px; }
 .card.bad { border-color: #c8502a; background: #c8502a1f; }

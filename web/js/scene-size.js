@@ -21,8 +21,9 @@ function fit(holder, figure) {
   const others = [...document.querySelectorAll("header, main > p")]
     .reduce((sum, element) => sum + element.getBoundingClientRect().height, 2 * margin);
   const fitting = isNarrow ? mostScale : (innerHeight - others) / height; // a phone scrolls
+  const beside = Number(getComputedStyle(holder).getPropertyValue("--beside"));
   holder.style.setProperty("--height", String(height));
-  holder.style.setProperty("--scale", String(Math.max(1, Math.min(room / width, fitting, mostScale))));
+  holder.style.setProperty("--scale", String(Math.max(1, Math.min(room / (width + beside), fitting, mostScale))));
 }
 
 /**
@@ -35,10 +36,13 @@ export function keepFitted(holder, figure) {
   // A size that changed within the observer's own turn would be reported as an error.
   const sizes = new ResizeObserver(() => requestAnimationFrame(() => figure.isConnected && refit()));
   for (const element of [figure, ...document.querySelectorAll("main > p")]) sizes.observe(element);
+  const panel = new MutationObserver(refit);
+  panel.observe(figure, { attributeFilter: ["data-panel"] });
   addEventListener("resize", refit);
   refit();
   return () => {
     sizes.disconnect();
+    panel.disconnect();
     removeEventListener("resize", refit);
   };
 }
