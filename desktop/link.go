@@ -125,7 +125,11 @@ func (a *App) link() string {
 		here := p.address()
 		return here.On(a.siteAddress() + p.lang + here.Page).Readable()
 	}
-	return withoutLook(readLink(a.session.Link())).On(a.siteAddress()).String()
+	here, status := withoutLook(readLink(a.session.Link())), a.session.Status()
+	if status.Question != nil || status.Heading != "" || status.Task != "" { // no scene shows it
+		here = here.With("ui", "player")
+	}
+	return here.On(a.siteAddress()).String()
 }
 
 // copyReport copies the incident, with a link that leaves the theme to whoever opens it.

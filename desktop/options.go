@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/book/link"
 	"highwater/text/secret"
 )
 
@@ -71,8 +72,8 @@ func (a *App) openRequested(o Options) error {
 		return nil
 	}
 	if o.Link != "" {
-		if o.Lesson+o.At != "" && isLink(o.Link) { // those flags speak to the lesson's player
-			o.Link = readLink(o.Link).With("ui", "player").String()
+		if l, err := link.Parse(o.Link); err == nil && o.Lesson+o.At != "" && isLink(o.Link) {
+			o.Link = l.With("ui", "player").String() // those flags speak to the lesson's player
 		}
 		if err := a.openLink(o.Link); err != nil {
 			return fmt.Errorf("-link: %w", err)

@@ -3,8 +3,10 @@ package desktop
 import (
 	"cmp"
 	"errors"
+	"path"
 	"regexp"
 	"slices"
+	"strings"
 
 	"highwater/book/lesson"
 	"highwater/book/lessonsearch"
@@ -77,7 +79,12 @@ var stopInPath = regexp.MustCompile(`^https?://[^?]*/(?:en|ru)/[^/?]+/[^/?.]+(/|
 // openInBook opens a link to a lesson of the library as the site does, and reports whether it has.
 func (a *App) openInBook(id string, l link.Link) (isOpened bool, err error) {
 	known := a.libraryLesson(id)
-	if known == nil || lessonsearch.NeedsPlayer(l) {
+	if known == nil {
+		return false, nil
+	}
+	isFigure := l.Get("ui") == "bare" && !l.Has("j") ||
+		path.Base(l.Page) == lessonsearch.ScenePage
+	if lessonsearch.NeedsPlayer(l) && !isFigure {
 		return false, nil
 	}
 	isBare := lessonsearch.IsBare(l) && !stopInPath.MatchString(l.Page)
@@ -133,7 +140,8 @@ func (a *App) openScene(l link.Link) error {
 	namesMoment := l.Has("at") || l.Has("steps") || stopInPath.MatchString(l.Page)
 	if report.Try != nil && report.Try.Result != nil && !s.link.Has("steps") {
 		s.link, s.try = s.link.Without("again", "whatif"), report.Try.Result.Line
-	} else if namesMoment && len(report.Stops) > 0 && report.Stop != report.Stops[0].ID {
+	} else if namesMoment && len(report.Stops) > 0 && report.Stop != report.Stops[0].ID &&
+		!strings.Contains(s.link.Get("at"), "~") { // a figure waits between two stops by itself
 		s.stop = report.Stop
 	}
 	p, err := a.scenePage(s)
@@ -186,6 +194,11 @@ func (p *page) sceneLink() link.Link {
 	if player := p.figures[0].player; player != nil {
 		l = readLink(player.Report.Link)
 	}
+	return p.onScenePage(l)
+}
+
+// onScenePage leads from the site's root to the scene's page for a figure's link.
+func (p *page) onScenePage(l link.Link) link.Link {
 	l = lessonsearch.SceneLink(withoutLook(l).Without("lang"))
 	return l.On(p.lang + "/" + l.Page)
 }

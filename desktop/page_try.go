@@ -140,9 +140,9 @@ func (v figureView) drawResult(r *bare.TryResult) {
 		actions = append(actions, action{label: v.say("embed.try-lines"),
 			run: func() { v.reportOpenError(v.goTo(link.MustParse(r.Sandbox))) }})
 	}
-	if !v.IsInline {
+	if !v.IsInline && v.File == "" {
 		actions = append(actions, action{label: v.say("embed.try-copy"),
-			run: func() { v.copyAddress(v.LessonLink()) }})
+			run: func() { v.copyAddress(v.page.onScenePage(readLink(v.Report.Link))) }})
 	}
 	v.offerNamed("try-result/", actions...)
 	v.y += controlsGap

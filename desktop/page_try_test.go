@@ -45,3 +45,19 @@ func TestAFigureKeepsItsReadersValueThroughATryAndACue(t *testing.T) {
 	u.click("@page/figure/0/back")
 	assert.Equal(t, own, p.Report.Control.Value)
 }
+
+func TestACopiedTryOpensWithItsFaultAtTheSameMoment(t *testing.T) {
+	u := openBlock(t, "lesson: high-watermark\nscene: slow-follower")
+	u.settings.SiteAsked = true
+	require.True(t, u.player(0).Try("again do=(kill b1) at=held"))
+	tried := u.player(0).Report.Try.Result
+	u.dirty = true
+	u.wheelTo("Copy the link")
+	u.click("Copy the link")
+
+	require.NoError(t, u.openLink(u.os.clipboard))
+	u.look()
+	require.NotNil(t, u.book.page.scene)
+	assert.Equal(t, tried.Line, u.player(0).Report.Try.Result.Line)
+	assert.Equal(t, tried.Cards, u.player(0).Report.Try.Result.Cards)
+}

@@ -129,3 +129,12 @@ func launchWithReleasedSettings(t *testing.T, dir string, args ...string) *user 
 	assert.Subset(t, now, was)
 	return launch(t, Options{SettingsFile: file, Args: args})
 }
+
+func TestEveryReleasedLinkOpensWhereverItLeads(t *testing.T) {
+	u := launch(t, Options{Lang: "en"})
+	for _, l := range released.Links(t) {
+		if l.File == "" { // the others are to an author's own lesson
+			assert.NoError(t, u.openLink(defaultSite+l.Link), l.Link)
+		}
+	}
+}

@@ -21,7 +21,8 @@ func HasScenes(l *lesson.Lesson) bool {
 
 // NeedsPlayer reports whether a link asks for a layout, or has what its reader did in the player.
 func NeedsPlayer(l link.Link) bool {
-	return slices.ContainsFunc([]string{"ui", "j", "whatif", "topic"}, l.Has)
+	keys := []string{"ui", "j", "whatif", "topic", "cure", "steps", "follow"}
+	return slices.ContainsFunc(keys, l.Has)
 }
 
 // IsBare reports whether a link's keys name nothing inside its lesson.

@@ -173,7 +173,7 @@ func TestAnEmptySceneIsTheOneAroundTheLinksPlace(t *testing.T) {
 	for keys, want := range map[string]string{
 		"lesson=deleted-comes-back":             "at=setting .*from=setting",
 		"lesson=deleted-comes-back&at=hole":     "at=hole .*from=setting",
-		"lesson=deleted-comes-back&at=hole~1":   "at=hole .*from=setting",
+		"lesson=deleted-comes-back&at=hole~1":   "at=hole~1 .*from=setting",
 		"lesson=deleted-comes-back&at=free":     "at=setting .*from=setting", // a task
 		"lesson=take-a-rule-away&at=production": "control=ignores",           // advice
 		"lesson=deleted-comes-back&at=guess":    "at=setting .*from=setting", // a question

@@ -348,13 +348,15 @@ export class Bare extends View {
     if (post) keys.set(postKey, post);
     const isScene = !this.file && !this.#isMachine && !this.#status?.endless && !keys.has("j") && !keys.has("history");
     if (isScene) return String(fullScreenKeys(this.keys, keys, stop?.id).on(this.pageBeside(scenePage)));
-    return String(lessonKeys(keys, stop?.id ?? "").on(this.page + this.fileQuery));
+    // Only a bare figure can show a try.
+    const opened = this.#rules.hasTry ? keys.without("theme", "motion") : lessonKeys(keys, stop?.id ?? "");
+    return String(opened.on(this.page + this.fileQuery));
   }
 
   /** Opens the commands that lead to the figure's moment as a history. */
   #openLines() {
     const link = lessonKeys(new Link(this.#href), "").on(this.pageBeside(sandboxPage));
-    location.assign(String(link.with({ lesson: "lines", of: link.get("lesson") ?? "" })));
+    location.assign(this.#tryState.sandbox || String(link.with({ lesson: "lines", of: link.get("lesson") ?? "" })));
   }
 
   /** The address that plays the reader's game, or empty. */

@@ -25,6 +25,11 @@ import { isBare, needsPlayer, sandboxPage, sceneKeys, scenePage } from "./way.js
     else if ("hasScenes" in data) location.replace(String(sceneKeys(keys).on(pages + scenePage)));
   }
 
+  // A reload must not lead away from the player once the reader has undone what the link had.
+  if ("hasScenes" in data && needsPlayer(link) && !link.has("ui") && window.parent === window) {
+    history.replaceState(history.state, "", String(link.with({ ui: "player" })));
+  }
+
   // A bare figure has a page of its own.
   if (link.get("ui") === "bare") {
     const own = ["lesson", "lang"].filter((key) => data[key]).map((key) => [key, data[key]]);

@@ -65,6 +65,7 @@ function showPlace(link) {
 function followFigure(opened, reported) {
   const isPagesOwn = (/** @type {string} */ key) => ["scene", "theme", "motion", postKey].includes(key);
   const link = new Link(reported).without("ui", "lang", "theme", "motion").merge(opened.filter(isPagesOwn));
+  if (link.get("scene") === "" && link.has("from")) link.delete("scene"); // the range names it now
   showPlace(link);
   clearTimeout(addressTimer);
   addressTimer = window.setTimeout(() => history.replaceState({ origin }, "", String(link)), addressPause);
@@ -83,7 +84,8 @@ function listenTo(figure, link) {
     if (type === "ready" || fatal) byID("wait").hidden = true;
     if (fatal && !hasOpened) recover(link, reason);
     if (type !== "moment") return;
-    const waits = !hasOpened && link.has("at") && !["steps", "again", "whatif"].some((key) => link.has(key)) && stop !== firstStop;
+    const waits = !hasOpened && link.has("at") && !["steps", "again", "whatif"].some((key) => link.has(key)) &&
+      stop !== firstStop && !link.get("at")?.includes("~"); // a figure waits between two stops by itself
     hasOpened = true;
     followFigure(link, reported);
     if (waits && stop) figure.say({ moment: stop });
@@ -99,8 +101,11 @@ function listenTo(figure, link) {
 function recover(link, reason) {
   text(byID("problem"), reason.replaceAll("`", ""));
   const lesson = link.get("lesson") ?? "";
-  const kept = sceneKeys(link.filter((key) => ["lesson", "theme", "motion", postKey].includes(key)));
-  if (lessons.has(lesson) && kept.fragment !== link.fragment) {
+  const keeping = (/** @type {string[]} */ keys) =>
+    sceneKeys(link.filter((key) => ["lesson", "theme", "motion", postKey, ...keys].includes(key)));
+  const kept = [keeping(["v", "variant", "scene", "from", "to", "at"]), keeping([])]
+    .find((fewer) => fewer.size < link.size || fewer.get("scene") !== link.get("scene"));
+  if (lessons.has(lesson) && kept) {
     showFigure(kept);
     return;
   }

@@ -17,6 +17,9 @@ import { escapeHTML, snippet } from "./snippet.js";
  * @property {object} [incident]
  * @property {object} [history] it has lines
  * @property {object} [turn] it is one of "Step by step"
+ * @property {object} [question]
+ * @property {string} [heading] it is advice
+ * @property {string} [task]
  * @property {string} themeName
  * @property {string} variant
  * @property {{id: string}[]} variants
@@ -72,7 +75,8 @@ export function formats(moment) {
     .every((key) => ["lesson", "route", "variant", "at", "lang", "theme", "motion"].includes(key));
   const variant = moment.variant === moment.variants[0]?.id ? "" : moment.variant;
   const published = atStop && !file && (site.stillsLang || lang) === lang;
-  const hasPreview = published && !variant && Boolean(site.previews?.includes(lang));
+  const isInNoScene = "hasScenes" in site && Boolean(moment.question || moment.heading || moment.task);
+  const hasPreview = published && !isInNoScene && !variant && Boolean(site.previews?.includes(lang));
   const local = file && !new URLSearchParams(location.search).has("src");
   const page = pageAddress(moment);
   const alt = moment.title.replaceAll("`", "");
@@ -85,7 +89,7 @@ export function formats(moment) {
   return {
     alt, file, hasPreview,
     still: standard ? standard.picture : "",
-    link: local ? "" : hasPreview ? `${page}${stop}/` : String(keys.on(page)),
+    link: local ? "" : hasPreview ? `${page}${stop}/` : String(keys.with(isInNoScene ? { ui: "player" } : {}).on(page)),
     element: standard ? standard.html
       : element({ ui, src, ...place, lang }),
     iframe: local ? "" : `<iframe src="${escapeHTML(framed)}"

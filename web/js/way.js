@@ -7,7 +7,8 @@
 export const [scenePage, sandboxPage] = ["scene/", "sandbox/"];
 
 /** It asks for a layout, or has what its reader did in the player. */
-export const needsPlayer = (/** @type {Link} */ link) => ["ui", "j", "whatif", "topic"].some((key) => link.has(key));
+export const needsPlayer = (/** @type {Link} */ link) =>
+  ["ui", "j", "whatif", "topic", "cure", "steps", "follow"].some((key) => link.has(key));
 
 /** Its keys name nothing inside its lesson. */
 export const isBare = (/** @type {Link} */ link) =>

@@ -31,7 +31,7 @@ type Tried struct {
 	// Shared is the last step before a fault, and Faulted the fault's last. Both are 0 for a
 	// setting.
 	Shared, Faulted int
-	Skipped []Skipped
+	Skipped         []Skipped
 	// HasJumped says that a long wait has become a jump.
 	HasJumped bool
 	// IsUnmet says that the reader's fault has waited for a message in vain.

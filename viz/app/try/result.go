@@ -33,7 +33,7 @@ func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *
 			break
 		}
 	}
-	s.giveLines(t.Run, own, t.Title)
+	s.giveLines(t, own)
 	t.Start = s.figure.Span(t.Run).First
 	if fault := t.Run.FindStop(faultStop); fault >= 0 {
 		t.Start = t.Run.StopBeat(fault)

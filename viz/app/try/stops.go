@@ -113,8 +113,10 @@ func (s *Scene) skippedNote(skipped replay.Skipped) string {
 	return s.say("try.skipped", "move", s.moveOf(skipped), "cause", cause)
 }
 
-// giveLines lets each stop say the last thing that has happened on the way to it.
-func (s *Scene) giveLines(r *player.Run, told *turns.Told, title string) {
+// giveLines lets each stop say the last thing that has happened on the way to it. If that is
+// nothing at the last one, it has the verdict.
+func (s *Scene) giveLines(t *Try, told *turns.Told) {
+	r, title := t.Run, t.Title
 	r.Reword(func(stop int) lesson.Say {
 		if own := r.Stops[stop].Line; own != (lesson.Say{}) {
 			return own
@@ -127,11 +129,14 @@ func (s *Scene) giveLines(r *player.Run, told *turns.Told, title string) {
 				line = title
 			}
 		}
-		for _, t := range told.Turns {
-			isNews := t.Kind != conversation.Time && t.Kind != conversation.Result
-			if isNews && stop > 0 && r.Steps[stop-1] < t.Address.Step &&
-				t.Address.Step <= r.Steps[stop] {
-				line = told.Words(t).Headline
+		if stop == len(r.Stops)-1 {
+			line = t.Result.Verdict
+		}
+		for _, turn := range told.Turns {
+			isNews := turn.Kind != conversation.Time && turn.Kind != conversation.Result
+			if isNews && stop > 0 && r.Steps[stop-1] < turn.Address.Step &&
+				turn.Address.Step <= r.Steps[stop] {
+				line = told.Words(turn).Headline
 			}
 		}
 		return lesson.Say{RU: line, EN: line}
