@@ -164,13 +164,14 @@ func (p *painter) detailsOnTrack(lane *Lane, track draw.Box, end float32) {
 }
 
 // clearOfOverhang is the room for a text in a lane's bars. It is at their start if they end in an
-// overhang, which the text would hide or seem to measure, and if it fits before that.
+// overhang, which the text would hide or seem to measure, and if it covers at most half of what
+// comes before that.
 func (p *painter) clearOfOverhang(lane *Lane, text string, bars draw.Box) draw.Box {
 	bars = bars.Pad(labelGap, 0)
 	_, width := p.fit(text, bars)
 	for _, bar := range lane.Bars {
 		if bar.Look == Overhang && lane.Bars[0].Look == Elapsed &&
-			bars.X+width+labelGap <= p.x(bar.From) {
+			bars.X+2*(width+labelGap) <= p.x(bar.From) {
 			bars.W = width
 		}
 	}

@@ -129,6 +129,7 @@ func TestALengthStandsWhereItHidesLeast(t *testing.T) {
 		"over it, if nothing is free":   {[]Bar{{To: 1}}, 2, 9},
 		"clear of an overhang":          {[]Bar{{To: 1}, {0.6, 1, Overhang}}, 0, 0},
 		"unless that leaves it no room": {[]Bar{{To: 1}, {0.05, 1, Overhang}}, 0, 9},
+		"or it would hide a short part": {[]Bar{{To: 1}, {0.15, 1, Overhang}}, 0, 9},
 	} {
 		lane := Lane{Details: []string{"16 s"}, Bars: c.bars, Marks: make([]Mark, c.marks)}
 		ops := frameOf(&Strip{Lanes: []Lane{lane}}, 600).Ops

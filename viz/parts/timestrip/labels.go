@@ -25,8 +25,10 @@ func (r *Race) name(i int) string {
 		}
 	case v.Marker:
 		key += "-marker"
-	case v.Kind == interval.Offline && v.Stalled:
+	case (v.Kind == interval.Offline || v.Kind == interval.UntilCleaner) && v.Stalled:
 		key += "-stalled"
+	case (v.Kind == interval.Fencing || v.Kind == interval.Segment) && v.To.Known(r.Step):
+		key += "-ended" // the picture above shows another state by now
 	}
 	return r.Texts.Say(r.Lang, key, "name", r.Names[i])
 }
