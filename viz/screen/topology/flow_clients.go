@@ -142,6 +142,7 @@ func (c *cast) group(g *castGroup) planner.Client {
 // consumer has a line for its status, and one for its isolation level or its group.
 func (c *cast) consumer(g *castGroup, index int) planner.Client {
 	const twoDigits = 10
+	const formsUsual = 2 // a status has more if it tells both a state and partitions
 	in, m, alone := c.stops[0], g.members[index], len(g.members) == 1
 	client := planner.Client{Name: m.name, Shape: nodeview.Client, Owners: []string{m.name},
 		Priority: -index, Named: m.reads || alone}
@@ -153,6 +154,9 @@ func (c *cast) consumer(g *castGroup, index int) planner.Client {
 	for _, stop := range c.stops {
 		for _, other := range g.members { // so that all their cards are alike
 			text := c.atStop(stop).consumerStatus(&panel{}, other.name, nil, !alone)
+			if c.isCompact() && len(text.Forms) > formsUsual {
+				text.Forms = text.Forms[1:] // or else the cards could not stand side by side
+			}
 			status.Texts = append(status.Texts, cmp.Or(text.Forms...))
 		}
 	}

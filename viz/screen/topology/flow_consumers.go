@@ -170,6 +170,8 @@ func (f *flow) consumerStatus(p *panel, name string, held []heldRecord, shares b
 		return nodeview.Text{} // the rebalance interrupts nothing
 	case !m.Running && shares && len(f.partitions) > 1 && len(f.logsOf(m)) > 0:
 		return say(f.in.Pair(tone).Edge, f.stillAssigned(m, f.in.Say(state))...)
+	case state == "member.paused" && shares && len(f.partitions) > 1 && len(m.Owned) > 0:
+		return say(f.in.Pair(tone).Edge, f.withPartitions(f.in.Say(state), f.ownedBy(m))...)
 	case tone != view.ToneLive:
 		return say(f.in.Pair(tone).Edge, f.in.Say(state))
 	case f.skippedBy(m) > 0:
@@ -183,11 +185,15 @@ func (f *flow) consumerStatus(p *panel, name string, held []heldRecord, shares b
 	case len(f.partitions) == 1 || !shares:
 		return nodeview.Text{}
 	}
-	var numbers []string
+	return say(f.groupInk(f.T, p), f.partitionForms(f.ownedBy(m))...)
+}
+
+// ownedBy lists the numbers of a member's partitions.
+func (f *flow) ownedBy(m *world.Member) (numbers []string) {
 	for _, owned := range m.Owned {
 		numbers = append(numbers, f.partNumber(m.TP(owned.Partition)))
 	}
-	return say(f.groupInk(f.T, p), f.partitionForms(numbers)...)
+	return numbers
 }
 
 // skippedBy counts, in the sandbox, the records that a member's group has passed over in the
@@ -214,11 +220,16 @@ func (f *flow) partitionForms(numbers []string) []string {
 }
 
 // stillAssigned adds to a stopped member's state the partitions that its group has yet to take.
-func (f *flow) stillAssigned(m *world.Member, state string) (forms []string) {
+func (f *flow) stillAssigned(m *world.Member, state string) []string {
 	var numbers []string
 	for _, l := range f.logsOf(m) {
 		numbers = append(numbers, f.partNumber(l.tp))
 	}
+	return f.withPartitions(state, numbers)
+}
+
+// withPartitions writes some partitions after a state, the fullest form first.
+func (f *flow) withPartitions(state string, numbers []string) (forms []string) {
 	for _, partitions := range f.partitionForms(numbers) {
 		forms = append(forms, state+" · "+partitions)
 	}
