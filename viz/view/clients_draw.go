@@ -134,6 +134,10 @@ func (c *Clients) card(k ui.Kit, card *clientCard, status cardStatus, held []arr
 	if len(card.Lines) > epochLine {
 		lines, client = append(lines, epoch), client.Telling(epoch.Forms...)
 	}
+	if len(card.Lines) > sharedIDLine {
+		id := in.sharedID(card.Client.Name)
+		lines, client = append(lines, id), client.Telling(id.Forms...)
+	}
 	client.Owners, client.Target.Say, client.Target.Tip = card.Client.Owners, client.Say, client.Say
 	if _, judged := in.OutcomeTone(client.Owners...); judged {
 		held = nil

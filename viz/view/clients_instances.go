@@ -10,8 +10,11 @@ import (
 	"highwater/viz/theme"
 )
 
-// epochLine is the index of a producer's epoch among the lines of its card.
-const epochLine = 1
+// The indexes of a producer's epoch and of its transactional.id among the lines of its card.
+const (
+	epochLine = iota + 1
+	sharedIDLine
+)
 
 // epochOf says which epoch a transactional producer has, in red once another instance has a later
 // one. It has no forms unless the stop names that part.
@@ -40,7 +43,8 @@ func (in *Input) presentEpoch(name string) nodeview.Text {
 	return in.epochOf(in.After, name)
 }
 
-// includeEpoch gives a card a line for the epoch that its producer has at this stop.
+// includeEpoch gives a card a line for the epoch that its producer has at this stop, and one
+// for a transactional.id that it shares.
 func (in *Input) includeEpoch(c *planner.Client) {
 	epoch := in.epochOf(in.Cue.End, c.Name)
 	if epoch.Forms == nil {
@@ -50,6 +54,27 @@ func (in *Input) includeEpoch(c *planner.Client) {
 		c.Lines = append(c.Lines, planner.Line{Words: epoch.Words})
 	}
 	c.Lines[epochLine].Texts = append(c.Lines[epochLine].Texts, epoch.Forms...)
+	if id := in.sharedID(c.Name); id.Forms != nil && len(c.Lines) == sharedIDLine {
+		c.Lines = append(c.Lines, planner.Line{Texts: id.Forms, Words: id.Words})
+	}
+}
+
+// sharedID is the transactional.id of a producer, if another instance has it too by the end of the
+// scene. It has no forms unless the stop names the epochs, which tell those instances apart.
+func (in *Input) sharedID(name string) nodeview.Text {
+	stops := in.Stops()
+	w := stops[len(stops)-1].After
+	text, p := nodeview.Text{Words: in.Theme.Words(theme.Body).In(in.Theme.Mute)}, w.Producer(name)
+	if p == nil || !in.Cue.Parts.Names("producer-epochs") {
+		return text
+	}
+	id := p.Client.Config.TransactionalID
+	for _, other := range cluster.Producers(w) {
+		if id != "" && other.ID != p.ID && other.Client.Config.TransactionalID == id {
+			text.Forms = []string{"transactional.id=" + id}
+		}
+	}
+	return text
 }
 
 // awaitsProducer reports whether a producer is yet to be started in this scene.
