@@ -68,6 +68,22 @@ func (s *shot) hasDirtyRatio() bool {
 	return !s.inBytes && s.draws("dirty-ratio") && s.cleaning() != nil
 }
 
+// comparesSegments reports whether the stop is about the dirty ratio. Its segments then say on
+// which side of that ratio they count, and are as wide as their records are many.
+func (s *shot) comparesSegments() bool { return s.asks("dirty-ratio") && s.hasDirtyRatio() }
+
+// compaction says whether the cleaner has been through a rolled segment, and how much that holds.
+func (s *shot) compaction(f *file) string {
+	key, records := "disk.not-compacted", 0
+	if view.SegEnd(f.seg) <= s.cleaning().FirstDirty {
+		key = "disk.compacted"
+	}
+	for i := range f.seg.Batches {
+		records += int(f.seg.Batches[i].Count)
+	}
+	return s.in.Say(key, "n", records)
+}
+
 // cleaning is what the cleaner says of the log. It changes only as the step ends.
 func (s *shot) cleaning() *view.Cleaning {
 	const landed = 0.95

@@ -26,6 +26,8 @@ type grid struct {
 	foldsNamed   bool // a record that the scene names has no cell
 	keysOnly     bool // its tracks may be too low for values
 	sharedLabels bool
+	// pileMost is set if every record is as wide as a cell, even in a pile, which it limits.
+	pileMost float32
 }
 
 // slot is the place of one record, or of a pile of them.
@@ -105,9 +107,13 @@ func (l *layout) gridOf(cuts ...[]slot) (best *grid) {
 	if !l.wide {
 		padding = narrowPadding
 	}
+	var pileMost float32
+	if slices.ContainsFunc(l.cellStops(), (*shot).comparesSegments) {
+		pileMost = l.logWidth() - padding
+	}
 	for _, slots := range cuts {
 		for width := most; width > least-step; width -= step {
-			g := &grid{slots: slices.Clone(slots), padding: padding}
+			g := &grid{slots: slices.Clone(slots), padding: padding, pileMost: pileMost}
 			g.cell.X = max(width, least)
 			g.cell.Y = max(min(width, cellUsual)*cellShape, logview.RecordHeight-padding)
 			g.flow(l.logWidth())
@@ -154,6 +160,8 @@ func (g *grid) widthOf(x *slot) float32 {
 	switch {
 	case x.followed:
 		return g.cell.X + g.padding
+	case g.pileMost > 0:
+		return min(float32(x.To-x.From)*(g.cell.X+g.padding), g.pileMost)
 	case x.To > x.From+1:
 		return pileWidth
 	}

@@ -67,6 +67,8 @@ func (s *shot) label(f *file, room float32, withOffsets bool) (list []word) {
 		list = append(list, fittingWord(spare, bold, s.in.Say("disk.active-segment"),
 			s.in.Say("stage.active")))
 	case f.here < 0.5: // it is being created, and not active yet
+	case s.comparesSegments():
+		list = append(list, fittingWord(spare, words, s.compaction(f), s.in.Say("disk.rolled")))
 	default:
 		list = append(list, fittingWord(spare, words.In(s.T.Mute), s.in.Say("disk.rolled-segment"),
 			s.in.Say("disk.rolled")))
