@@ -16,7 +16,8 @@ var partsByScreen = []struct {
 		{"notice", "the sentence that names Redpanda or KIP-1279; hiding it leaves a badge"},
 		{"moves", "in a figure, a stop's moves, unless hidden"},
 		{"timers", "the countdowns that a fault starts, such as the time until a broker is " +
-			"fenced. Hiding this part hides every other countdown too"},
+			"fenced. Hiding this part hides every other countdown too, and the lanes " +
+			"`fencing` and `until-cleaner` of the time strip"},
 		{"removal-timer", "‡ the countdown of `delete.retention.ms`"},
 		{"retention-timer", "‡ the countdown of `retention.ms` or `local.retention.ms`"},
 		{"producer-id-timer", "‡ the countdown of `producer.id.expiration.ms`"},
@@ -27,7 +28,8 @@ var partsByScreen = []struct {
 		{"epochs", "the leader epochs of each log. If the part is named, `replicas` also marks " +
 			"where a diverged follower is truncated, and where that epoch ends on the leader"},
 		{"producer-epochs", "the producer epoch of each replica and batch. If the part is " +
-			"named, also that of each transactional producer, in its card"},
+			"named, also that of each transactional producer, in its card, with a " +
+			"`transactional.id` that two instances share"},
 		{"watermarks", "† HW and LEO, even where they are equal"},
 		{"coordinator", "the card of the transaction coordinator"},
 		{"clients", "the cards of all clients"},
@@ -97,7 +99,8 @@ var partsByScreen = []struct {
 	}},
 	{[]string{"stage", "calendar", "checklist", "settings"}, []part{
 		{"positions", "consumers' positions and committed offsets"},
-		{"dirty-ratio", "† the gauge of the dirty ratio"},
+		{"dirty-ratio", "† the gauge of the dirty ratio. If the part is named, each rolled " +
+			"segment says whether it is compacted, and all records are equally wide"},
 		{"byte-scale", "† the log to the scale of its bytes, so that a larger batch is wider. A " +
 			"compacted topic is drawn so only at a stop that names this part"},
 	}},

@@ -46,7 +46,7 @@ func TestPicturesTellTheStory(t *testing.T) {
 		{"transactions", "ended", []string{"LSO 5"}, nil},
 		{"new-replica", "steady", []string{"min = 0, MTRO stays 3", "MTRO 3"}, nil},
 		{"power-loss", "acked", []string{"acknowledged"}, nil},
-		{"in-sync-is-safe", "behind", []string{"frozen, in ISR"}, nil},
+		{"in-sync-is-safe", "behind", []string{"stalled, in ISR"}, nil},
 		{"transactions", "open", []string{"bank"}, nil},
 		{"stuck-lso", "cured", []string{"250"}, nil},
 		{"cure-lets-a-zombie-in", "fenced", []string{"old-shop",

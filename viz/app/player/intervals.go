@@ -12,7 +12,8 @@ import (
 
 // partOfInterval names the optional parts that stand for intervals of the time strip.
 var partOfInterval = map[interval.Kind]string{interval.Retries: "retries",
-	interval.Away: "downtime", interval.Tombstone: "time-axis", interval.Horizon: "time-axis"}
+	interval.Away: "downtime", interval.Tombstone: "time-axis", interval.Horizon: "time-axis",
+	interval.Fencing: "timers", interval.UntilCleaner: "timers"}
 
 // foundIntervals are those of one stop. A frame of a transition asks for two stops.
 type foundIntervals struct {

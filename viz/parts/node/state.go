@@ -176,6 +176,8 @@ func (r Replica) Label(in *view.Input, name string, px float32) nodeview.Label {
 	forms := []string{in.Say(state.Key())}
 	if state == Frozen && r.Role != OutOfSync {
 		forms = []string{in.Say("replicas.paused-in-sync"), forms[0]}
+	} else if state == Frozen && in.Cue.Parts.Names("isr") {
+		forms = []string{in.Say("replicas.paused-out-of-sync"), forms[0]}
 	}
 	target := actor.Broker(in, in.After, r.ID).Target
 	if target.Object != "" {
