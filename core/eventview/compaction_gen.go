@@ -43,6 +43,13 @@ type CleanBoundFields struct {
 	Offset int64
 }
 
+// CleanBound reads the fields of e.
+func CleanBound(e *event.Event) CleanBoundFields {
+	return CleanBoundFields{
+		Offset: e.A,
+	}
+}
+
 // Put stores the fields in e, and leaves its others as they are.
 func (f CleanBoundFields) Put(e *event.Event) {
 	e.A = f.Offset

@@ -115,12 +115,12 @@ type partingSearch struct {
 func (s *partingSearch) among(own, others []*Turn) *Parting {
 	var found []*Parting
 	for _, t := range own {
-		if t = t.compared(); t != nil && t.Address.Step > s.step {
+		if t := t.compared(); t != nil && t.Address.Step > s.step {
 			found = append(found, s.pair(t, counterpart(t, s.ownAlike, s.otherAlike)))
 		}
 	}
 	for _, o := range others {
-		if o = o.compared(); o != nil && o.Address.Step > s.step {
+		if o := o.compared(); o != nil && o.Address.Step > s.step {
 			found = append(found, s.pair(counterpart(o, s.otherAlike, s.ownAlike), o))
 		}
 	}
@@ -188,7 +188,8 @@ func (t *Turn) recurs() bool {
 func counterpart(t *Turn, own, other map[likeness][]*Turn) *Turn {
 	l := t.likeness()
 	earlier := slices.IndexFunc(own[l], func(x *Turn) bool { return x.Address == t.Address })
-	if earlier = max(earlier, 0); earlier < len(other[l]) {
+	earlier = max(earlier, 0)
+	if earlier < len(other[l]) {
 		return other[l][earlier]
 	}
 	return nil

@@ -31,6 +31,12 @@ var owners = []struct {
 	{ofCluster, kafka.Broker.Names, cluster.Made},
 }
 
+// unoffered are Kafka's other values of settings that offer a choice.
+var unoffered = map[string][]string{resetKey: {"none"}, "min.insync.replicas": {"4", "5"}}
+
+// synonyms has the offered value that a setting's means in Kafka.
+var synonyms = map[string]string{protocolKey + "=classic": "eager"}
+
 // Read returns the change that a reader has typed. It takes any of Kafka's settings, and a value as
 // people write it, such as retention.ms=2h.
 func Read(w *world.World, key, text string) (Change, error) {
@@ -38,7 +44,10 @@ func Read(w *world.World, key, text string) (Change, error) {
 	if err != nil {
 		return Change{}, err
 	}
-	value, err := setting.Read(w, text)
+	if slices.Contains(unoffered[key], text) {
+		return Change{Setting: setting, Value: text}, nil
+	}
+	value, err := setting.Read(w, cmp.Or(synonyms[key+"="+text], text))
 	return Change{Setting: setting, Value: value}, err
 }
 

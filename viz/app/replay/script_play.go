@@ -123,7 +123,8 @@ func (p *playing) giveFault(text string) error {
 	if err != nil {
 		return err
 	}
-	if typed := (command{line: l}); l.Verb == "wait" {
+	if l.Verb == "wait" {
+		typed := command{line: l}
 		return p.pass(typed.span(), func() error { return p.player.Do(text, trace.StepsMax) })
 	}
 	return p.within(commandWork, func() error { return p.player.Do(text, p.player.Len()+1) })

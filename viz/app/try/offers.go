@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"highwater/core/api"
+	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/sim/quantity"
 	"highwater/sim/trace"
@@ -166,8 +166,8 @@ func (s *Scene) offerBrokers(w *world.World, offer offerFunc) {
 func (s *Scene) offerSites(w *world.World, offer offerFunc) {
 	for site := range cluster.Clusters(w) {
 		on, letter := " on="+strconv.Itoa(site+1), cluster.Letter(site)
-		isUp := func(id api.NodeID) bool { return id.Cluster() == site && cluster.Up(w, id) }
-		if slices.ContainsFunc(cluster.Brokers(w), isUp) {
+		isUp := func(b *broker.Broker) bool { return b.Up }
+		if slices.ContainsFunc(cluster.BrokerList(w, site), isUp) {
 			offer("outage", "outage begin"+on, "letter", letter)
 		} else {
 			offer("outage-end", "outage end"+on, "letter", letter)

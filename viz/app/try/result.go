@@ -12,6 +12,7 @@ import (
 	"highwater/viz/app/replay"
 	"highwater/viz/bare"
 	"highwater/viz/cluster"
+	"highwater/viz/parts/fateview"
 	"highwater/viz/words/fates"
 	"highwater/viz/words/turns"
 )
@@ -39,8 +40,11 @@ func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *
 		t.Start = t.Run.StopBeat(fault)
 	}
 	t.Result.Notes = s.notes(tried, endings)
-	if t.Result.Verdict == s.say("ending.same") && t.Result.Parting.Line == "" &&
-		tried.Faulted == 0 {
+	switch {
+	case t.Result.Verdict != s.say("ending.same"):
+	case t.Result.Parting.Line != "":
+		t.Result.Verdict = s.say("try.same-in-the-end")
+	case tried.Faulted == 0:
 		t.Result.Notes = append(t.Result.Notes, s.say("try.same-steps"))
 	}
 	return t
@@ -66,7 +70,7 @@ func (s *Scene) firstSteps(tried *replay.Tried, isSame bool) []int {
 	case len(s.skippedIn(tried)) > 0: // the cause precedes that command
 		return []int{1}
 	case !isSame:
-		return slices.Compact([]int{own, firstSend(1)})
+		return slices.Compact([]int{own, firstSend(1), 1})
 	}
 	return []int{own}
 }
@@ -181,8 +185,21 @@ func (s *Scene) parting(own, original *turns.Told, shared int) bare.Change {
 	return bare.Change{Label: text, Line: "steps to=" + strconv.Itoa(index+1)}
 }
 
+// newDelay tells of the first client that has to wait only in the changed run, if there is one. No
+// record's fate shows an outage that has ended.
+func (s *Scene) newDelay(e *turns.Endings) []string {
+	known := s.words(e.Original).Delays()
+	for _, delay := range s.words(e.Changed).Delays() {
+		if !slices.ContainsFunc(known, func(n fateview.Note) bool { return n.Text == delay.Text }) {
+			return []string{strings.TrimSpace(delay.Text + " " + delay.Detail)}
+		}
+	}
+	return nil
+}
+
 func (s *Scene) notes(tried *replay.Tried, e *turns.Endings) (notes []string) {
 	const skippedMax, noticedFrom = 2, 5 * api.Second // less only lets messages arrive
+	notes = s.newDelay(e)
 	skipped := s.skippedIn(tried)
 	for _, move := range skipped[:min(len(skipped), skippedMax)] {
 		notes = append(notes, s.skippedNote(move))

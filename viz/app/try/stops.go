@@ -64,8 +64,11 @@ func (s *Scene) runOf(tried *replay.Tried, name string, isHarmless bool) *player
 		if scene := &stops[i].Scene; scene.Play != nil && tried.Faulted > 0 {
 			scene.Play = slices.Concat(scene.Play, []string{event.BrokerDown.String(),
 				event.BrokerUp.String(), event.LeaderChanged.String()})
-		} else if tried.Faulted == 0 { // the note may name the setting's former value
-			stops[i].Premise = lesson.Say{}
+		}
+		if tried.Faulted == 0 &&
+			stops[i].Premise != (lesson.Say{}) { // it may name the former value
+			note := s.say("try.premise", "change", name)
+			stops[i].Premise = lesson.Say{RU: note, EN: note}
 		}
 	}
 	if tried.Faulted > 0 {

@@ -58,6 +58,10 @@ func (s *Scene) With(text string, step int) (*Try, error) {
 		return nil, s.worded(err)
 	}
 	tried, err := s.script.With(change)
+	if refusal, isRefusal := errors.AsType[*line.Error](err); isRefusal &&
+		refusal.Key == line.ErrChoice { // of a command, which has fewer values than the setting
+		return nil, s.Refuse("try.value-not-modelled", "change", textOf(change))
+	}
 	if err != nil {
 		return nil, s.worded(err)
 	}

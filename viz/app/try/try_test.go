@@ -158,3 +158,19 @@ func TestASecretInALinksTryIsNeitherShownNorLinkedAgain(t *testing.T) {
 		assert.NotContains(t, fmt.Sprint(err)+string(report)+s.Link(), "hunter2")
 	}
 }
+
+func TestEitherClusterCanBeSwitchedOff(t *testing.T) {
+	s := figure(t, "first-mirror/lag", "")
+	require.NoError(t, s.Do(app.TryOffersLine))
+	offered := fmt.Sprint(s.FigureReport().Try.Faults)
+	assert.Contains(t, offered, "outage begin on=1")
+	assert.Contains(t, offered, "outage begin on=2")
+}
+
+func TestATryDoesNotCallMirrorMakerAProposal(t *testing.T) {
+	s := figure(t, "offsets-mm2/rounding", "")
+	tried(t, s, "again offset.lag.max=0")
+	picture := s.Frame(720, 500).String()
+	assert.Contains(t, picture, "played")
+	assert.NotContains(t, picture, "KIP-1279")
+}

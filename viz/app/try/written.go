@@ -1,7 +1,6 @@
 package try
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -31,8 +30,8 @@ func (s *Scene) Written(w *lesson.WhatIf) (*Try, error) {
 	// The range ends with this stop, whichever of the scene's has the outcome.
 	ending.ID, ending.Aliases = s.Run.Stops[s.lastStop()].ID, s.Run.Stops[s.lastStop()].Aliases
 	stops := slices.Clone(s.Run.Stops[:w.After+1])
-	if last := &stops[w.After]; w.After == s.lastStop() {
-		last.ID, last.Aliases = scriptEndStop, nil
+	if w.After == s.lastStop() {
+		stops[w.After].ID, stops[w.After].Aliases = scriptEndStop, nil
 	}
 	for i := range stops {
 		stops[i].Premise = ending.Premise
@@ -44,7 +43,7 @@ func (s *Scene) Written(w *lesson.WhatIf) (*Try, error) {
 	told := turns.Tell(s.Texts, s.Lang, head.Run, steps, nil)
 	last := told.Words(told.Turns[len(told.Turns)-1])
 
-	question, opening := w.Question.In(string(s.Lang)), w.Opening.In(string(s.Lang))
+	question := w.Question.In(string(s.Lang))
 	result := ending.OutcomeAt(tl.World(tl.Len()), tl, tl.Len(), string(s.Lang))
 	stops[w.After].Line = lesson.Say{RU: question, EN: question}
 	t := &Try{Run: s.Run.Tried(tl, append(stops, ending), result.Tone == subject.Good),
@@ -55,8 +54,8 @@ func (s *Scene) Written(w *lesson.WhatIf) (*Try, error) {
 		Cards: [2]bare.TryCard{
 			cardOf(s.say("try.as-told"), s.Run.OutcomeAt(s.Run.StopBeat(climax), s.Lang)),
 			cardOf(question, result)},
-		Parting: bare.Change{Line: "steps to=1", Label: s.say("try.parting-written",
-			"step", cmp.Or(opening, told.Words(told.Turns[0]).Headline))}}
+		Parting: bare.Change{Line: "steps to=1",
+			Label: s.say("try.parting-written", "step", told.Words(told.Turns[0]).Headline)}}
 	return t, nil
 }
 

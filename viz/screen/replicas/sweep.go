@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/why"
 	"highwater/explain/subject"
 	"highwater/viz/cluster"
@@ -40,7 +41,8 @@ func isHeldByHW(a *view.Attempt) bool { return a.Event.Why == why.BoundByHighWat
 // wayToHW is the share of its way that the cleaner has come to a high watermark that holds it back.
 func (b *broker) wayToHW() float32 {
 	for _, a := range b.copies.Attempts {
-		if b.hasMade(b.lane, &a) && isHeldByHW(&a) && a.Event.A == b.lane.After.HW {
+		if b.hasMade(b.lane, &a) && isHeldByHW(&a) &&
+			eventview.CleanBound(&a.Event).Offset == b.lane.After.HW {
 			return b.progress(&a)
 		}
 	}

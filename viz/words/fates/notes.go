@@ -56,8 +56,13 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 	for cost, cause := range incident.Costs(w.incident()) {
 		notes = append(notes, fateview.Note{Text: cost, Detail: cause, Tone: fateview.Warn})
 	}
-	notes = slices.Concat(notes, w.earlyStops(), w.uncommitted(sections), w.failures(),
-		w.failedUploads(), w.recognisedRetries(sections), w.stableStarts(), w.reprieves())
+	return slices.Concat(notes, w.earlyStops(), w.uncommitted(sections), w.failures(),
+		w.failedUploads(), w.recognisedRetries(sections), w.stableStarts(), w.reprieves(),
+		w.Delays())
+}
+
+// Delays says which clients have had to wait, and why.
+func (w Words) Delays() (notes []fateview.Note) {
 	for wait, cause := range incident.Delays(w.incident()) {
 		notes = append(notes, fateview.Note{Text: wait, Detail: cause})
 	}
