@@ -291,3 +291,16 @@ func (t *Tried) StepOf(original int) int {
 	}
 	return step
 }
+
+// LaterFaults are the script's own commands that take a node down after the reader's fault.
+func (t *Tried) LaterFaults() (commands []string) {
+	for _, c := range t.script.commands {
+		isSkipped := func(s Skipped) bool { return s.Original == c.entry.At+1 }
+		takesDown := slices.Contains([]string{"kill", "stop", "pause", "crash"}, c.line.Verb)
+		if t.Faulted > 0 && c.entry.At >= t.Shared && takesDown &&
+			!slices.ContainsFunc(t.Skipped, isSkipped) {
+			commands = append(commands, c.line.String())
+		}
+	}
+	return commands
+}

@@ -20,7 +20,7 @@ import (
 // tell lays out a try and words its result. name says what the change is.
 func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *Try {
 	t := &Try{Run: s.runOf(tried, name, !endings.HasHarm()), scene: s,
-		Title: s.say("try.line", "change", name), Result: s.cards(endings, name)}
+		Title: s.say("try.line", "change", name), Result: s.cards(endings, name, tried.Faulted > 0)}
 	sameStep := func(step int) int { return step }
 	asTold := s.Run.Tried(tried.Original, s.keptStops(sameStep, tried.Original.Len()), true)
 	var own *turns.Told
@@ -79,7 +79,7 @@ func (s *Scene) words(table *fate.Table) fates.Words {
 	return fates.Words{Table: table, Texts: s.Texts, Lang: s.Lang}
 }
 
-func (s *Scene) cards(e *turns.Endings, name string) bare.TryResult {
+func (s *Scene) cards(e *turns.Endings, name string, isFault bool) bare.TryResult {
 	rows := s.rowsToTell(e)
 	changed, original := s.words(e.Changed).Endings(rows)
 	result := bare.TryResult{IsSame: len(e.Differing) == 0, Verdict: e.Headline(s.Texts, s.Lang),
@@ -88,7 +88,7 @@ func (s *Scene) cards(e *turns.Endings, name string) bare.TryResult {
 				Tone: string(original.Tone)},
 			{Heading: s.say("try.with-change", "change", name), Sentences: changed.Sentences,
 				Tone: string(changed.Tone)}}}
-	if at, differs := s.differingFiles(e); differs {
+	if at, differs := s.differingFiles(e); differs && !isFault {
 		for i, table := range []*fate.Table{e.Original, e.Changed} {
 			card := &result.Cards[i]
 			card.Sentences = append(card.Sentences, s.words(table).Files(at[i]))
@@ -140,12 +140,15 @@ func (s *Scene) differingFiles(e *turns.Endings) (at [2]fate.Place, differs bool
 		}
 		was, is := e.Original.LeaderLog(section.Place), e.Changed.LeaderLog(own)
 		if was != nil && is != nil && (len(was.Segments) != len(is.Segments) ||
-			len(e.Differing) == 0 && was.SizeInBytes() != is.SizeInBytes()) {
+			len(e.Differing) == 0 && differsInSize(was.SizeInBytes(), is.SizeInBytes())) {
 			return [2]fate.Place{section.Place, own}, true
 		}
 	}
 	return at, false
 }
+
+// differsInSize ignores less than a twentieth, such as the bytes of a longer timestamp.
+func differsInSize(a, b int64) bool { return max(a, b)-min(a, b) > min(a, b)/20 }
 
 // parting words the first step at which two conversations differ, with the rule behind it.
 func (s *Scene) parting(own, original *turns.Told, shared int) bare.Change {
@@ -199,7 +202,11 @@ func (s *Scene) newDelay(e *turns.Endings) []string {
 
 func (s *Scene) notes(tried *replay.Tried, e *turns.Endings) (notes []string) {
 	const skippedMax, noticedFrom = 2, 5 * api.Second // less only lets messages arrive
-	notes = s.newDelay(e)
+	if later := tried.LaterFaults(); later != nil {
+		notes = append(notes,
+			s.say("try.later-faults", "commands", code(strings.Join(later, "; "))))
+	}
+	notes = append(notes, s.newDelay(e)...)
 	skipped := s.skippedIn(tried)
 	for _, move := range skipped[:min(len(skipped), skippedMax)] {
 		notes = append(notes, s.skippedNote(move))

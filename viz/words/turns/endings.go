@@ -58,6 +58,11 @@ func (e *Endings) differOnlyIn(aspects ...fate.Aspect) bool {
 		func(row fate.ComparedRow) bool { return slices.ContainsFunc(row.Differences, isOther) })
 }
 
+func (e *Endings) hasOtherHarms() bool {
+	return slices.ContainsFunc(e.Differing,
+		func(row fate.ComparedRow) bool { return !slices.Equal(row.Harms, row.OtherHarms) })
+}
+
 // Headline says for how many records the change matters, or in what little way.
 func (e *Endings) Headline(texts *i18n.Texts, lang i18n.Lang) string {
 	switch {
@@ -67,6 +72,8 @@ func (e *Endings) Headline(texts *i18n.Texts, lang i18n.Lang) string {
 		return texts.Say(lang, "ending.differs-in-attempts")
 	case e.differOnlyIn(fate.Answered, fate.Requests, fate.Recognised):
 		return texts.Say(lang, "ending.differs-in-answers")
+	case e.differOnlyIn(fate.Held, fate.Requests, fate.Recognised) && !e.hasOtherHarms():
+		return texts.Say(lang, "ending.differs-in-replicas")
 	case e.differOnlyIn(fate.Kept):
 		return texts.Say(lang, "ending.differs-in-time")
 	case len(e.Differing) == 1:
