@@ -91,7 +91,7 @@ func (v figureView) drawPanel() {
 	if len(panel.Faults) > 0 {
 		v.offerChanges(v.say("embed.try-faults"), panel.Faults...)
 	}
-	more := []action{{label: v.say("embed.try-other"), run: v.showOtherSetting}}
+	more := []action{{label: v.otherLabel(), run: v.showOtherSetting}}
 	if panel.Result != nil {
 		more = append(more, action{label: v.say("embed.try-told"), run: v.CloseTry})
 	}
@@ -188,7 +188,9 @@ func (v figureView) drawEndings(cards [2]bare.TryCard) {
 	}
 }
 
+func (v figureView) otherLabel() string { return markup.Plain(v.say("embed.try-other")) }
+
 func (v figureView) showOtherSetting() {
-	v.askFor(v.say("embed.try-other"), "acks=1",
+	v.askFor(v.otherLabel(), "acks=1",
 		func(text string) bool { return v.Try(try.Line(text)) })
 }

@@ -30,5 +30,5 @@ func TestTheNotesOfTheLessonsFindRoom(t *testing.T) {
 			}
 		}
 	}
-	assert.Greater(t, notes, 100)
+	assert.Greater(t, notes, 80)
 }

@@ -135,7 +135,7 @@ func TestTheDiagramShowsABrokersStateWithoutAnyPart(t *testing.T) {
 	for commands, state := range map[string]string{
 		"slow b1 by=1s":        "|slow|",
 		"cut b1 ctl":           "|isolated|",
-		"suspend b1\nwait 2s":  "|frozen|",
+		"suspend b1\nwait 2s":  "|stalled|",
 		"kill b3\nwait 20s":    "|Broker 3|offline|",
 		"cut b1 ctl\nwait 15s": "|Broker 1|still acts as leader|",
 	} {

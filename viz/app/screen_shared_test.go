@@ -67,7 +67,7 @@ func TestScreensAgreeOnBrokers(t *testing.T) {
 		ofFollower      bool
 	}{
 		{"kill b1\nwait 2s", "offline", colours.Off(), false},
-		{"suspend b1\nwait 2s", "frozen", colours.Wait, false},
+		{"suspend b1\nwait 2s", "stalled", colours.Wait, false},
 		{"cut b1 ctl", "isolated", colours.Wait, false},
 		{"slow b1 by=1s", "slow", colours.Wait, false},
 		{"quorum down\nkill b1\nstart b1", "starting", colours.Wait, false},

@@ -74,7 +74,7 @@ export class TryPanel {
     this.opener.onclick = this.#closer.onclick = actions.togglePanel;
     this.element.part.add("try");
     this.#result.element.className = "result";
-    this.#result.element.role = "status";
+    this.#result.element.ariaLive = "polite";
     const [header, form] = [create("header"), create("form")];
     header.append(this.#title, this.#closer);
     form.append(this.#field, this.#submit);
@@ -105,7 +105,8 @@ export class TryPanel {
     setText(this.#submit, say("try-submit"));
     setAttributes(this.element, { "aria-label": say("try") });
     setAttributes(this.#closer, { "aria-label": say("close-steps") });
-    setAttributes(this.#field, { placeholder: say("try-other"), "aria-label": say("try-other") });
+    const hint = pieces(say("try-other")).map(({ text }) => text).join("");
+    setAttributes(this.#field, { placeholder: hint, "aria-label": hint });
     this.#showRefusal(refusal);
     const { suggestions = [], settings = [], faults = [] } = offers ?? {};
     this.#result.show([language, result, trying.sandbox], () => result ? this.#resultOf(result, trying, language) : []);
