@@ -213,7 +213,8 @@ func TestAFigureHasItsStillsAndStops(t *testing.T) {
 	stills := regexp.MustCompile(`"https://example.org/a/([^"]+svg)"[^>]* width="(\d+)"`).
 		FindAllStringSubmatch(out, -1)
 	require.Len(t, stills, 8)
-	assert.Len(t, d.Files(), 2*(stillsOfAFigure+2), "the stills, and a take for each width")
+	assert.Len(t, d.Files(), 2*(stillsOfAFigure+3),
+		"the stills, a take for each width, and the tries")
 	assert.Equal(t, 1, strings.Count(out, `stylesheet" href="https://example.org/a/figure.css">`))
 	assert.NotContains(t, out, " style=")
 	for i, width := range []string{"360", "360", "720", "720"} {

@@ -69,8 +69,8 @@ func (s *Session) setExperiment(state string) error {
 
 // experimentControl leads back to reading. It is off unless the reader can return there.
 func (s *snapshot) experimentControl() Control {
-	return Control{ID: "experiment", Label: s.say("ui.reading"), Line: "experiment off",
-		On: s.experimenting(), Off: !s.experimenting() || s.handsOn()}
+	return Control{ID: "experiment", Label: s.say("ui.reading"), Short: s.say("ui.reading-short"),
+		Line: "experiment off", On: s.experimenting(), Off: !s.experimenting() || s.handsOn()}
 }
 
 // heading stands above the caption of advice.

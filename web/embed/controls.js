@@ -142,8 +142,9 @@ export class Controls {
 
   #placeTry() {
     const { opener } = this.#try;
-    if (opener.parentNode === (hasOwnTryRow.matches ? this.#tryRow : this.#row)) return;
-    if (hasOwnTryRow.matches) this.#tryRow.append(opener);
+    const isApart = hasOwnTryRow.matches || opener.hidden; // a hidden one would still part its neighbours
+    if (opener.parentNode === (isApart ? this.#tryRow : this.#row)) return;
+    if (isApart) this.#tryRow.append(opener);
     else this.#menu.element.before(opener);
   }
 
@@ -160,8 +161,8 @@ export class Controls {
     setText(this.#refusal, isInPanel ? "" : state.refusal.replaceAll("`", ""));
     this.#showTime(state);
     this.#stepping.show(state);
-    this.#placeTry();
     this.#try.show(state);
+    this.#placeTry();
     this.#row.classList.toggle("stepped", !!state.steps);
     this.#row.classList.toggle("game", !!state.game);
     if (state.game?.level) this.#placeTaught();
