@@ -144,6 +144,9 @@ func TestAChaptersListNamesOnlyFilesOfTheSite(t *testing.T) {
 		var list chapterFiles
 		require.NoError(t, json.Unmarshal(s[page+chapterList].body, &list))
 		for _, name := range slices.Concat(list.Page, list.Simulator, []string{list.Program}) {
+			if strings.HasSuffix(name, "/") { // a page is kept under the address that is visited
+				name += "index.html"
+			}
 			assert.NotNil(t, s[name], "%s lists %s", page, name)
 		}
 	}

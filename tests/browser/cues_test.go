@@ -73,7 +73,8 @@ const cueProbes = `(() => {
 	return true;
 })()`
 
-const allFigures = `!document.querySelector(".awaited")`
+// allFigures leaves out those of closed asides, which are fetched once they open.
+const allFigures = `!document.querySelector(".awaited:not(details:not([open]) *)")`
 
 func laptop() setup { return setup{w: 1366, h: 650} }
 func phone() setup  { return setup{w: 390, h: 664, touch: true} }

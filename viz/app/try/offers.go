@@ -2,6 +2,7 @@ package try
 
 import (
 	"cmp"
+	"errors"
 	"math"
 	"slices"
 	"strconv"
@@ -13,6 +14,7 @@ import (
 	"highwater/sim/trace"
 	"highwater/sim/world"
 	"highwater/text/amount"
+	"highwater/viz/app/player"
 	"highwater/viz/app/replay"
 	"highwater/viz/bare"
 	"highwater/viz/cluster"
@@ -40,14 +42,18 @@ func (s *Scene) changes() (list []replay.Change) {
 	return list
 }
 
-// Check returns an error for the first setting in the scene's try= that cannot be tried.
+// Check returns an error for the first setting in the scene's try= that cannot be tried. A figure
+// that ends before its scene does may lack a setting's client, and then does not offer it.
 func (s *Scene) Check() error {
+	next := s.lastStop() + 1
+	endsEarly := next < len(s.Run.Stops) && s.Run.Stops[next].Scene.Name == s.declared().Name &&
+		player.InStory(&s.Run.Stops[next])
 	for _, text := range s.declared().Tries {
 		change, err := s.read(text)
 		if err == nil {
 			_, err = s.script.Present(change)
 		}
-		if err != nil {
+		if err != nil && (!endsEarly || !errors.Is(err, replay.ErrNoOwner)) {
 			return s.Refuse("try.declared", "setting", text, "cause", s.Words(s.worded(err)))
 		}
 	}
