@@ -18,8 +18,8 @@ const (
 
 func TestReadingOnLeavesATryAndOnePressReturnsToIt(t *testing.T) {
 	p := openPassage(t, laptop(), "producer", "number")
-	p.do("readTo(own[0])")
-	p.await("the paragraph's moment", "isShown()")
+	p.do(`f.closest(".passage").scrollIntoView({ behavior: "instant" })`)
+	p.await("the figure", "f.ready")
 	p.pressPart("button.try")
 	p.await("the offers", `!!f.shadowRoot.querySelector("`+firstValue+`")`)
 	p.pressPart(firstValue)
