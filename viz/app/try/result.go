@@ -20,7 +20,8 @@ import (
 // tell lays out a try and words its result. name says what the change is.
 func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *Try {
 	t := &Try{Run: s.runOf(tried, name, !endings.HasHarm()), scene: s,
-		Title: s.say("try.line", "change", name), Result: s.cards(endings, name, tried.Faulted > 0)}
+		Title: s.say("try.line", "change", name), Result: s.cards(endings, name)}
+	hasOtherFiles := tried.Faulted == 0 && s.addFiles(&t.Result, endings)
 	sameStep := func(step int) int { return step }
 	asTold := s.Run.Tried(tried.Original, s.keptStops(sameStep, tried.Original.Len()), true)
 	var own *turns.Told
@@ -34,19 +35,21 @@ func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *
 			break
 		}
 	}
-	s.giveLines(t, own)
 	t.Start = s.figure.Span(t.Run).First
 	if fault := t.Run.FindStop(faultStop); fault >= 0 {
 		t.Start = t.Run.StopBeat(fault)
 	}
 	t.Result.Notes = s.notes(tried, endings)
 	switch {
-	case t.Result.Verdict != s.say("ending.same"):
+	case !t.Result.IsSame:
+	case hasOtherFiles:
+		t.Result.Verdict = s.say("try.same-but-files")
 	case t.Result.Parting.Line != "":
 		t.Result.Verdict = s.say("try.same-in-the-end")
 	case tried.Faulted == 0:
 		t.Result.Notes = append(t.Result.Notes, s.say("try.same-steps"))
 	}
+	s.giveLines(t, own)
 	return t
 }
 
@@ -79,7 +82,7 @@ func (s *Scene) words(table *fate.Table) fates.Words {
 	return fates.Words{Table: table, Texts: s.Texts, Lang: s.Lang}
 }
 
-func (s *Scene) cards(e *turns.Endings, name string, isFault bool) bare.TryResult {
+func (s *Scene) cards(e *turns.Endings, name string) bare.TryResult {
 	rows := s.rowsToTell(e)
 	changed, original := s.words(e.Changed).Endings(rows)
 	result := bare.TryResult{IsSame: len(e.Differing) == 0, Verdict: e.Headline(s.Texts, s.Lang),
@@ -88,21 +91,25 @@ func (s *Scene) cards(e *turns.Endings, name string, isFault bool) bare.TryResul
 				Tone: string(original.Tone)},
 			{Heading: s.say("try.with-change", "change", name), Sentences: changed.Sentences,
 				Tone: string(changed.Tone)}}}
-	if at, differs := s.differingFiles(e); differs && !isFault {
-		for i, table := range []*fate.Table{e.Original, e.Changed} {
-			card := &result.Cards[i]
-			card.Sentences = append(card.Sentences, s.words(table).Files(at[i]))
-		}
-		if result.IsSame {
-			result.Verdict = s.say("try.same-but-files")
-		}
-	}
 	for i := range result.Cards {
 		if card := &result.Cards[i]; card.Sentences == nil {
 			card.Sentences = []string{s.say("try.no-records")}
 		}
 	}
 	return result
+}
+
+// addFiles describes in each card a partition whose files differ, and reports whether one does.
+func (s *Scene) addFiles(result *bare.TryResult, e *turns.Endings) bool {
+	at, differs := s.differingFiles(e)
+	if !differs {
+		return false
+	}
+	for i, table := range []*fate.Table{e.Original, e.Changed} {
+		card := &result.Cards[i]
+		card.Sentences = append(card.Sentences, s.words(table).Files(at[i]))
+	}
+	return true
 }
 
 // rowsToTell are those that differ, and then those that are harmed in both runs. Without either,
