@@ -59,6 +59,9 @@ func TestAPhoneTriesAFaultAndATypedSettingAndComesBack(t *testing.T) {
 	p.do("part('f', '" + fault + "').click()")
 	p.await("the fault", hasTry+" && "+tryCards+`[1]?.includes("Switch off broker")`)
 
+	p.do(`part("f", 'button[value*="whatif="]').click()`)
+	p.await("the written branch", tryCards+`[1]?.includes("What if broker 3")`)
+
 	submit := func(text string) {
 		p.do(`part("f", ".try-panel input").value = "` + text + `"`)
 		p.do(`part("f", ".try-panel form").requestSubmit()`)
@@ -70,5 +73,6 @@ func TestAPhoneTriesAFaultAndATypedSettingAndComesBack(t *testing.T) {
 
 	p.do(`part("f", ".try-panel .close").click()`)
 	p.await("the figure", "!"+hasTry+" && !"+hasPanel)
+	assertValue(p, true, `f.shadowRoot.activeElement.matches("button.try")`)
 	p.await("its moment", figureState+` + lastMoment("f").link === `+"`"+before+"`")
 }

@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -178,4 +179,21 @@ func TestAScenesTryEndsOnlyOnTheTopicsOfItsCast(t *testing.T) {
 	assert.Contains(t, ending("orders, audit"), "carol=seen")
 	assert.NotContains(t, ending("orders"), "carol=seen")
 	assert.Contains(t, ending("orders"), "alice=placed")
+}
+
+func TestAPhoneListsTheFaultsOfAHistorysStepOnASheet(t *testing.T) {
+	s := withHistory(t, "cluster brokers=3\ntopic t replicas=3\nproducer app\n"+
+		"produce app t key=a value=1")
+	pressable := func() (lines []string) {
+		for _, hit := range s.Frame(360, 640).Hits {
+			lines = append(lines, hit.Line)
+		}
+		return lines
+	}
+	do(t, s, "steps next")
+	step := slices.Index(whatIfMenus(s), "steps if=1;steps if=2;")
+	do(t, s, fmt.Sprint("steps to=", step))
+	require.NotContains(t, pressable(), "steps if=2")
+	do(t, s, "steps faults")
+	assert.Subset(t, pressable(), []string{"steps if=1", "steps if=2"})
 }
