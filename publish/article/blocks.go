@@ -20,7 +20,7 @@ import (
 // keys are those of a block. Play checks them in this order.
 var keys = []string{"lesson", "variant", "set", "rename", "scene", "from", "to", "at", "show",
 	"hide", "control", "steps", "follow", "ui", "theme", "lang", "id", "caption", "alt", "lines",
-	"ask", "task", "prompt", "section", "after", "claims", "corrects", "fold", "error",
+	"ask", "task", "prompt", "section", "after", "under", "claims", "corrects", "fold", "error",
 	"refinement", "instead", "clause", "translator", "checksum", "reason", "plays", "still",
 	"moments"}
 
@@ -42,6 +42,9 @@ type Figure struct {
 	Still   string // the stop that the stills show
 
 	ownMoments []Moment // the first of Moments
+	// goesOn is set if a later block has more stills of its story, and follows is the earlier one.
+	goesOn  bool
+	follows *Figure
 
 	contradicts bool // the post still makes a claim that the caption corrects
 
@@ -120,6 +123,7 @@ func (d *Document) findBlocksAndLinks() {
 		}
 		return ast.WalkContinue, nil
 	})
+	d.joinStories()
 }
 
 var (
@@ -169,6 +173,9 @@ func (d *Document) readBlock(block *ast.FencedCodeBlock) *Figure {
 	f.checkCorrection()
 	f.checkSteps()
 	f.readOwnMoments()
+	if under := f.options["under"]; under.value != "" && f.value("after") != "" {
+		f.problems.add(under.line, "under and after both name the block's place; remove either")
+	}
 	switch named := f.options["lesson"]; {
 	case f.isDeclaration():
 	case f.isQuestion():

@@ -46,8 +46,11 @@ func (f *Figure) momentStill(index int, p page) (markup string) {
 	if m.clip != "" {
 		clip = attributeMarkup("data-clip", p.root+m.clip)
 	}
-	return markup + "<picture" + clip + ">" + p.sources(m.stills, momentAlt(m.value, line)) +
-		"</picture><small>" + escape(line) + "</small>"
+	markup += "<picture" + clip + ">" + p.sources(m.stills, momentAlt(m.value, line)) + "</picture>"
+	if f.repeatsLine(index) {
+		line = ""
+	}
+	return markup + "<small>" + escape(line) + "</small>"
 }
 
 // lineOfMoment prefers a fixed line of the author, which no drawing holds.
@@ -141,7 +144,7 @@ func (d *Document) plainMoment(f *Figure, index int, root string) []string {
 	if m.value != "" {
 		words = append(words, "**"+escape(asSentence(m.value))+"**")
 	}
-	if m.line != "" {
+	if m.line != "" && !f.repeatsLine(index) {
 		words = append(words, "*"+escape(m.line)+"*")
 	}
 	if words == nil {

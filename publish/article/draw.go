@@ -50,7 +50,7 @@ type drawing struct {
 // drawingKey holds everything that a drawing depends on.
 type drawingKey struct {
 	lesson, texts, attributes, lines, theme, images, still, moments string
-	wide, hasLines, ownPage                                         bool
+	wide, hasLines, ownPage, follows                                bool
 }
 
 // Cache keeps the drawings of a document for its next version. It serves one Play at a time.
@@ -64,6 +64,7 @@ func (f *Figure) drawingKey(o Options) drawingKey {
 		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
 		lines: fmt.Sprintf("%q", f.changingLines(o.Images)), images: o.Images, wide: o.Wide,
 		ownPage: o.OwnPage, hasLines: f.hasLines(), still: f.value("still"),
+		follows: f.follows != nil,
 		moments: fmt.Sprintf("%q", [][]Moment{f.Moments, f.ownMoments})}
 }
 
@@ -218,11 +219,8 @@ func figureHeight(s *app.Session, width float32) float32 {
 
 // drawImage draws a plain image, which can follow neither the page's theme nor its width.
 func (f *Figure) drawImage(s *app.Session, drawn link.Link, o Options) error {
-	image := picture.Options{Format: o.Images, Width: narrowWidth, Scale: 2, Opaque: true,
+	image := picture.Options{Format: o.Images, Width: imageWidth(o), Scale: 2, Opaque: true,
 		Coarse: true, OnlyWatched: true}
-	if o.Wide {
-		image.Width = wideWidth
-	}
 	f.imageWidth = image.Width
 	if f.IsStepped() {
 		return f.drawDiagram(s, image)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -266,25 +267,24 @@ func (f *Figure) figure(p page) string {
 	if p.jsx {
 		class = "className"
 	}
-	// The caption explains the moments, so it stands next to them.
-	moments, head, foot := f.ownMomentsMarkup(p, class), "", f.captionMarkup()
-	if moments != "" {
-		head, foot = foot, ""
+	stills := f.ownMomentsMarkup(p)
+	fmt.Fprintf(&b, `<figure %s="highwater"`, class)
+	if stills != "" {
+		attribute("data-stills", strconv.Itoa(len(f.ownMoments)))
 	}
-	fmt.Fprintf(&b, `<figure %s="highwater">%s`, class, head)
+	b.WriteString(">")
 	if p.first {
 		fmt.Fprintf(&b, `%s<script defer src="%sembed.js"></script>`, p.styleSheet(),
 			escapeAttribute(root))
 	}
-	b.WriteString(moments)
-	if prompt := f.value("prompt"); prompt != "" {
+	if prompt := f.value("prompt"); prompt != "" && stills == "" {
 		b.WriteString("<p>" + rich(prompt) + "</p>")
 	}
 	before, after := "", f.exerciseMarkup()
 	if f.asksFirst() {
 		before, after = after, ""
 	}
-	b.WriteString(before + `<highwater-figure ui="bare"`)
+	b.WriteString(before + stills + `<highwater-figure ui="bare"`)
 	if f.file != "" {
 		attribute("src", root+f.file)
 	} else {
@@ -314,7 +314,7 @@ func (f *Figure) figure(p page) string {
 	if f.hasLines() && f.stillLine != "" {
 		b.WriteString("<noscript>" + escape(f.stillLine) + "</noscript>")
 	}
-	b.WriteString("</highwater-figure>" + after + foot)
+	b.WriteString("</highwater-figure>" + after + f.captionMarkup())
 	return f.underQuestion(b.String()+"</figure>", class)
 }
 

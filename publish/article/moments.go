@@ -10,8 +10,8 @@ import (
 )
 
 // Moment is what a cue shows, or several cues in a row. Where the figure does not stay in view, a
-// still of it stands under the first of their paragraphs. One that a block names stands above its
-// figure. Its stops and its value are the figure's.
+// still of it stands under the first of their paragraphs. Those that a block names are all
+// that it shows until a press. Its stops and its value are the figure's.
 type Moment struct {
 	// Stop and Choice are those of the cues.
 	Stop, Choice string

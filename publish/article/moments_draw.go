@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"highwater/book/lesson"
+	"highwater/book/link"
 	"highwater/publish/picture"
 	"highwater/publish/recording"
 	"highwater/text/markup"
@@ -21,7 +22,7 @@ import (
 	"highwater/viz/theme"
 )
 
-// drawnMoment is the still of a Moment, in a phone's layout. Its texts are plain.
+// drawnMoment is the still of a Moment. Its texts are plain.
 type drawnMoment struct {
 	value string // of the control, with its name; empty if the figure has none
 	line  string // says what the picture shows
@@ -32,9 +33,13 @@ type drawnMoment struct {
 	width  float32
 }
 
-// openMoment brings a session to a moment of the figure, without the moves and the notice.
+// openMoment brings a session to a cue's moment, without the moves and the notice.
 func (f *Figure) openMoment(s *app.Session, m Moment) error {
-	if err := s.OpenLink(withoutMoves(f.drawnLink(), partNotice).String()); err != nil {
+	return openAt(s, withoutMoves(f.drawnLink(), partNotice), m)
+}
+
+func openAt(s *app.Session, figure link.Link, m Moment) error {
+	if err := s.OpenLink(figure.String()); err != nil {
 		return err
 	}
 	if err := choose(s, m.Choice); err != nil {
@@ -50,36 +55,49 @@ func (f *Figure) openMoment(s *app.Session, m Moment) error {
 
 // drawMoments must come before any recording, which leaves its own colours in the session.
 func (f *Figure) drawMoments(s *app.Session, o Options) error {
-	width := float32(narrowWidth)
-	if o.Wide {
-		width = wideWidth
-	}
-	lineOf := f.recordedLine
-	if o.Images != "" {
-		lineOf = f.shownLine
-	}
 	f.moments = nil
-	for _, m := range f.Moments {
+	if err := f.drawOwnMoments(s, o); err != nil {
+		return err
+	}
+	for _, m := range f.Moments[len(f.moments):] {
 		if err := f.openMoment(s, m); err != nil {
 			return err
 		}
-		view := picture.Illustrate(s, width)
-		drawn := drawnMoment{line: momentLine(s, m, lineOf), width: width}
-		var err error
-		if o.Images != "" {
-			drawn.image, err = momentImage(view.Frame(s, m.Terms...))
-		} else {
-			drawn.stills, err = f.drawMomentStills(s, func() *draw.Frame {
-				return view.Frame(s, m.Terms...)
-			}, o)
-		}
-		if err != nil {
+		view := picture.Illustrate(s, imageWidth(o))
+		if err := f.drawMoment(s, m, []framing{{view: view}}, o); err != nil {
 			return err
 		}
-		drawn.value = valueInWords(s, m, view)
-		f.moments = append(f.moments, drawn)
 	}
 	return nil
+}
+
+// imageWidth is that of a picture that has one layout for every window.
+func imageWidth(o Options) float32 {
+	if o.Wide {
+		return wideWidth
+	}
+	return narrowWidth
+}
+
+// framing is one of the layouts of a moment's still, and the windows that get it.
+type framing struct {
+	view  picture.Illustration
+	media string
+}
+
+// drawMoment adds the session's moment to the figure's. It leaves the session at another value.
+func (f *Figure) drawMoment(s *app.Session, m Moment, framings []framing, o Options) (err error) {
+	view := framings[0].view
+	drawn := drawnMoment{line: momentLine(s, m, f.recordedLine), width: view.Width}
+	if o.Images != "" {
+		drawn.line = momentLine(s, m, f.shownLine)
+		drawn.image, err = momentImage(view.Frame(s, m.Terms...))
+	} else {
+		drawn.stills, err = f.drawMomentStills(s, m, framings, o)
+	}
+	drawn.value = valueInWords(s, m, view)
+	f.moments = append(f.moments, drawn)
+	return err
 }
 
 // valueInWords is empty unless another value would give another picture at the moment's stop: a
@@ -116,37 +134,44 @@ func momentImage(frame *draw.Frame) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// drawMomentStills adds a picture for each theme to the figure's files.
-func (f *Figure) drawMomentStills(s *app.Session, drawFrame func() *draw.Frame,
+// drawMomentStills adds a picture for each layout and theme to the figure's files.
+func (f *Figure) drawMomentStills(s *app.Session, m Moment, framings []framing,
 	o Options) (stills []still, err error) {
-	for _, name := range f.themes() {
-		colours := "colours"
-		if o.OwnPage && f.forcedTheme() == "" {
-			t, _ := theme.Named(name)
-			colours += fmt.Sprintf(" ground=#%s text=#%s", vector.Hex(t.Paper), vector.Hex(t.Ink))
+	for _, framed := range framings {
+		for _, name := range f.themes() {
+			if err := f.takeColours(s, name, o); err != nil {
+				return nil, err
+			}
+			frame := framed.view.Frame(s, m.Terms...)
+			frame.Transparent = f.forcedTheme() == ""
+			var out bytes.Buffer
+			err = svg.Write(&out, frame, svg.Options{Glyphs: !o.LightStills, Lang: f.lang})
+			if err != nil {
+				return nil, err
+			}
+			file := hashedName("figures", f.Lesson, ".svg", out.Bytes())
+			f.files[file] = out.Bytes()
+			stills = append(stills, still{name: file, width: frame.W, height: frame.H,
+				media: layout{media: framed.media}.mediaIn(name)})
 		}
-		err := errors.Join(s.Do("theme "+cmp.Or(f.forcedTheme(), name)), s.Do(colours))
-		if err != nil {
-			return nil, err
-		}
-		frame := drawFrame()
-		frame.Transparent = f.forcedTheme() == ""
-		var out bytes.Buffer
-		err = svg.Write(&out, frame, svg.Options{Glyphs: !o.LightStills, Lang: f.lang})
-		if err != nil {
-			return nil, err
-		}
-		file := hashedName("figures", f.Lesson, ".svg", out.Bytes())
-		f.files[file] = out.Bytes()
-		stills = append(stills, still{name: file, media: layout{}.mediaIn(name),
-			width: frame.W, height: frame.H})
 	}
 	return stills, s.Do("colours")
 }
 
-// recordClips gives each still the motion that leads to it.
+// takeColours gives a session those of the page in one of the figure's themes.
+func (f *Figure) takeColours(s *app.Session, name string, o Options) error {
+	colours := "colours"
+	if o.OwnPage && f.forcedTheme() == "" {
+		t, _ := theme.Named(name)
+		colours += fmt.Sprintf(" ground=#%s text=#%s", vector.Hex(t.Paper), vector.Hex(t.Ink))
+	}
+	return errors.Join(s.Do("theme "+cmp.Or(f.forcedTheme(), name)), s.Do(colours))
+}
+
+// recordClips gives the still of each cue the motion that leads to it.
 func (f *Figure) recordClips(s *app.Session, o recording.Options) error {
-	for i, m := range f.Moments {
+	for i := len(f.ownMoments); i < len(f.Moments); i++ {
+		m := f.Moments[i]
 		if err := f.openMoment(s, m); err != nil {
 			return err
 		}

@@ -7,8 +7,7 @@ import (
 	"highwater/viz/app"
 )
 
-// A block's key "moments" names stills that stand above its figure. A plan has no other way to show
-// several, since a cue would have to be written into the author's paragraph.
+// A block's key "moments" names the stills that stand for its figure; see sleeping.go.
 
 // ownMomentsMost bounds the work for one block.
 const ownMomentsMost = 6
@@ -52,21 +51,4 @@ func (d *Document) checkOwnMoments(f *Figure, s *app.Session) error {
 		}
 	}
 	return nil
-}
-
-// ownMomentsMarkup is empty unless the block names some.
-func (f *Figure) ownMomentsMarkup(p page, class string) string {
-	if len(f.ownMoments) == 0 || len(f.moments) < len(f.ownMoments) {
-		return ""
-	}
-	markup := "<div " + class + `="highwater-moments">`
-	for i := range f.ownMoments {
-		markup += `<span data-highwater-still="own">` + f.momentStill(i, p) + "</span>"
-	}
-	return markup + "</div>"
-}
-
-// isOnlyMoments reports whether the figure has no image of its own, which would repeat its stills.
-func (f *Figure) isOnlyMoments(images string) bool {
-	return images != "" && len(f.ownMoments) > 0
 }

@@ -52,7 +52,7 @@ func (d *Document) passageFrom(start ast.Node) (p passage, isPassage bool) {
 	nodes := p.whole.nodes()
 	figures := slices.DeleteFunc(slices.Clone(d.Figures),
 		func(f *Figure) bool { return !slices.Contains(nodes, f.node) })
-	if len(figures) != 1 || figures[0].Scene() == "" {
+	if len(figures) != 1 || figures[0].Scene() == "" || figures[0].sleeps() {
 		return p, false
 	}
 	if isFolded(start) {

@@ -28,6 +28,10 @@ func (d *Document) With(plan *Document) (*Document, error) {
 	if err != nil {
 		return nil, err
 	}
+	post, err = post.splitFor(plan)
+	if err != nil {
+		return nil, err
+	}
 	p := post.place(plan)
 	if len(p.placements)+p.present == 0 {
 		return nil, fmt.Errorf("%s has no place for any block of %s: %s", post.Name, plan.Name,

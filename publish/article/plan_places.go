@@ -65,10 +65,10 @@ func (d *Document) place(plan *Document) (p placing) {
 		case isFound:
 			section := text.Section(heading, slices.Collect(maps.Values(headings)))
 			sentence, _ := sections.Ends(f.wrongWords())
-			last, hasParagraph := section.After(cmp.Or(f.value("after"), sentence))
+			last, hasParagraph := section.After(cmp.Or(f.placeWords(), sentence))
 			if !hasParagraph {
 				last = section.End(max(heading, reached[heading]))
-				p.noteMiss(noParagraph, f.value("after"), heading)
+				p.noteMiss(noParagraph, f.placeWords(), heading)
 			}
 			reached[heading] = last
 			p.placements = append(p.placements, placement{block: f, after: last + 1})
@@ -82,10 +82,16 @@ func (d *Document) place(plan *Document) (p placing) {
 	return p
 }
 
+// placeWords are those of the paragraph or the sentence that the block follows, if it names one.
+func (f *Figure) placeWords() string { return cmp.Or(f.value("under"), f.value("after")) }
+
 // lacking returns those blocks of a plan that the document does not have. Each of its own stands
-// for one with the same subject, and preferably for one that names the same section.
-func (d *Document) lacking(planned []*Figure) []*Figure {
-	own := d.entries()
+// for one with the same subject, and preferably for one that names the same section. The blocks of
+// one story count as one.
+func (d *Document) lacking(all []*Figure) []*Figure {
+	isSequel := func(f *Figure) bool { return f.follows != nil }
+	own, planned := slices.DeleteFunc(d.entries(), isSequel), slices.Clone(all)
+	planned = slices.DeleteFunc(planned, isSequel)
 	for _, inAnySection := range []bool{false, true} {
 		planned = slices.DeleteFunc(planned, func(f *Figure) bool {
 			at := slices.IndexFunc(own, func(other *Figure) bool {
@@ -98,7 +104,12 @@ func (d *Document) lacking(planned []*Figure) []*Figure {
 			return at >= 0
 		})
 	}
-	return planned
+	return slices.DeleteFunc(slices.Clone(all), func(f *Figure) bool {
+		for f.follows != nil {
+			f = f.follows
+		}
+		return !slices.Contains(planned, f)
+	})
 }
 
 // noteMiss takes lines that are counted from 0.

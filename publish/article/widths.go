@@ -26,6 +26,9 @@ func (f *Figure) layouts(o Options) []layout {
 		}
 		return append(list, layout{width: gameWidth})
 	}
+	if f.standsInRow() {
+		return []layout{{width: narrowWidth}}
+	}
 	return []layout{{width: narrowWidth, media: "(max-width: 520px)"}, {width: wideWidth}}
 }
 

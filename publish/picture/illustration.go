@@ -14,6 +14,9 @@ import (
 // still under a paragraph. All its frames have one size, so a motion can be laid over the still.
 type Illustration struct {
 	Width, Height float32
+	// Premise is the note at the picture's top, if it has one. OmitsPremise leaves its room empty.
+	Premise      string
+	OmitsPremise bool
 	// wholeHeight is that of the figure with its controls, for which the frames are laid out.
 	wholeHeight float32
 	// top is the empty room that is cut off above the picture.
@@ -36,6 +39,9 @@ func Illustrate(s *app.Session, width float32) Illustration {
 	if control := report.Control; control != nil && control.Handle != nil {
 		i.keepsControl = control.Handle.Form == ""
 	}
+	if at := slices.IndexFunc(f.Groups, func(g draw.Group) bool { return g.IsPremise }); at >= 0 {
+		i.Premise = f.Groups[at].Say
+	}
 	var ink draw.Box
 	for _, op := range i.shownOps(f) {
 		if op.Fill.A > 0 || op.Edge.A > 0 {
@@ -44,6 +50,12 @@ func Illustrate(s *app.Session, width float32) Illustration {
 	}
 	i.top = max(roundUp(ink.Y-margin), 0)
 	i.Height = min(roundUp(max(ink.Bottom()+margin, report.ControlsFrom)), i.wholeHeight) - i.top
+	return i
+}
+
+// FromTop keeps the room above the picture, so that the figure can take its place without a shift.
+func (i Illustration) FromTop() Illustration {
+	i.Height, i.top = i.Height+i.top, 0
 	return i
 }
 
@@ -90,7 +102,7 @@ func underLabels(ring draw.Box, f *draw.Frame) draw.Box {
 func (i Illustration) shownOps(f *draw.Frame) []draw.Op {
 	return slices.DeleteFunc(slices.Clone(f.Ops), func(op draw.Op) bool {
 		for g := op.Group; g > 0; g = f.Groups[g].Parent {
-			if i.isOperated(&f.Groups[g]) {
+			if i.isOperated(&f.Groups[g]) || i.OmitsPremise && f.Groups[g].IsPremise {
 				return true
 			}
 		}
@@ -99,5 +111,6 @@ func (i Illustration) shownOps(f *draw.Frame) []draw.Op {
 }
 
 func (i Illustration) isOperated(g *draw.Group) bool {
-	return g.Invites || g.Role == draw.RoleHandle || g.Role == draw.RoleControl && !i.keepsControl
+	return g.Invites || g.IsMove || g.Role == draw.RoleHandle ||
+		g.Role == draw.RoleControl && !i.keepsControl
 }

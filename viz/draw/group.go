@@ -38,6 +38,11 @@ type Group struct {
 	Nodes, Partition string
 	// Invites is set if it asks the reader to act, so that an image can leave it out.
 	Invites bool
+	// IsMove is set on a move's button, and on the marks that tie it to its object.
+	IsMove bool
+	// IsPremise is set on the words that say what the whole picture rests on, so that a row of
+	// stills can say them once.
+	IsPremise bool
 	// Box is its place.
 	Box Box
 	// Parent is an index into Frame.Groups, which the pen sets.

@@ -36,7 +36,8 @@ func premise(k ui.Kit, in *view.Input, stage draw.Box) draw.Box {
 	}
 	row = row.Pad(margin, 0)
 	line := placePremise(in, words, row)
-	group := draw.Group{ID: "premise", Role: draw.RoleNote, Box: row, Say: font.Plain(in.Premise)}
+	group := draw.Group{ID: "premise", Role: draw.RoleNote, Box: row, Say: font.Plain(in.Premise),
+		IsPremise: true}
 	k.Group(group, func() {
 		if in.Badge != "" {
 			k.At(draw.Boxes,

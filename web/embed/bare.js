@@ -24,7 +24,8 @@ import { Simulator } from "./simulator.js";
 import { Standby } from "./standby.js";
 import { isCovered } from "./step-trail.js";
 import { backdrop } from "./theme.js";
-import { View } from "./view.js";
+import { isVisible, View } from "./view.js";
+import { Waking } from "./waking.js";
 import { postAddress } from "./way-back.js";
 
 /**
@@ -43,9 +44,11 @@ export class Bare extends View {
   #levelWait = new LevelWait(() => this.#rules.simulate([]));
   #recovery = new Recovery((keepsMoves) => this.#restart(keepsMoves));
   #announcer = new Announcer((text) => this.controls.announce(text));
+  #waking = new Waking(this.element, { ask: (cue) => this.#askStill(cue), resized: () => this.update(),
+    shows: (cue) => this.ready && this.#rules.restsAt(cue) });
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
   /** It has asked for the takes of its presses. */ #prefetched = false;
-  /** @type {string[]} the values of its cues, until it has asked for their takes */ #cuedChoices = [];
+  /** @type {string[]} the values of its cues and stills, until it has asked for their takes */ #cuedChoices = this.#waking.choices;
   /** @type {import("./engine.js").Try | undefined} the panel's last contents, which outlast an engine */ #offers;
   /** Names the try whose result was last brought into view. */ #revealedTry = "";
   /** The page has given it a command, which may name any lesson or language. */ #commanded = false;
@@ -181,7 +184,7 @@ export class Bare extends View {
       traits: () => ({ isScene: this.keys.has("scene") && !this.#isStepped,
         isStepped: this.#isStepped, namesStep: this.keys.get("steps") !== "on", isMachine: this.#isMachine,
         isTask: this.exercise instanceof Task, reduced: this.#reduced, inBook: this.#isInBook,
-        playsThrough: this.element.getAttribute("plays") === "through",
+        playsThrough: this.element.getAttribute("plays") === "through" || this.#waking.hasStills,
         opening: this.keys.get("at") ?? "",
         waits: this.element.getAttribute("waits")?.split(" ") ?? [],
         question: this.element.getAttribute("hold") ?? "", typed: this.element.getAttribute("typed") ?? "" }),
@@ -208,6 +211,19 @@ export class Bare extends View {
   }
 
   get #status() { return this.#rules.status; }
+
+  /** A sleeping figure is hidden, but gets ready while its stills can be seen. */
+  get visible() { return this.#waking.sleeps ? isVisible(this.element.parentElement ?? this.element) : super.visible; }
+
+  wake() { this.#waking.wake(); }
+
+  /** @param {import("./engine.js").Cue} cue the moment of a still that was pressed */
+  #askStill(cue) {
+    this.recover();
+    this.#cancelWait();
+    this.#rules.askCue(cue);
+    refreshOne(this);
+  }
 
   get waits() { return this.#rules.waits || this.#rules.isCovered; }
 
@@ -283,7 +299,10 @@ export class Bare extends View {
     this.#showControls();
     const seen = this.visible && this.share > 0 && !document.hidden;
     if (this.#recording && !this.failure) this.#fetchAhead(seen);
-    if (this.ready && !this.#returnsToRecording) this.#rules.follow({ seen, inView: this.inView });
+    const isWatched = seen && !this.#waking.sleeps;
+    if (this.ready && !this.#returnsToRecording) this.#rules.follow({ seen: isWatched, inView: this.inView });
+    if (this.failure) this.#waking.giveUp(this.failure);
+    this.#waking.follow();
   }
 
   /**
@@ -293,15 +312,16 @@ export class Bare extends View {
    */
   #fetchAhead(seen) {
     const control = this.#status?.control;
-    if (this.ready && seen && !this.#prefetched && (control?.byMoves || control?.handle?.form)) {
+    const isInUse = seen && !this.#waking.sleeps;
+    if (this.ready && isInUse && !this.#prefetched && (control?.byMoves || control?.handle?.form)) {
       this.#prefetched = true;
       this.prepare();
     }
-    if (this.ready && seen && this.#engine instanceof Recorded) {
+    if (this.ready && (seen || this.#waking.sleeps) && this.#engine instanceof Recorded) {
       this.#engine.prepareCues(this.#cuedChoices.splice(0));
     }
     if (!this.#preloaded) this.#preload(seen);
-    const needed = this.#isMachine ? this.visible : this.ready && seen && (this.#hasMoreValues || this.inView);
+    const needed = this.#isMachine ? this.visible : this.ready && isInUse && (this.#hasMoreValues || this.inView);
     if (needed && Simulator.running(this.site)) this.#standby.start();
     if (this.#isMachine && this.running && this.#standby.ready) {
       this.#rules.simulatorArrived();
@@ -401,7 +421,7 @@ export class Bare extends View {
       name: element.title || this.#heading || status?.title || label, title: stop?.title ?? "",
       pointsToQuestion: this.#rules.pointsToQuestion, isBranch: !!status?.offer?.steps?.isBranch,
       shownStep: this.#rules.shownStep, offersSteps: showsSteps ? hasOpenedSteps : !status?.offer?.hasNoSteps,
-      hasMovesAhead: this.#rules.hasMovesAhead, trying,
+      hasMovesAhead: this.#rules.hasMovesAhead, trying, isNarrow: this.#waking.standsInRow,
       steps: showsSteps ? status?.stops.map(({ title }) => title) ?? [] : null,
       line: this.#line, playing: !!status?.playing, waiting: this.#pending.length > 0,
       failed: !!this.failure, endless: !showsSteps && (!!status?.endless || this.#isMachine),
@@ -423,6 +443,7 @@ export class Bare extends View {
 
   #whenReady(/** @type {() => void} */ action) {
     this.#refusal = "";
+    this.wake();
     this.#announcer.acted();
     const wasWaiting = this.#awaitsSteps;
     if (this.ready) action();
@@ -563,7 +584,7 @@ export class Bare extends View {
 
   /** @param {import("./engine.js").Cue[]} cues all of its own */
   expectCues(cues) {
-    this.#cuedChoices = cues.map(({ choice }) => choice);
+    this.#cuedChoices.push(...cues.map(({ choice }) => choice));
     refreshOne(this);
   }
 
@@ -584,6 +605,7 @@ export class Bare extends View {
 
   /** @param {import("./engine.js").Cue} cue */
   askCue(cue) {
+    this.wake();
     this.#cancelWait();
     this.#rules.askCue(cue);
   }
@@ -755,6 +777,7 @@ export class Bare extends View {
    */
   refuseChoice(text, line) {
     this.#rules.choice &&= line;
+    this.#waking.giveUp(text);
     this.warn(text);
   }
 

@@ -37,6 +37,7 @@ import { Waiting } from "./waiting.js";
  * @property {boolean} offersSteps they can be opened or closed
  * @property {boolean} isBranch they are those of a "What if"
  * @property {import("./try-panel.js").TryState} trying
+ * @property {boolean} isNarrow the figure has no more room than on a phone, however wide the window is
  * @property {boolean} hasMovesAhead which the picture does not offer yet
  * @property {boolean} playing
  * @property {boolean} waiting to do what the reader asked
@@ -140,9 +141,10 @@ export class Controls {
 
   get panel() { return this.#try.element; }
 
-  #placeTry() {
+  /** @param {State} state */
+  #placeTry({ isNarrow }) {
     const { opener } = this.#try;
-    const isApart = hasOwnTryRow.matches || opener.hidden; // a hidden one would still part its neighbours
+    const isApart = isNarrow || hasOwnTryRow.matches || opener.hidden; // a hidden one would still part its neighbours
     if (opener.parentNode === (isApart ? this.#tryRow : this.#row)) return;
     if (isApart) this.#tryRow.append(opener);
     else this.#menu.element.before(opener);
@@ -162,7 +164,7 @@ export class Controls {
     this.#showTime(state);
     this.#stepping.show(state);
     this.#try.show(state);
-    this.#placeTry();
+    this.#placeTry(state);
     this.#row.classList.toggle("stepped", !!state.steps);
     this.#row.classList.toggle("game", !!state.game);
     if (state.game?.level) this.#placeTaught();

@@ -1,6 +1,6 @@
 // The still under a cue's paragraph. It is whole without this script, which makes it follow the page's
 // theme and play its motion when it is pressed. publish/article/cues_markup.go writes it.
-import { create, reducedMotion, setAttributes, tagName, word } from "./basics.js";
+import { create, reducedMotion, setAttributes, word } from "./basics.js";
 import { Clip } from "./clip.js";
 import { figureCuedBy, paragraphOf } from "./cues.js";
 import { showTheme } from "./stills.js";
@@ -58,11 +58,7 @@ class CueStill {
     this.#showState(null);
   }
 
-  /** The moments that a block names stand in its figure's frame. */
-  get #view() {
-    const framed = this.#mark.closest("figure.highwater")?.querySelector(tagName);
-    return (/** @type {import("./element.js").Figure | undefined} */ (framed) ?? figureCuedBy(this.#mark))?.view;
-  }
+  get #view() { return figureCuedBy(this.#mark)?.view; }
 
   get #sources() { return [...this.#picture.querySelectorAll("source")]; }
 

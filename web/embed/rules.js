@@ -463,6 +463,13 @@ export class Rules {
     if (this.#due) this.#due.isPress = !this.isCued;
   }
 
+  /** Whether its picture is that of a cue, with nothing over it and nothing more to do for one. */
+  restsAt(/** @type {Cue} */ { stop, choice }) {
+    const { status } = this;
+    if (!status || status.playing || this.#due || this.isCovered || status.control?.isAwaited) return false;
+    return status.stops[status.position]?.id === stop && (status.control?.choice ?? "") === (choice || this.#usualChoice);
+  }
+
   #takeCue(/** @type {boolean} */ seen) {
     const { status } = this;
     if (!this.#due || !status || this.#figure.awaitsSteps()) return;

@@ -18,8 +18,17 @@ export const shapeStyles = `
 :is(.live, .carried) :is(.m, .mb) { font-family: "Highwater Mono", monospace; }
 :is(.live, .carried) :is(.sb, .mb) { font-weight: 600; }`;
 
+/**
+ * Rules for a narrow window, and for a figure that has woken beside another still.
+ * @param {number} most pixels
+ * @param {string} rules
+ */
+const upTo = (most, rules) => `@media (max-width: ${most}px) { ${rules} } @container woken (max-width: ${most}px) { ${rules} }`;
+
 export const styles = `
 :host { display: block; position: relative; }
+:host([data-awake]) { container: woken / inline-size; outline: none; }
+:host([data-awake]) .caption { padding-top: 4px; font-weight: 600; text-align: center; }
 :host([hidden]), [hidden] { display: none !important; }
 :host([data-form="player"]) { display: flex !important; flex-direction: column; }
 :host([data-form="bare"]) { padding-bottom: 0 !important; min-height: 0 !important;
@@ -54,7 +63,7 @@ ${shapeStyles}
   box-sizing: border-box; height: 44px; margin: 0; padding-top: 6px; line-height: 19px;
   text-align: center; }
 :host([machine]) .line, .machine .line { -webkit-line-clamp: 3; height: 63px; }
-@media (max-width: 520px) { .line { -webkit-line-clamp: 3; height: 63px; } }
+${upTo(520, ".line { -webkit-line-clamp: 3; height: 63px; }")}
 .line[data-pointer] { overflow: visible; -webkit-line-clamp: 3; }
 .line[data-pointer]::before { content: attr(data-pointer) " "; font-weight: 600; }
 .ahead { position: absolute; inset: 0; width: 100%; border: 0; border-radius: 12px; background: none; }
@@ -136,12 +145,13 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 .row .opener { margin-left: auto; touch-action: manipulation; }
 .row .opener.urged { text-decoration-thickness: 2px; }
 .back:not([hidden]) + .opener { margin-left: 0; }
-@media (max-width: 440px) { /* "Step by step" and the slider need the room */
+/* "Step by step" and the slider need the room. */
+${upTo(440, `
   :host([waits]) .row:not(.stepped), .row:has(.back:not([hidden])), :host([machine="cards"]) .row:not(.stepped) {
     gap: 0; font-size: 12px; }
   .row .share { width: 76px; padding: 0 0 0 4px; }
   .row.game :is(.previous, .next):empty { margin: 0; }
-}
+`)}
 .opener:not([hidden]) + .menu { margin-left: -4px; }
 .row .more { display: block; width: 40px; background: radial-gradient(circle, currentColor 2px,
   transparent 2.6px) center / 7px 7px repeat-x content-box; padding: 0 9.5px; }
@@ -223,7 +233,7 @@ ${tryStyles}
 
 .steps { margin: 10px 0 0; padding-left: 32px; line-height: 1.45; }
 .steps li:last-child { font-weight: 600; }
-@media (max-width: 520px) {
+${upTo(520, `
   .row.stepped { gap: 4px; }
   .row.stepped .slider { display: none; }
   .row.stepped :is(.previous, .next) { min-width: 0; padding: 0 10px; }
@@ -239,7 +249,7 @@ ${tryStyles}
   :host([waits]) .row .back:not(.urged) { width: 40px; padding-left: 10px; font-size: 0; }
   :host([waits]) .row:has(.back.urged) .next[aria-disabled] { display: none; }
   :host(:not([waits])) .row:not(.game):has(.back:not([hidden])) :is(.previous, .next) { display: none; }
-}
+`)}
 @media (prefers-reduced-motion: no-preference) {
   .play[data-state="waiting"]::before { animation: turn 1s linear infinite; }
   [data-state="playing"] ~ * .track { transition: background-size .1s linear; }

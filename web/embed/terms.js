@@ -127,6 +127,7 @@ function press(term) {
   light(figure, object);
   if (!figure || playStillAround(term, figure)) return;
   unfold(figure);
+  figure.view?.wake();
   const isDrawn = figure.shadowRoot?.querySelector(`.live [data-names~="${CSS.escape(object)}"]`);
   const stays = !at && isDrawn && isInUse(figure);
   const stop = stays ? "" : at ?? drawnAt;

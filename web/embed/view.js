@@ -7,6 +7,10 @@ import { backdrop } from "./theme.js";
 
 /** @typedef {Record<string, any>} Message to or from a frame; see docs/reference/figures.md */
 
+/** Slide decks keep the neighbouring slides in place, and make them transparent. */
+export const isVisible = (/** @type {Element} */ element) =>
+  element.checkVisibility?.({ checkOpacity: true, checkVisibilityCSS: true }) ?? true;
+
 export class View {
   running = false;
   ready = false;
@@ -31,10 +35,7 @@ export class View {
     shadow.replaceChildren(this.box);
   }
 
-  /** Slide decks keep the neighbouring slides in place, and make them transparent. */
-  get visible() {
-    return this.element.checkVisibility?.({ checkOpacity: true, checkVisibilityCSS: true }) ?? true;
-  }
+  get visible() { return isVisible(this.element); }
 
   get inView() { return this.share >= 0.6; }
 
@@ -104,6 +105,9 @@ export class View {
 
   /** Downloads what the reader may ask for next. It never rejects. */
   async prepare() {}
+
+  /** Shows a figure for which only stills stand so far. */
+  wake() {}
 
   /** @type {(stop: string) => void} */
   go() {}

@@ -93,7 +93,7 @@ func ring(k ui.Kit, object draw.Box) draw.Box {
 		mid := object.Mid()
 		object = draw.B(mid.X, mid.Y, 0, 0).Inset(-radius)
 	}
-	k.Group(draw.Group{ID: "halo", Role: draw.RoleNote, Box: object}, func() {
+	k.Group(draw.Group{ID: "halo", Role: draw.RoleNote, Box: object, IsMove: true}, func() {
 		k.At(draw.Fx, func() { invite.Halo(k, object, radius) })
 	})
 	return object
@@ -136,7 +136,7 @@ func tie(k ui.Kit, buttons, object draw.Box) {
 		return
 	}
 	const width = 2
-	k.Group(draw.Group{ID: "tie", Role: draw.RoleNote, Box: buttons}, func() {
+	k.Group(draw.Group{ID: "tie", Role: draw.RoleNote, Box: buttons, IsMove: true}, func() {
 		k.At(draw.Fx, func() { k.Line(draw.Edge(k.T.Ink, width).MayCross(), from, to) })
 	})
 }

@@ -233,7 +233,8 @@ func (m *Move) Paint(k ui.Kit, b draw.Box) {
 	if m.Urges {
 		names += " " + m.UrgingTerm
 	}
-	k.Group(draw.Group{ID: m.Line, Role: draw.RoleNote, Names: names, Box: b}, func() {
+	group := draw.Group{ID: m.Line, Role: draw.RoleNote, Names: names, Box: b, IsMove: true}
+	k.Group(group, func() {
 		k.At(draw.Over, func() {
 			if m.Urges {
 				Halo(k, b, Height/2)
