@@ -227,7 +227,7 @@ func (p *Player) Move(move bare.Move) {
 	}
 	p.decide(move.Choice, p.Position())
 	if move.Choice != "" {
-		p.chosenAt, p.ownValue = p.Report.Stop, ownValue{isSet: true, past: p.Position()}
+		p.ownValue = ownValue{isSet: true, past: p.Position()}
 	}
 	if !p.run(move.Line) && p.IsMachine && !p.ShowsSteps() {
 		p.Refusal = "" // its line tells

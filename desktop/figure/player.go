@@ -57,8 +57,6 @@ type Player struct {
 	hold string
 	// usualChoice is the command of the author's own value.
 	usualChoice string
-	// chosenAt is the stop at which a move has last set that value, or another.
-	chosenAt string
 	// played is set once it has begun by itself, and touched once the reader has used it.
 	played, touched bool
 	// goesThrough is set while the play button, and not the reader, makes the decisions.
@@ -69,8 +67,8 @@ type Player struct {
 	inBook bool
 	// opened is set once it is at its first picture.
 	opened bool
-	// contrasted is set once a talk has shown the other outcome.
-	contrasted bool
+	// momentsTold counts the cues that a talk has played, after the figure's own story.
+	momentsTold int
 	// isReturning is set if the step under way plays backwards.
 	isReturning bool
 	// own is the last report of the figure itself, and not of steps that were opened in it.

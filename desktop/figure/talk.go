@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"highwater/publish/article"
 	"highwater/viz/bare"
 )
 
@@ -38,7 +39,7 @@ func (p *Player) Asks() bool {
 	if p.ShowsSteps() {
 		return false
 	}
-	return p.waitsForAnswer() || p.Quiz != nil && p.Quiz.begun && !p.contrasted
+	return p.waitsForAnswer() || p.Quiz != nil && p.Quiz.begun && p.momentsTold == 0
 }
 
 func (p *Player) waitsForAnswer() bool {
@@ -46,7 +47,7 @@ func (p *Player) waitsForAnswer() bool {
 }
 
 // Advance does the next thing that a speaker would, and reports whether there was one. That is to
-// finish the present stop, to make the usual move, to show the answer, and then the other outcome.
+// finish the present stop, to make the usual move, to show the answer, and then to play the cues.
 // A game plays one stop.
 func (p *Player) Advance() bool {
 	switch {
@@ -59,6 +60,8 @@ func (p *Player) Advance() bool {
 		return false
 	case p.Report.Playing:
 		p.Hurry()
+	case p.momentsTold > 0:
+		return p.playNextMoment()
 	case p.waitsForAnswer():
 		p.Answer(p.Quiz.right())
 		if !p.Report.Playing { // the question's stop has moves
@@ -68,7 +71,7 @@ func (p *Player) Advance() bool {
 		p.goOn()
 	case p.Asks() && p.Quiz.ShowRight():
 	default:
-		return p.contrast()
+		return p.playNextMoment()
 	}
 	return true
 }
@@ -102,40 +105,18 @@ func (p *Player) goOn() {
 	}
 }
 
-// contrast shows, once, the nearest value of the control that ends differently.
-func (p *Player) contrast() bool {
-	control := p.Report.Control
-	if p.contrasted || control == nil || control.At < 0 {
+// playNextMoment plays one that the text shows, as a reader who scrolls would see it. Those before
+// the first with another value are left out, since the figure has just played through them.
+func (p *Player) playNextMoment() bool {
+	moments := p.Moments()
+	first := slices.IndexFunc(moments,
+		func(m article.Moment) bool { return cmp.Or(m.Choice, p.usualChoice) != p.usualChoice })
+	if first < 0 || first+p.momentsTold >= len(moments) {
 		return false
 	}
-	p.contrasted = true
-	other := otherOutcome(control.Positions, control.At)
-	switch {
-	case other < 0:
-		return false
-	case control.ByMoves:
-		p.act()
-		p.run(control.Positions[other].Line,
-			"seek stop="+cmp.Or(p.chosenAt, p.Report.Stops[0].ID), "play")
-	default:
-		p.Choose(other)
-	}
+	m := moments[first+p.momentsTold]
+	p.momentsTold++
+	p.act()
+	p.run(p.wayInto(&article.Cue{Stop: m.Stop, From: m.From, Choice: m.Choice}, !p.look.Reduced)...)
 	return true
-}
-
-// otherOutcome returns the nearest position with another tone, or else with other words, or -1.
-func otherOutcome(positions []bare.Position, at int) int {
-	own, worded := positions[at], -1
-	for distance := 1; distance < len(positions); distance++ {
-		for _, i := range []int{at - distance, at + distance} {
-			switch {
-			case i < 0 || i >= len(positions):
-			case positions[i].Tone != own.Tone:
-				return i
-			case positions[i].Outcome != own.Outcome && worded < 0:
-				worded = i
-			}
-		}
-	}
-	return worded
 }

@@ -64,8 +64,8 @@ func (d *Document) Open(index int, o Options) (*Live, error) {
 		return nil, d.named(slices.Clone(f.problems))
 	}
 	d.gatherMomentsOf(f)
-	// A window draws no moments above a figure, so the figure itself must show its outcome.
-	playsThrough := f.value("plays") != "" || len(f.ownMoments) > 0
+	// A window draws no stills for a block's moments, so the figure itself must show its outcome.
+	playsThrough := f.value("plays") != "" || f.sleeps()
 	l := &Live{Session: session, Link: f.paced(f.link).With("lang", f.lang).String(),
 		Source: f.Source, IsInline: f.holder != nil, Scene: f.Scene(), Caption: f.value("caption"),
 		Theme: f.forcedTheme(), Question: f.question, Hold: f.hold, Task: f.task, Lang: f.lang,
@@ -90,6 +90,9 @@ func (d *Document) Err() error {
 	}
 	return d.err()
 }
+
+// Moments are those that the figure's block names, and then those of its cues.
+func (l *Live) Moments() []Moment { return l.figure.Moments }
 
 // Line is the text under the picture for a stop of the session's run.
 func (l *Live) Line(stop string) string {
