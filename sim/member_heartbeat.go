@@ -1,14 +1,13 @@
 package sim
 
 import (
-	"slices"
-
 	"highwater/core/api"
 	"highwater/core/consumer"
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/why"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 )
 
 // refreshGroup follows the coordinator, and starts the timeout of members that have gone silent. A
@@ -149,7 +148,7 @@ func (s *step) assign(m *world.Member, partitions consumer.Set) {
 			s.reportAssignment(&e, m)
 		}
 	}
-	slices.SortFunc(m.Owned, func(a, b world.Position) int {
+	sorting.Stable(m.Owned, func(a, b world.Position) int {
 		return int(a.Partition - b.Partition)
 	})
 	s.refreshGroup(g)

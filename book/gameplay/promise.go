@@ -8,6 +8,7 @@ import (
 	"highwater/book/lesson"
 	"highwater/core/api"
 	"highwater/explain/subject"
+	"highwater/text/sorting"
 )
 
 // Tick is the step of a machine's clock.
@@ -64,7 +65,7 @@ func PressesOf(stop *lesson.Stop, p *lesson.Promise) (presses []Press) {
 			presses = append(presses, press)
 		}
 	}
-	slices.SortStableFunc(presses, func(x, y Press) int {
+	sorting.Stable(presses, func(x, y Press) int {
 		return slices.Index(p.Moves, x.Move) - slices.Index(p.Moves, y.Move)
 	})
 	return presses

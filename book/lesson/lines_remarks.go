@@ -8,6 +8,7 @@ import (
 	"highwater/core/event"
 	"highwater/sim/line"
 	"highwater/sim/proofread"
+	"highwater/text/sorting"
 )
 
 // fitted makes a remark's offer fit for the place of one line: it keeps that line's comment. A
@@ -67,7 +68,7 @@ func (r *runner) readPlayed(b *Block, ln line.Line, steps []event.Step) {
 func (r *runner) finishRemarks() {
 	r.readLastCommand()
 	byLine := func(a, b *Error) int { return cmp.Compare(a.Line, b.Line) }
-	slices.SortStableFunc(r.Warnings, byLine)
+	sorting.Stable(r.Warnings, byLine)
 	p, typed := newRehearsal(r.Lesson), r.Lesson.script()
 	taken := typed
 	for _, e := range r.Warnings {
@@ -92,7 +93,7 @@ func (r *runner) finishRemarks() {
 		r.Warnings = append(slices.DeleteFunc(r.Warnings,
 			func(e *Error) bool { return e.Line == offered.Line }), offered)
 	}
-	slices.SortStableFunc(r.Warnings, byLine)
+	sorting.Stable(r.Warnings, byLine)
 }
 
 // replacedTopics has the rejections of the topics that a client has then created with the broker's

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+
+	"highwater/text/sorting"
 )
 
 // problemsMax is how many errors of one file are listed.
@@ -28,7 +30,7 @@ func (p *problems) err() error {
 	if len(p.list) == 0 {
 		return nil
 	}
-	slices.SortFunc(p.list, func(a, b *Error) int { return a.Line - b.Line })
+	sorting.Stable(p.list, func(a, b *Error) int { return a.Line - b.Line })
 	first := p.list[0]
 	if len(p.list) == 1 {
 		return first

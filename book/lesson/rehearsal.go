@@ -11,6 +11,7 @@ import (
 	"highwater/sim/line"
 	"highwater/sim/proofread"
 	"highwater/sim/trace"
+	"highwater/text/sorting"
 )
 
 // Limits of a rehearsal, which runs while its user waits for an error or a note.
@@ -203,7 +204,7 @@ type attempt struct {
 func (p *rehearsal) mend(s script, lastLine int) (found attempt, ok bool) {
 	open, seen := []attempt{{script: s}}, map[string]bool{}
 	for tried := 0; len(open) > 0 && tried < attemptsMax && !p.isSpent(); tried++ {
-		slices.SortStableFunc(open, func(a, b attempt) int { return a.cost - b.cost })
+		sorting.Stable(open, func(a, b attempt) int { return a.cost - b.cost })
 		next := open[0]
 		open = open[1:]
 		mistake := p.firstMistake(next.script, lastLine)

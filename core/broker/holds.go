@@ -13,6 +13,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/record"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // Holds asks a replica's cleaner and its retention check what holds each record that is obsolete,
@@ -29,7 +30,7 @@ func (b *Broker) Holds(now api.Time, r *Replica) []decision.Report {
 	isDue := func(d decision.Report) bool {
 		return d.Verdict == decision.AwaitsCheck || d.Verdict == decision.AwaitsPass
 	}
-	slices.SortStableFunc(holds, func(x, y decision.Report) int {
+	sorting.Stable(holds, func(x, y decision.Report) int {
 		return cmp.Or(cmp.Compare(x.Offsets[0], y.Offsets[0]),
 			cmp.Compare(key.Flag(isDue(y)), key.Flag(isDue(x))))
 	})

@@ -10,6 +10,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/mirror"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // These functions report a leader's decisions to an observer, and do nothing without one.
@@ -36,7 +37,7 @@ func (b *Broker) testEnds(r *Replica, lowest int64, slowest *Book) decision.Test
 			t.Set = append(t.Set, decision.Member{Node: int32(f.ID), Value: f.LEO})
 		}
 	}
-	slices.SortFunc(t.Set, func(x, y decision.Member) int { return int(x.Node - y.Node) })
+	sorting.Stable(t.Set, func(x, y decision.Member) int { return int(x.Node - y.Node) })
 	return t
 }
 

@@ -3,7 +3,8 @@ package consumer
 import (
 	"cmp"
 	"math/bits"
-	"slices"
+
+	"highwater/text/sorting"
 )
 
 // Set is a set of partitions of one topic.
@@ -62,7 +63,7 @@ func assignRanges(sessions []*Session, partitions int) {
 		}
 		return "1" + s.Name
 	}
-	slices.SortStableFunc(sessions,
+	sorting.Stable(sessions,
 		func(a, b *Session) int { return cmp.Compare(rank(a), rank(b)) })
 	free := Set(1)<<partitions - 1
 	for i, s := range sessions {

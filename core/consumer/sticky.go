@@ -3,6 +3,8 @@ package consumer
 import (
 	"cmp"
 	"slices"
+
+	"highwater/text/sorting"
 )
 
 // stickyAssignor returns the algorithm of CooperativeStickyAssignor for the group. It has one for
@@ -21,7 +23,7 @@ func (g *Group) stickyAssignor() func(sessions []*Session, partitions int) {
 // client ID, then a hyphen and a random suffix.
 func byMemberID(sessions []*Session) []*Session {
 	prefix := func(s *Session) string { return cmp.Or(s.Config.InstanceID, s.Name) + "-" }
-	return slices.SortedStableFunc(slices.Values(sessions), func(a, b *Session) int {
+	return sorting.Sorted(slices.Values(sessions), func(a, b *Session) int {
 		return cmp.Compare(prefix(a), prefix(b))
 	})
 }

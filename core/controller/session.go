@@ -9,6 +9,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/metadata"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // register is ClusterControlManager.registerBroker. A new life of a broker has to wait until the
@@ -44,7 +45,7 @@ func (c *Controller) register(now api.Time, r *api.RegisterBrokerRequest,
 		Rack: r.Rack})
 	if s == nil {
 		c.Sessions = append(c.Sessions, Session{Broker: r.Broker})
-		slices.SortFunc(c.Sessions, func(a, b Session) int { return int(a.Broker - b.Broker) })
+		sorting.Stable(c.Sessions, func(a, b Session) int { return int(a.Broker - b.Broker) })
 		s = c.session(r.Broker)
 	}
 	*s = Session{Broker: r.Broker, Incarnation: r.Incarnation, Contact: now, Closed: true}

@@ -10,6 +10,7 @@ import (
 
 	"highwater/core/record"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // directory is the files of a partition directory while it is being loaded.
@@ -50,7 +51,7 @@ func (d *directory) load(l *Log, o LoadOptions) error {
 }
 
 func (d *directory) set(files []File) {
-	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
+	sorting.Stable(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
 	d.files, d.byName = files, make(map[string]int, len(files))
 	for i := range files {
 		d.byName[files[i].Name] = i

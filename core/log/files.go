@@ -6,6 +6,8 @@ import (
 	"iter"
 	"slices"
 	"strings"
+
+	"highwater/text/sorting"
 )
 
 // Files are the files of the directory, by name, as a broker would find them after a clean close:
@@ -19,7 +21,7 @@ func (l *Log) Files() []File {
 			Modified: modified})
 		return nil
 	})
-	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
+	sorting.Stable(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
 	return files
 }
 

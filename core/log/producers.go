@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"highwater/core/record"
+	"highwater/text/sorting"
 )
 
 // cachedBatches is how many batches of a producer are remembered to recognise duplicates
@@ -271,7 +272,7 @@ func firstOf(t Txn) int64 { return t.FirstOffset }
 // arrange sorts by a key and keeps the last of what is equal: one sort for a whole file, where
 // putting in one by one would move everything each time.
 func arrange[T any](list []T, key func(T) int64) []T {
-	slices.SortStableFunc(list, func(a, b T) int { return cmp.Compare(key(a), key(b)) })
+	sorting.Stable(list, func(a, b T) int { return cmp.Compare(key(a), key(b)) })
 	kept := list[:0]
 	for i := range list {
 		if n := len(kept); n > 0 && key(kept[n-1]) == key(list[i]) {

@@ -3,6 +3,8 @@ package mirrormaker
 import (
 	"slices"
 	"strings"
+
+	"highwater/text/sorting"
 )
 
 // SyncsTopic is the topic of the source that says which offset has become which. Its name holds
@@ -56,7 +58,7 @@ func inHashOrder(names []string) []string {
 		buckets *= 2
 	}
 	out := slices.Clone(names)
-	slices.SortStableFunc(out, func(a, b string) int {
+	sorting.Stable(out, func(a, b string) int {
 		return Bucket(a, buckets) - Bucket(b, buckets)
 	})
 	return out

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // Versions of requests that tell transaction version 1 from 2 (KIP-890).
@@ -117,7 +118,7 @@ func (c *Client) addPartitions() TxnRequest {
 // its partition itself.
 func (c *Client) addOffsets(group Group, offsets []api.TxnOffset, result ResultID) {
 	x := &c.Txn
-	slices.SortFunc(offsets, func(a, b api.TxnOffset) int { return a.TP.Compare(b.TP) })
+	sorting.Stable(offsets, func(a, b api.TxnOffset) int { return a.TP.Compare(b.TP) })
 	commit := &api.TxnOffsetCommitRequest{TransactionalID: c.Config.TransactionalID,
 		GroupID: group.ID, ProducerID: c.ProducerID.PID, ProducerEpoch: c.ProducerID.Epoch,
 		GenerationID: group.GenerationID, MemberID: group.MemberID, Offsets: offsets,

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/log"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // Next is the segment that is copied next, if it ends at or below an offset; -1 if there is none.
@@ -115,7 +116,7 @@ func ascending(l *log.Log) []int {
 	for i := range order {
 		order[i] = i
 	}
-	slices.SortStableFunc(order, func(a, b int) int {
+	sorting.Stable(order, func(a, b int) int {
 		return cmp.Compare(l.Remote[a].BaseOffset, l.Remote[b].BaseOffset)
 	})
 	return order

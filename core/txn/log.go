@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/text/sorting"
 )
 
 // Entry is a record of __transaction_state: TransactionLogKey with TransactionLogValue.
@@ -297,6 +298,6 @@ func numbered(topics []string, all []TopicPartitions) []api.TP {
 			}
 		}
 	}
-	slices.SortFunc(parts, api.TP.Compare)
+	sorting.Stable(parts, api.TP.Compare)
 	return slices.Compact(parts)
 }

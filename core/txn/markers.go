@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // ending is a transaction whose markers are being written (PendingCompleteTxn).
@@ -36,7 +37,7 @@ type sent struct {
 // not in it does not exist.
 func (c *Coordinator) LearnLeaders(now api.Time, leaders []api.Leader) Effects {
 	var e Effects
-	c.Leaders = slices.SortedFunc(slices.Values(leaders), func(a, b api.Leader) int {
+	c.Leaders = sorting.Sorted(slices.Values(leaders), func(a, b api.Leader) int {
 		return a.TP.Compare(b.TP)
 	})
 	c.sendMarkers(now, &e)

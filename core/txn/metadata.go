@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/text/sorting"
 )
 
 // Metadata is what the coordinator holds for one transactional id (TransactionMetadata).
@@ -108,7 +109,7 @@ func (m *Metadata) prepareAdd(parts []api.TP, version int16, nowMS int64) Values
 		v.StartMS = nowMS
 	}
 	v.Partitions = slices.Concat(m.Partitions, parts)
-	slices.SortFunc(v.Partitions, api.TP.Compare)
+	sorting.Stable(v.Partitions, api.TP.Compare)
 	v.Partitions = slices.Compact(v.Partitions)
 	v.UpdateMS, v.ClientVersion = nowMS, version
 	return m.prepare(Ongoing, v)

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/sim/network"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 )
 
 // split is a message that is not told whole. Its own turn then shows only its arrival.
@@ -74,7 +75,7 @@ func (ch *chooser) toldWithDepartures() (told []*Turn) {
 			told = append(told, t.departure)
 		}
 	}
-	slices.SortFunc(told, byAddress)
+	sorting.Stable(told, byAddress)
 	return told
 }
 

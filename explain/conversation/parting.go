@@ -9,6 +9,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/explain/fate"
+	"highwater/text/sorting"
 )
 
 // Parting is the first turn in which a changed run goes otherwise than its original. For example,
@@ -125,7 +126,7 @@ func (s *partingSearch) among(own, others []*Turn) *Parting {
 		}
 	}
 	found = slices.DeleteFunc(found, (*Parting).isNone)
-	slices.SortStableFunc(found,
+	sorting.Stable(found,
 		func(a, b *Parting) int { return cmp.Compare(a.since(), b.since()) })
 	for len(found) > 0 {
 		first := found[0]

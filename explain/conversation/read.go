@@ -12,6 +12,7 @@ import (
 	"highwater/sim/network"
 	"highwater/sim/trace"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 )
 
 // Conversation is the presses of steps First to Last. Each begins in the world in which the
@@ -319,7 +320,7 @@ func (c *Conversation) TurnsAt(at api.Time) (list []Address) {
 			list = append(list, t.Address)
 		}
 	}
-	slices.SortFunc(list, func(a, b Address) int {
+	sorting.Stable(list, func(a, b Address) int {
 		return cmp.Or(cmp.Compare(min(a.Extra, 1), min(b.Extra, 1)), a.Compare(b))
 	})
 	return slices.Compact(list)

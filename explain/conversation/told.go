@@ -8,6 +8,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 )
 
 // A wait of at least longPause gets a press. A wait of at least shortPause gets one only if it ends
@@ -34,7 +35,7 @@ type folder struct {
 // toldTurns lists the told turns and the results, and folds the other turns between them.
 func (ch *chooser) toldTurns(c *Conversation, results []*Turn, tellsRest bool) []*Turn {
 	all := slices.Concat(ch.turns, ch.splitMessages())
-	slices.SortFunc(all, byAddress)
+	sorting.Stable(all, byAddress)
 	all = append(all, results...)
 
 	f := folder{chooser: ch, tellsRest: tellsRest, world: c.Start, at: c.Start.Now}

@@ -13,6 +13,7 @@ import (
 	"highwater/core/why"
 	"highwater/sim/trace"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 )
 
 // closeLogs reads from the last world which records each log has, and what keeps each from being
@@ -29,7 +30,7 @@ func (l *Ledger) closeLogs(end *world.World) {
 			l.logOf[id].noteHolds(b.Holds(end.Now, own), own.Log)
 		}
 	}
-	slices.SortStableFunc(l.table.logs, func(a, b *replica) int {
+	sorting.Stable(l.table.logs, func(a, b *replica) int {
 		return cmp.Or(cmp.Compare(a.broker.Cluster(), b.broker.Cluster()), a.TP.Compare(b.TP),
 			cmp.Compare(a.broker, b.broker))
 	})

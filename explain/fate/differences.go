@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/log"
+	"highwater/text/sorting"
 )
 
 // Difference is one way in which a record ends otherwise in one run than in another.
@@ -122,7 +123,7 @@ func (t *Table) Compare(other *Table, scope Scope) (differing, alike []ComparedR
 				OtherHarms: otherRows[c].Harms, Differences: []Difference{{Aspect: Sent, Was: 1}}})
 		}
 	}
-	slices.SortStableFunc(differing,
+	sorting.Stable(differing,
 		func(a, b ComparedRow) int { return ByGravity(a.Differences[0], b.Differences[0]) })
 	return differing, alike
 }
@@ -177,8 +178,8 @@ func (r placedRow) compare(other placedRow, scope Scope) ComparedRow {
 			c.add(Difference{Aspect: Recognised, Is: 1}, false)
 		}
 	}
-	slices.SortStableFunc(c.Differences, ByGravity)
-	slices.SortStableFunc(c.Shared, ByGravity)
+	sorting.Stable(c.Differences, ByGravity)
+	sorting.Stable(c.Shared, ByGravity)
 	return c
 }
 

@@ -8,6 +8,7 @@ import (
 	"highwater/core/decision"
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // Section has the records that were sent to one partition, and only the columns that concern them.
@@ -107,7 +108,7 @@ func (t *Table) Sections(isShown func(*Row) bool) (sections []Section) {
 			sections = append(sections, Section{Place: at})
 		}
 	}
-	slices.SortFunc(sections,
+	sorting.Stable(sections,
 		func(a, b Section) int { return cmp.Or(a.TP.Compare(b.TP), a.Cluster-b.Cluster) })
 	for i := range sections {
 		s := &sections[i]
@@ -212,7 +213,7 @@ func (t *Table) addColumns(s *Section, rows []*Row) {
 					ReadsCommitted: !r.isDirty})
 			}
 		}
-		slices.SortStableFunc(s.Readers, func(a, b Reader) int {
+		sorting.Stable(s.Readers, func(a, b Reader) int {
 			return cmp.Or(a.Cluster-b.Cluster, cmp.Compare(a.Client, b.Client))
 		})
 	}

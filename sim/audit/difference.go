@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/log"
+	"highwater/text/sorting"
 )
 
 // Side is a partition with the log that stands for it. Log is nil if the cluster has none.
@@ -103,7 +104,7 @@ func (a *Audit) shared(here, there Side) offsetSet {
 }
 
 func union(parts []interval) (set offsetSet) {
-	slices.SortFunc(parts, func(x, y interval) int { return cmp.Compare(x.from, y.from) })
+	sorting.Stable(parts, func(x, y interval) int { return cmp.Compare(x.from, y.from) })
 	for _, x := range parts {
 		set.add(x.from, x.to)
 	}

@@ -9,6 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/text/sorting"
 )
 
 // Index says which call of send a record comes from. The answer is the same in every retry, replica
@@ -58,10 +59,10 @@ func (a *Audit) Index() *Index {
 		}
 	}
 	for _, t := range terms {
-		slices.SortStableFunc(x.writes[t],
+		sorting.Stable(x.writes[t],
 			func(a, b *Write) int { return cmp.Compare(a.From, b.From) })
 		runs := x.copies[t]
-		slices.SortStableFunc(runs,
+		sorting.Stable(runs,
 			func(a, b arrival) int { return cmp.Compare(a.target.From, b.target.From) })
 		for i := range runs {
 			runs[i].reach = max(runs[i].target.To, runs[max(i-1, 0)].reach)

@@ -2,10 +2,10 @@ package audit
 
 import (
 	"cmp"
-	"slices"
 
 	"highwater/core/api"
 	"highwater/core/record"
+	"highwater/text/sorting"
 )
 
 // Describe returns what is remembered of a record.
@@ -70,7 +70,7 @@ func (a *Audit) writesIn(tp api.TP, from, to int64) (list []*Write) {
 			}
 		}
 	}
-	slices.SortStableFunc(list, func(x, y *Write) int { return cmp.Compare(x.From, y.From) })
+	sorting.Stable(list, func(x, y *Write) int { return cmp.Compare(x.From, y.From) })
 	return list
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/errcode"
+	"highwater/text/sorting"
 )
 
 const (
@@ -277,7 +278,7 @@ func (a *Audit) WorstStall(now api.Time, reads bool, hindered func(Flow) bool) (
 			worst.Partitions = append(worst.Partitions, f.TP)
 		}
 	}
-	slices.SortFunc(worst.Partitions, api.TP.Compare)
+	sorting.Stable(worst.Partitions, api.TP.Compare)
 	return worst
 }
 

@@ -8,6 +8,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // eventsMax is how many notable events are kept.
@@ -116,7 +117,7 @@ func (l *Events) rebalanceLoop(e *event.Event) (looping, hasLeft bool) {
 
 func (l *Events) addPartitions(i int, partitions []api.TP) {
 	all := slices.Concat(l.List[i].Partitions, partitions)
-	slices.SortFunc(all, api.TP.Compare)
+	sorting.Stable(all, api.TP.Compare)
 	l.List = slices.Clone(l.List)
 	l.List[i].Partitions = slices.Compact(all)
 }

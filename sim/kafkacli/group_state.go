@@ -11,6 +11,7 @@ import (
 	"highwater/core/metadata"
 	"highwater/core/txn"
 	"highwater/sim/line"
+	"highwater/text/sorting"
 )
 
 // consumerGroup is what the coordinator says of a group (ConsumerGroupDescription).
@@ -54,7 +55,7 @@ func (r *request) groups() (list []consumerGroup) {
 		}
 	}
 	list = slices.DeleteFunc(list, func(g consumerGroup) bool { return r.coordinator(g.name) == 0 })
-	slices.SortFunc(list, func(a, b consumerGroup) int { return cmp.Compare(a.name, b.name) })
+	sorting.Stable(list, func(a, b consumerGroup) int { return cmp.Compare(a.name, b.name) })
 	return list
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"highwater/core/group"
 	"highwater/sim/line"
+	"highwater/text/sorting"
 )
 
 var groupsTool = tool{"kafka-consumer-groups", []action{
@@ -112,8 +113,8 @@ func (r *request) printOffsets(g *consumerGroup) (err error) {
 		rows = append(rows, append([]string{g.name, o.Topic, orDash(o.Partition), orDash(o.Epoch),
 			orDash(o.Offset), orDash(end), lag}, owner...))
 	}
-	unassigned := slices.SortedFunc(slices.Values(g.committed), byPartition)
-	slices.SortStableFunc(g.members,
+	unassigned := sorting.Sorted(slices.Values(g.committed), byPartition)
+	sorting.Stable(g.members,
 		func(a, b member) int { return len(b.assigned) - len(a.assigned) })
 	for _, m := range g.members {
 		for _, p := range m.assigned {

@@ -10,6 +10,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/sim/line"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 )
 
 const offsetMax = 1 << 61
@@ -79,7 +80,7 @@ func (r *request) partitionsToReset(g *consumerGroup) (list []api.TP, err error)
 		found, err = r.partitions(topic, strings.Fields(strings.ReplaceAll(numbers, ",", " ")))
 		list = append(list, found...)
 	}
-	slices.SortFunc(list, api.TP.Compare)
+	sorting.Stable(list, api.TP.Compare)
 	return slices.Compact(list), err
 }
 

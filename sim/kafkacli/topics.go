@@ -13,6 +13,7 @@ import (
 	"highwater/core/mirrormaker"
 	"highwater/sim/line"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 )
 
 var topicsTool = tool{"kafka-topics", []action{
@@ -45,7 +46,7 @@ func (r *request) matchingTopics() (found []int32, err error) {
 	if len(found) == 0 && pattern != "" && !r.has("--if-exists") && !r.has("--list") {
 		return nil, r.noTopic(pattern)
 	}
-	slices.SortFunc(found, func(a, b int32) int {
+	sorting.Stable(found, func(a, b int32) int {
 		return cmp.Compare(topics[a].Name, topics[b].Name)
 	})
 	return found, nil
@@ -173,7 +174,7 @@ func (r *request) nonDefaultConfigs(t *metadata.Topic) string {
 		key, _, _ := strings.Cut(setting, "=")
 		return mirrormaker.Bucket(key, 64)
 	}
-	slices.SortStableFunc(list, func(a, b string) int { return bucket(a) - bucket(b) })
+	sorting.Stable(list, func(a, b string) int { return bucket(a) - bucket(b) })
 	return strings.Join(list, ",")
 }
 

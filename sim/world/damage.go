@@ -10,6 +10,7 @@ import (
 	"highwater/core/record"
 	"highwater/core/txn"
 	"highwater/sim/audit"
+	"highwater/text/sorting"
 )
 
 // Damage is records of one partition that suffered the same damage for the same cause. Its Kind is
@@ -46,7 +47,7 @@ func (w *World) Damage() []Damage {
 			}
 		}
 	}
-	slices.SortStableFunc(list, func(a, b Damage) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(list, func(a, b Damage) int { return cmp.Compare(a.At, b.At) })
 	return list
 }
 

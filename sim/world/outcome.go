@@ -10,6 +10,7 @@ import (
 	"highwater/core/producer"
 	"highwater/sim/audit"
 	"highwater/sim/maintenance"
+	"highwater/text/sorting"
 )
 
 // Stall is at least 4 seconds in which a producer had records for a partition and got no
@@ -182,7 +183,7 @@ func (b *Backlog) add(tp api.TP, records int64, o Obstacle) {
 	b.Obstacle = o
 	if !slices.Contains(b.Partitions, tp) {
 		b.Partitions = append(b.Partitions, tp)
-		slices.SortFunc(b.Partitions, api.TP.Compare)
+		sorting.Stable(b.Partitions, api.TP.Compare)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/text/sorting"
 )
 
 // Reading is what a consumer got that read a partition from its beginning.
@@ -201,7 +202,7 @@ func (t *table) add(r *record.Record) bool {
 
 func (t *table) close() Reading {
 	live := slices.DeleteFunc(t.rows, func(r Row) bool { return r.Offset < 0 })
-	slices.SortStableFunc(live, func(a, b Row) int { return cmp.Compare(a.Offset, b.Offset) })
+	sorting.Stable(live, func(a, b Row) int { return cmp.Compare(a.Offset, b.Offset) })
 	t.Keys = int64(len(live))
 	t.Rows = slices.Clone(live[:min(len(live), RowsMax)])
 	return t.Reading

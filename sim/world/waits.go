@@ -2,9 +2,9 @@ package world
 
 import (
 	"cmp"
-	"slices"
 
 	"highwater/core/api"
+	"highwater/text/sorting"
 )
 
 // Wait is at least 4 seconds in which one obstacle kept a producer from any acknowledgement, or a
@@ -31,6 +31,6 @@ func (w *World) Waits() (list []Wait) {
 		list = append(list, Wait{Client: own.Client, Reads: own.Reads, TP: own.TP,
 			Period: own.Period, Whole: own.Whole, Obstacle: own.Obstacle})
 	}
-	slices.SortStableFunc(list, func(a, b Wait) int { return cmp.Compare(a.From, b.From) })
+	sorting.Stable(list, func(a, b Wait) int { return cmp.Compare(a.From, b.From) })
 	return list
 }

@@ -5,6 +5,7 @@ import (
 
 	"highwater/book/lesson"
 	"highwater/sim/line"
+	"highwater/text/sorting"
 	"highwater/viz/app/stepper"
 	"highwater/viz/parts/stepview"
 	"highwater/viz/ui"
@@ -53,7 +54,7 @@ func (s *snapshot) controlInSteps() (control stepview.Control) {
 	}
 	own := max(slices.Index(values, opened.ValueOf(p.Name, p.Default)), 0)
 	distance := func(v stepview.Value) int { return max(v.Place-own, own-v.Place) }
-	slices.SortStableFunc(control.Values,
+	sorting.Stable(control.Values,
 		func(a, b stepview.Value) int { return distance(a) - distance(b) })
 	endsOtherwise := func(v stepview.Value) bool {
 		return positions[v.Place].Tone != positions[own].Tone

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/words/glossary"
@@ -24,7 +25,7 @@ func (s *Session) Glossary() []Term {
 	for _, e := range s.glossary() {
 		out = append(out, Term{ID: e.ID, Name: e.Name, Definition: e.Definition})
 	}
-	slices.SortFunc(out, func(a, b Term) int {
+	sorting.Stable(out, func(a, b Term) int {
 		return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name))
 	})
 	return out

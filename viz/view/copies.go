@@ -8,6 +8,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/why"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 )
 
@@ -91,7 +92,7 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 			c.acked(b)
 		}
 	}
-	slices.SortStableFunc(c.Acks, func(a, b Copy) int { return a.Step - b.Step })
+	sorting.Stable(c.Acks, func(a, b Copy) int { return a.Step - b.Step })
 	for i := range c.Held {
 		if r := &c.Held[i]; !r.NoKey && (r.Kind == KindValue || r.Kind == KindTombstone) {
 			over.name(r.Key)

@@ -6,6 +6,7 @@ import (
 
 	"highwater/explain/subject"
 	"highwater/text/cast"
+	"highwater/text/sorting"
 )
 
 // meet notes that a key was sent or written in a step.
@@ -27,7 +28,7 @@ func (c *Overview) KeepColours(earlier *Overview) {
 	for key, n := range c.Keys {
 		own[n] = key
 	}
-	slices.SortStableFunc(own, func(a, b string) int { return c.firstStep[a] - c.firstStep[b] })
+	sorting.Stable(own, func(a, b string) int { return c.firstStep[a] - c.firstStep[b] })
 	clear(c.Keys)
 	maps.Copy(c.Keys, earlier.Keys)
 	c.tints = maps.Clone(earlier.tints)
@@ -69,7 +70,7 @@ func (c *Overview) takeTint(key string, choices []int) {
 
 // Prefer hands the colours out again, to some keys before all others.
 func (c *Overview) Prefer(keys []string) {
-	others := slices.SortedFunc(maps.Keys(c.Keys),
+	others := sorting.Sorted(maps.Keys(c.Keys),
 		func(a, b string) int { return c.Keys[a] - c.Keys[b] })
 	c.tints = nil
 	for _, key := range slices.Concat(keys, others) {

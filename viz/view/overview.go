@@ -9,6 +9,7 @@ import (
 	"highwater/core/why"
 	"highwater/explain/subject"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 )
 
@@ -164,7 +165,7 @@ func (c *Overview) classify(seen []seenRecord) {
 			c.name(r.key)
 		}
 	}
-	slices.SortStableFunc(seen, func(a, b seenRecord) int {
+	sorting.Stable(seen, func(a, b seenRecord) int {
 		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.part, b.part),
 			cmp.Compare(a.off, b.off))
 	})

@@ -12,6 +12,7 @@ import (
 	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 )
 
@@ -115,7 +116,7 @@ func (m *menu) recentKeys(p partition) []storedKey {
 			}
 		}
 	}
-	slices.SortFunc(keys, func(a, b storedKey) int { return strings.Compare(a.key, b.key) })
+	sorting.Stable(keys, func(a, b storedKey) int { return strings.Compare(a.key, b.key) })
 	return keys
 }
 

@@ -9,6 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/explain/subject"
 	"highwater/text/markup"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/machine"
 )
@@ -44,7 +45,7 @@ func (w writer) timeBar(rows []subject.Outcome) machine.Bar {
 // harmPins marks where each harm has grown, and names the latest of each row. The gravest is last.
 func (w writer) harmPins(world int, until api.Span) (pins []machine.Pin) {
 	harms := w.notes(world, gameplay.Damaged, until)
-	slices.SortStableFunc(harms, func(x, y gameplay.Note) int { return y.Row - x.Row })
+	sorting.Stable(harms, func(x, y gameplay.Note) int { return y.Row - x.Row })
 	for i, n := range harms {
 		isFollowed := func(by int) bool { return i+by < len(harms) && harms[i+by].Row == n.Row }
 		if isFollowed(pinsMax) {

@@ -8,6 +8,7 @@ import (
 
 	"highwater/book/lesson"
 	"highwater/book/link"
+	"highwater/text/sorting"
 	"highwater/viz/app/player"
 )
 
@@ -90,6 +91,6 @@ func Params(l *lesson.Lesson, variant string, keys link.Link,
 			invalid(key, err)
 		}
 	}
-	slices.SortFunc(params, func(a, b lesson.Setting) int { return cmp.Compare(a.Name, b.Name) })
+	sorting.Stable(params, func(a, b lesson.Setting) int { return cmp.Compare(a.Name, b.Name) })
 	return params
 }

@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/explain/subject"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/view"
 )
@@ -49,7 +50,7 @@ func drawnDeadlines(all []world.Deadline, p *subject.Parts) (picked []world.Dead
 		return nil
 	}
 	all = slices.Clone(all)
-	slices.SortStableFunc(all, func(a, b world.Deadline) int {
+	sorting.Stable(all, func(a, b world.Deadline) int {
 		routine := func(d world.Deadline) int { return min(len(timerParts[d.Kind]), 1) }
 		return cmp.Or(routine(a)-routine(b), cmp.Compare(a.At, b.At))
 	})

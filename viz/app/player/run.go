@@ -13,6 +13,7 @@ import (
 	"highwater/sim/trace"
 	"highwater/sim/world"
 	"highwater/text/brokerids"
+	"highwater/text/sorting"
 	"highwater/viz/story"
 	"highwater/viz/words/verbs"
 )
@@ -140,7 +141,7 @@ func WithSetting(own []lesson.Setting, name, value string) []lesson.Setting {
 		}
 	}
 	own = append(own, lesson.Setting{Name: name, Value: value})
-	slices.SortFunc(own, func(a, b lesson.Setting) int { return strings.Compare(a.Name, b.Name) })
+	sorting.Stable(own, func(a, b lesson.Setting) int { return strings.Compare(a.Name, b.Name) })
 	return own
 }
 

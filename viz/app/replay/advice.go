@@ -8,6 +8,7 @@ import (
 
 	"highwater/explain/subject"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 )
 
@@ -52,7 +53,7 @@ func CuresGravest(a *Advice, w *world.World) bool {
 // data, what is still going on, then what is over.
 func causesOf(w *world.World) (list []cause) {
 	o, damage := w.Outcome(), w.Damage()
-	slices.SortStableFunc(damage, func(a, b world.Damage) int {
+	sorting.Stable(damage, func(a, b world.Damage) int {
 		return cmp.Compare(b.Count, a.Count)
 	})
 	add := func(when bool, why reason, measure string) {
@@ -258,7 +259,7 @@ func (s *Study) Ordered(advice []Advice) []Advice {
 			list[i].Effect = s.Effect(list[i].Change)
 		}
 	}
-	slices.SortStableFunc(list, func(a, b Advice) int {
+	sorting.Stable(list, func(a, b Advice) int {
 		return cmp.Or(a.standing()-b.standing(), a.cause-b.cause)
 	})
 	return list

@@ -13,6 +13,7 @@ import (
 	"highwater/sim/network"
 	"highwater/sim/trace"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 )
 
@@ -138,7 +139,7 @@ func (p *playing) skipUnmet() {
 				Skipped{Step: p.played[i].end, Original: c.entry.At + 1, Cause: ErrNoMessage})
 		}
 	}
-	slices.SortFunc(p.Skipped, func(a, b Skipped) int { return a.Original - b.Original })
+	sorting.Stable(p.Skipped, func(a, b Skipped) int { return a.Original - b.Original })
 }
 
 func wait(p *trace.Player, span api.Span) error {

@@ -9,6 +9,7 @@ import (
 	"highwater/sim/line"
 	"highwater/sim/quantity"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 )
 
@@ -144,7 +145,7 @@ func (c Change) Slider(w *world.World) (changes []Change) {
 		return nil
 	}
 	values := append(c.Setting.Values(w), c.Value)
-	slices.SortFunc(values, func(a, b string) int { return cmp.Compare(number(a), number(b)) })
+	sorting.Stable(values, func(a, b string) int { return cmp.Compare(number(a), number(b)) })
 	for _, value := range slices.Compact(values) {
 		changes = append(changes, Change{Setting: c.Setting, Value: value})
 	}

@@ -9,6 +9,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/mirror"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
 	pictures "highwater/viz/screen/mirror"
@@ -83,7 +84,7 @@ func (mirrorScreen) Lanes(d Moment, r *player.Run) []view.TrackLane {
 			copies = append(copies, l)
 		}
 	}
-	slices.SortStableFunc(copies, func(a, b view.TrackLane) int {
+	sorting.Stable(copies, func(a, b view.TrackLane) int {
 		return cmp.Compare(a.Spans[0].From, b.Spans[0].From)
 	})
 	return slices.Insert(clusters, min(1, len(clusters)), copies...)

@@ -8,6 +8,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
 	"highwater/viz/screen/replicas"
@@ -64,7 +65,7 @@ func (d Moment) brokerLane(r *player.Run, id api.NodeID) view.TrackLane {
 				Line: "seek " + strconv.Itoa(m.Step), Tip: d.say("replicas.last")})
 		}
 	}
-	slices.SortStableFunc(l.Marks, func(a, b view.Mark) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(l.Marks, func(a, b view.Mark) int { return cmp.Compare(a.At, b.At) })
 	return l
 }
 

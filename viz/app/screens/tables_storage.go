@@ -8,6 +8,7 @@ import (
 	"highwater/core/log"
 	"highwater/sim/world"
 	"highwater/text/i18n"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/view"
 )
@@ -90,7 +91,7 @@ func (d Moment) compactionTable(w *world.World, diary *view.Diary, step int) []T
 			break
 		}
 	}
-	slices.SortStableFunc(list, func(a, b happening) int { return a.Step - b.Step })
+	sorting.Stable(list, func(a, b happening) int { return a.Step - b.Step })
 	t := Table{Title: d.say("storage.history"),
 		Columns: []string{d.say("index.when"), d.say("storage.log"), d.say("storage.event")}}
 	for _, h := range list[max(len(list)-rowsMax, 0):] {

@@ -11,6 +11,7 @@ import (
 	"highwater/explain/conversation"
 	"highwater/explain/subject"
 	"highwater/text/markup"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/stepview"
@@ -66,7 +67,7 @@ func (s *Stepper) journeys() (list []journey) {
 			}
 		}
 	}
-	slices.SortStableFunc(list, func(a, b journey) int {
+	sorting.Stable(list, func(a, b journey) int {
 		return cmp.Compare(a.told.Wire.ID, b.told.Wire.ID)
 	})
 	return list

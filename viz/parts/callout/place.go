@@ -2,8 +2,8 @@ package callout
 
 import (
 	"cmp"
-	"slices"
 
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 )
 
@@ -101,7 +101,7 @@ var offsets = func() (list []draw.Pt) {
 	}
 	// Labels are wide and low, so a step sideways takes them less far from their object.
 	distance := func(p draw.Pt) float32 { return p.X*p.X/4 + p.Y*p.Y }
-	slices.SortStableFunc(list, func(a, b draw.Pt) int {
+	sorting.Stable(list, func(a, b draw.Pt) int {
 		return cmp.Compare(distance(a), distance(b))
 	})
 	return list

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/text/markup"
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/parts/column"
 	"highwater/viz/parts/fateview"
@@ -102,7 +103,7 @@ func Choose(count, most int, weight func(index int) int) []int {
 	for i := range indexes {
 		indexes[i], weights[i] = i, weight(i)
 	}
-	slices.SortStableFunc(indexes, func(a, b int) int {
+	sorting.Stable(indexes, func(a, b int) int {
 		return cmp.Or(weights[b]-weights[a], min(a, count-1-a)-min(b, count-1-b))
 	})
 	indexes = indexes[:min(count, most)]

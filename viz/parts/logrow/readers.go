@@ -10,6 +10,7 @@ import (
 	"highwater/core/event"
 	"highwater/explain/subject"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/ui"
@@ -159,7 +160,7 @@ func DrawReaders(k ui.Kit, in *view.Input, readers []Reader, row draw.Box, px fl
 		r.x = min(place(r.From, r.Offset), row.Right()-6)
 		list = append(list, r)
 	}
-	slices.SortStableFunc(list, byPlace)
+	sorting.Stable(list, byPlace)
 	places := together(list, row.X)
 	end := row.X - 8
 	for i, group := range places {
@@ -187,7 +188,7 @@ func together(list []Reader, edge float32) (places [][]Reader) {
 				group[i].x = min(group[i].x, aside)
 			}
 		}
-		slices.SortStableFunc(group, byPlace)
+		sorting.Stable(group, byPlace)
 		places, list = append(places, group), list[n:]
 	}
 	return places
@@ -253,7 +254,7 @@ func sharedLabel(list []Reader) (label, short string) {
 		return slices.IndexFunc(list, func(first Reader) bool { return first.Group == r.Group })
 	}
 	var long, brief []string
-	for _, r := range slices.SortedStableFunc(slices.Values(list),
+	for _, r := range sorting.Sorted(slices.Values(list),
 		func(a, b Reader) int { return rank(a) - rank(b) }) {
 		long, brief = append(long, r.label), append(brief, r.short)
 	}

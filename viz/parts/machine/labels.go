@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 )
 
@@ -122,7 +123,7 @@ func (b *Bar) resultLabels(words draw.Words, row draw.Box) []pinLabel {
 		for _, pin := range named {
 			labels = append(labels, pinLabel{pins: []Pin{pin}, text: pin.Label()})
 		}
-		slices.SortStableFunc(labels,
+		sorting.Stable(labels,
 			func(x, y pinLabel) int { return cmp.Compare(x.pins[0].At, y.pins[0].At) })
 		if place(labels, words, row) || len(labels) == 0 {
 			return labels

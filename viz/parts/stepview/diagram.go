@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -146,7 +147,7 @@ func nodesOf(rows []Row) (nodes []Node) {
 			}
 		}
 	}
-	slices.SortStableFunc(nodes, func(a, b Node) int { return cmp.Compare(a.Rank, b.Rank) })
+	sorting.Stable(nodes, func(a, b Node) int { return cmp.Compare(a.Rank, b.Rank) })
 	return nodes
 }
 

@@ -1,9 +1,8 @@
 package stepview
 
 import (
-	"slices"
-
 	"highwater/text/markup"
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -60,7 +59,7 @@ func (c Control) draw(k ui.Kit, row draw.Box) {
 		}
 		shown, width = append(shown, v), width+widthOf(v)
 	}
-	slices.SortFunc(shown, func(a, b Value) int { return a.Place - b.Place })
+	sorting.Stable(shown, func(a, b Value) int { return a.Place - b.Place })
 	named(k, "control", row, func() {
 		// Values this long are clear without the label, so they take the whole row.
 		if width > rest.W {

@@ -7,6 +7,7 @@ import (
 
 	"highwater/explain/subject"
 	"highwater/sim/quantity"
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 )
 
@@ -155,7 +156,7 @@ func evenShare(i, count int) float32 { return (float32(i) + 0.5) / (float32(coun
 // scale has the places between which a slider's values lie in proportion.
 func (s *Strip) scale() []Tick {
 	scale := slices.Concat(s.Ticks, s.bends)
-	slices.SortStableFunc(scale, func(a, b Tick) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(scale, func(a, b Tick) int { return cmp.Compare(a.At, b.At) })
 	return scale
 }
 

@@ -3,6 +3,7 @@ package disk
 import (
 	"slices"
 
+	"highwater/text/sorting"
 	"highwater/viz/parts/logview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -53,7 +54,7 @@ func (s *shot) heldBy(r *view.Reading, upTo int64, most int) (rows []view.Record
 		}
 		return 2
 	}
-	slices.SortStableFunc(rows, func(a, b view.Record) int { return rank(a) - rank(b) })
+	sorting.Stable(rows, func(a, b view.Record) int { return rank(a) - rank(b) })
 	return rows[:most], len(rows) - most
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/log"
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 )
 
@@ -63,7 +64,7 @@ func (s *shot) shelve(l *log.Log, area draw.Box, how way) shelf {
 			doomed++
 		}
 	}
-	slices.SortFunc(h.keys, func(a, b key) int {
+	sorting.Stable(h.keys, func(a, b key) int {
 		return cmp.Or(cmp.Compare(a.base, b.base), cmp.Compare(a.is, b.is))
 	})
 	n, cols, low := len(h.keys), 1, s.px+15

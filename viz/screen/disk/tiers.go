@@ -10,6 +10,7 @@ import (
 	"highwater/core/log"
 	"highwater/explain/subject"
 	"highwater/text/i18n"
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/parts/actor"
 	"highwater/viz/parts/logview"
@@ -190,7 +191,7 @@ func (s *shot) columns() []column {
 		}
 		out = append(out, *c)
 	}
-	slices.SortFunc(out, func(a, b column) int { return cmp.Compare(a.base, b.base) })
+	sorting.Stable(out, func(a, b column) int { return cmp.Compare(a.base, b.base) })
 	return out
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"highwater/core/mirrormaker"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
@@ -81,7 +82,7 @@ func (s *scene) ties() (list []tie) {
 				to: draw.P(lower.Mid().X, lower.Y+1)})
 		}
 	}
-	slices.SortStableFunc(list, func(a, b tie) int { return cmp.Compare(a.from.X, b.from.X) })
+	sorting.Stable(list, func(a, b tie) int { return cmp.Compare(a.from.X, b.from.X) })
 	return list
 }
 

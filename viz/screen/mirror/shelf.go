@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"highwater/explain/subject"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
@@ -475,7 +476,7 @@ func shelve(labels []shelved, row draw.Box, words draw.Words) {
 	for overflows() {
 		placed = placed[:len(placed)-1]
 	}
-	slices.SortStableFunc(placed,
+	sorting.Stable(placed,
 		func(a, b *shelved) int { return cmp.Compare(a.middle, b.middle) })
 	left, right := row.X, row.Right()
 	for _, label := range placed {

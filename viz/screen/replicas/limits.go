@@ -8,6 +8,7 @@ import (
 
 	"highwater/core/coordinate"
 	"highwater/explain/subject"
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/theme"
@@ -133,7 +134,7 @@ func (s *scene) drawLimits() {
 		s.Group(draw.Group{ID: r.limitName + " pole", Role: draw.RoleMarker},
 			func() { s.drawPole(r, x, offset) })
 	}
-	slices.SortStableFunc(flags, func(a, b logview.Flag) int { return cmp.Compare(a.X, b.X) })
+	sorting.Stable(flags, func(a, b logview.Flag) int { return cmp.Compare(a.X, b.X) })
 	logview.Flags(s.Kit, flags, draw.B(s.Body.X, row.Y, s.Body.W, s.seats[0].Box.Y-row.Y))
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/coordinate"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/planner"
 )
@@ -43,7 +44,7 @@ func seatsOf(stops []*scene, parted []api.NodeID, merge bool) (seats []seat) {
 		}
 	}
 	if parted != nil { // one from outside the cast stays beside the card that it has left
-		slices.SortStableFunc(seats,
+		sorting.Stable(seats,
 			func(a, b seat) int { return stops[0].byShownNumber(a.nodes[0], b.nodes[0]) })
 	}
 	return seats
@@ -98,7 +99,7 @@ func brokersOf(stops []*scene) (cast, others []api.NodeID) {
 	}
 	slices.Sort(all)
 	all = slices.Compact(all)
-	slices.SortStableFunc(all, stops[0].byShownNumber)
+	sorting.Stable(all, stops[0].byShownNumber)
 	cue := &stops[0].in.Cue
 	for _, id := range all {
 		if cue.Scene.Cast.Brokers.Allows(id.String()) || !cue.Parts.ByName {

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/log"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/theme"
@@ -75,7 +76,7 @@ func (s *scene) compare() {
 		ranked[i] = rankedKey{name: key, rank: slices.Index(traits, true),
 			first: s.in.Overview.Keys[key]}
 	}
-	slices.SortStableFunc(ranked,
+	sorting.Stable(ranked,
 		func(a, b rankedKey) int { return cmp.Or(a.rank-b.rank, a.first-b.first) })
 	for i, key := range ranked {
 		s.keys[i] = key.name

@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/explain/subject"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
@@ -63,7 +64,7 @@ func castOf(in *view.Input, live bool) *cast {
 		}
 		c.addClients(stop)
 	}
-	slices.SortFunc(c.partitions, func(a, b castPartition) int { return a.tp.Compare(b.tp) })
+	sorting.Stable(c.partitions, func(a, b castPartition) int { return a.tp.Compare(b.tp) })
 	return c
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/nodeview"
@@ -134,7 +135,7 @@ func (c *cast) group(g *castGroup) planner.Client {
 	for i := range g.members {
 		frame.Members = append(frame.Members, c.consumer(g, i))
 	}
-	slices.SortStableFunc(frame.Members,
+	sorting.Stable(frame.Members,
 		func(a, b planner.Client) int { return cmp.Compare(b.Records, a.Records) })
 	return frame
 }

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/planner"
@@ -102,7 +103,7 @@ func (c *cast) replicaHosts() (hosts []host) {
 	if rows > replicaRowsMost && !c.live {
 		return nil
 	}
-	slices.SortFunc(hosts, func(a, b host) int { return cmp.Compare(a.broker, b.broker) })
+	sorting.Stable(hosts, func(a, b host) int { return cmp.Compare(a.broker, b.broker) })
 	return hosts
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/parts/logview"
 	"highwater/viz/view"
 )
@@ -63,7 +64,7 @@ func (f *flow) freshTable() (held []heldRecord) {
 		records = append(records,
 			world.DamagedRecord{Offset: row.Offset, Key: row.Key, Value: row.Value})
 	}
-	slices.SortFunc(records,
+	sorting.Stable(records,
 		func(a, b world.DamagedRecord) int { return cmp.Compare(a.Key, b.Key) })
 	for _, r := range records {
 		cell := f.writtenCell(l.tp, r)

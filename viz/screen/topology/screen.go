@@ -8,6 +8,7 @@ import (
 	"highwater/core/event"
 	"highwater/explain/counterpart"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/actor"
@@ -72,7 +73,7 @@ func Partitions(w *world.World) (list []api.TP) {
 			}
 		}
 	}
-	slices.SortFunc(list, api.TP.Compare)
+	sorting.Stable(list, api.TP.Compare)
 	return slices.Compact(list)
 }
 

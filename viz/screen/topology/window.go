@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/log"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
@@ -309,7 +310,7 @@ func (s *scene) place(w *window, tp api.TP) (sets [][]int64, bounds []int64) {
 			firsts = append(firsts, offsets[:1])
 		}
 	}
-	slices.SortStableFunc(w.loose, func(a, b *pin) int { return cmp.Compare(a.At, b.At) })
+	sorting.Stable(w.loose, func(a, b *pin) int { return cmp.Compare(a.At, b.At) })
 	if len(firsts) > 1 {
 		sets = append(firsts, sets...)
 	}

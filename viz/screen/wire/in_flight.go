@@ -7,6 +7,7 @@ import (
 	"highwater/core/why"
 	"highwater/explain/subject"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
@@ -24,7 +25,7 @@ func (d *diagram) unacknowledged() (list []*trip) {
 			list = append(list, t)
 		}
 	}
-	slices.SortFunc(list, byColumn)
+	sorting.Stable(list, byColumn)
 	return list
 }
 

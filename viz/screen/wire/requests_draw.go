@@ -9,6 +9,7 @@ import (
 	"highwater/core/eventview"
 	"highwater/explain/subject"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/actor"
@@ -74,7 +75,7 @@ func (d *diagram) drawColumns() {
 			d.drawSign(next, d.signs[next])
 		}
 	}
-	for _, t := range slices.SortedStableFunc(slices.Values(d.trips), byColumn) {
+	for _, t := range sorting.Sorted(slices.Values(d.trips), byColumn) {
 		signsBefore(t.from)
 		if !t.replaced {
 			d.drawAttempt(slices.Index(d.trips, t))

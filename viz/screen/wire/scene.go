@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
@@ -89,7 +90,7 @@ func partsOf(scope Scope, most int) (out []partID) {
 			out = append(out, id)
 		}
 	}
-	slices.SortFunc(out, func(a, b partID) int {
+	sorting.Stable(out, func(a, b partID) int {
 		return cmp.Or(cmp.Compare(a.topic, b.topic), cmp.Compare(a.part, b.part))
 	})
 	return out

@@ -6,6 +6,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/sim/world"
 	"highwater/text/i18n"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/words/events"
 	"highwater/viz/words/incident"
@@ -191,7 +192,7 @@ func repeatsARecord(entries []world.Damage) bool {
 // partitions returns the names of the entries' partitions, in order.
 func (w writer) partitions(entries []world.Damage) (names []string) {
 	byPartition := func(a, b world.Damage) int { return a.TP.Compare(b.TP) }
-	for _, d := range slices.SortedFunc(slices.Values(entries), byPartition) {
+	for _, d := range sorting.Sorted(slices.Values(entries), byPartition) {
 		names = append(names, w.world.PartName(d.Topic, d.Partition))
 	}
 	return slices.Compact(names)

@@ -9,6 +9,7 @@ import (
 
 	"highwater/sim/world"
 	"highwater/text/i18n"
+	"highwater/text/sorting"
 )
 
 // How many records, and how many runs of offsets, a sentence names.
@@ -80,7 +81,7 @@ func (w writer) related(entries []world.Damage) string {
 // offsets lists the first runs and the last one. Unless they are complete, some are missing before
 // the last one.
 func (w writer) offsets(runs []run, complete bool) string {
-	slices.SortFunc(runs, func(a, b run) int { return cmp.Compare(a.from, b.from) })
+	sorting.Stable(runs, func(a, b run) int { return cmp.Compare(a.from, b.from) })
 	merged := runs[:1]
 	for _, r := range runs[1:] {
 		if last := &merged[len(merged)-1]; r.from <= last.to {

@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // Event is an event with named accessors for its numbers. The other fields are set only for a
@@ -78,7 +79,7 @@ var (
 // ranked sorts the kinds whose rank is not 0. Equal ranks keep the order of the table.
 func ranked(rank func(row) int) (kinds []event.Kind) {
 	rows := slices.DeleteFunc(slices.Clone(table), func(r row) bool { return rank(r) == 0 })
-	slices.SortStableFunc(rows, func(a, b row) int { return rank(a) - rank(b) })
+	sorting.Stable(rows, func(a, b row) int { return rank(a) - rank(b) })
 	for _, r := range rows {
 		kinds = append(kinds, r.kind)
 	}

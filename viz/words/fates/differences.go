@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/explain/fate"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/fateview"
 	"highwater/viz/words/events"
@@ -121,7 +122,7 @@ func (w Words) ending(row *fate.ComparedRow, namesPlaces bool) string {
 	isOnFollower := slices.ContainsFunc(aspects,
 		func(d fate.Difference) bool { return d.Aspect == fate.Held && d.Is == 1 })
 	aspects = aspects[:min(len(aspects), clausesMax)]
-	slices.SortStableFunc(aspects, fate.ByGravity)
+	sorting.Stable(aspects, fate.ByGravity)
 	for i := range aspects {
 		d, place := &aspects[i], w.say("ending.the-log")
 		if d.Aspect == fate.Copies && namesPlaces {

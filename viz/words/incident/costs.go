@@ -8,6 +8,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 )
 
@@ -142,7 +143,7 @@ func (w Words) wholeWaits() (list []delay) {
 		}
 		list[i].parts = append(list[i].parts, wait)
 	}
-	slices.SortStableFunc(list, func(a, b delay) int {
+	sorting.Stable(list, func(a, b delay) int {
 		return cmp.Compare(length(b.whole()), length(a.whole()))
 	})
 	return list
@@ -221,14 +222,14 @@ func Delays(w Words) iter.Seq2[string, string] {
 	return func(yield func(wait, cause string) bool) {
 		list := w.delays()
 		list = list[:min(len(list), listedMax)]
-		slices.SortStableFunc(list,
+		sorting.Stable(list,
 			func(a, b delay) int { return cmp.Compare(a.whole().From, b.whole().From) })
 		for _, d := range list {
 			key := "cost.write-wait"
 			if d.parts[0].Reads {
 				key = "cost.read-wait"
 			}
-			slices.SortFunc(d.partitions, api.TP.Compare)
+			sorting.Stable(d.partitions, api.TP.Compare)
 			text := w.say(key, "client", d.parts[0].Client, "parts", w.partitions(d.partitions),
 				"time", w.about(length(d.whole())), "clock", w.clock(d.whole().From))
 			if down, isPart := w.downtimeAround(d); isPart {

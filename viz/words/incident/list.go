@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/words/events"
 )
 
@@ -102,7 +103,7 @@ func (w Words) withEvent(items []Item, item Item) []Item {
 		}
 		if isFullJoin(earlier.Notable) {
 			n.Partitions = slices.Concat(earlier.Notable.Partitions, n.Partitions)
-			slices.SortFunc(n.Partitions, api.TP.Compare)
+			sorting.Stable(n.Partitions, api.TP.Compare)
 			item.Notable = &n
 			item.Text = w.sentence("event.isr-joined-several", "parts", w.partitions(n.Partitions),
 				"actor", w.node(n.Event.Node, "", n.Clusters))

@@ -11,6 +11,7 @@ import (
 	"highwater/core/event"
 	"highwater/sim/trace"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 )
 
@@ -59,7 +60,7 @@ func logWaits(w *world.World, deadlines []world.Deadline) (waits []Wait) {
 		}
 	}
 	waits = slices.DeleteFunc(waits, func(wait Wait) bool { return wait.span(w.Now) > api.SpanMax })
-	slices.SortStableFunc(waits, func(a, b Wait) int {
+	sorting.Stable(waits, func(a, b Wait) int {
 		return cmp.Or(cmp.Compare(b.Kind, a.Kind), cmp.Compare(a.At, b.At))
 	})
 	for i := range waits {

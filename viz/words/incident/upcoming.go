@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 )
 
 const (
@@ -41,7 +42,7 @@ func Waits(w *world.World) (waits []Wait) {
 		}
 		return d.At
 	}
-	slices.SortStableFunc(deadlines, func(a, b world.Deadline) int {
+	sorting.Stable(deadlines, func(a, b world.Deadline) int {
 		return cmp.Or(cmp.Compare(order(a), order(b)), cmp.Compare(a.At, b.At))
 	})
 	for _, d := range deadlines {

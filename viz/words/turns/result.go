@@ -9,6 +9,7 @@ import (
 	"highwater/explain/fate"
 	"highwater/explain/subject"
 	"highwater/sim/world"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/words/damage"
 	"highwater/viz/words/fates"
@@ -27,7 +28,7 @@ func (c *Told) result(t *conversation.Turn) (headline, explanation string) {
 	case o.Branch != nil:
 		return c.endings.result(c.texts, c.Lang)
 	case o.Harm != nil:
-		summary, cause := damage.Worst(c.texts, c.Lang, w, slices.SortedStableFunc(
+		summary, cause := damage.Worst(c.texts, c.Lang, w, sorting.Sorted(
 			slices.Values(o.Harm), func(a,
 				b world.Damage) int {
 				return cmp.Compare(a.From, b.From)
