@@ -77,22 +77,46 @@ func ring(f *draw.Frame, names []string) {
 		return
 	}
 	isWanted := func(name string) bool { return slices.Contains(names, name) }
-	pen := draw.On(f)
+	pen, picture := draw.On(f), slices.Clip(f.Ops)
 	for _, part := range vector.AppendNames(nil, f) {
 		if slices.ContainsFunc(strings.Fields(part.Names), isWanted) {
 			box := draw.B(part.X.Points(), part.Y.Points(), part.W.Points(), part.H.Points())
 			edge := draw.Edge(termColour, termRingWidth).Round(termRingRadius)
-			pen.Rect(underLabels(box, f), edge)
+			badges := badgesAcross(box, picture)
+			pen.Rect(underLabels(box, picture, badges), edge)
+			f.Ops = append(f.Ops, badges...)
 		}
 	}
 }
 
-// underLabels lowers the top of a ring that would strike through a label on that edge of its part.
-func underLabels(ring draw.Box, f *draw.Frame) draw.Box {
-	for _, op := range f.Ops {
+// badgesAcross returns what draws the badges on a ring's edge, such as a record's timer. They are
+// drawn again, so that the ring passes behind them.
+func badgesAcross(ring draw.Box, picture []draw.Op) (ops []draw.Op) {
+	const badgeHighest = 24
+	for i, plate := range picture {
+		b := plate.Box()
+		isPlate := plate.Kind == draw.KindRect && plate.Fill.A == math.MaxUint8 &&
+			b.H <= badgeHighest
+		isAcross := !b.Meet(ring).Empty() && !ring.Holds(b, termRingWidth) &&
+			!b.Holds(ring, termRingWidth)
+		if !isPlate || !isAcross {
+			continue
+		}
+		badge := slices.DeleteFunc(slices.Clone(picture[i:]),
+			func(op draw.Op) bool { return !b.Holds(op.Box(), 1) })
+		if slices.ContainsFunc(badge, func(op draw.Op) bool { return op.Kind == draw.KindText }) {
+			ops = append(ops, badge...)
+		}
+	}
+	return ops
+}
+
+// underLabels lowers the top of a ring that would strike through a bare label on that edge.
+func underLabels(ring draw.Box, picture, badges []draw.Op) draw.Box {
+	for _, op := range picture {
 		label := op.Box()
 		isOnEdge := label.Mid().Y < ring.Y && !label.Meet(ring.Inset(-termRingWidth/2)).Empty()
-		if op.Kind == draw.KindText && isOnEdge {
+		if op.Kind == draw.KindText && isOnEdge && !slices.Contains(badges, op) {
 			_, ring = ring.CutTop(label.Bottom()+termRingWidth/2-ring.Y, 0)
 		}
 	}
