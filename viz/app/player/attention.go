@@ -21,6 +21,9 @@ import (
 // moves the subject or is the turn of the story.
 const namedWeight, subjectWeight = 2, 3
 
+// fittingWeight is that of a roll in which the batch is seen to try the room that is left.
+const fittingWeight = 6
+
 // attention decides what is worth watching on the way to a stop.
 type attention struct {
 	screen     string       // as the lesson declares it
@@ -51,6 +54,11 @@ func (a attention) weight(e event.Event) float32 {
 	case e.Kind == event.Fetched && a.draws(e) && a.parts.Names("tiles"), // through the pipe
 		e.Kind == event.LeaderChanged && a.draws(e) && a.parts.Names("site-epochs"):
 		return namedWeight
+	case e.Kind == event.Fetched && play != nil && a.screen == "cluster" && a.draws(e) &&
+		a.parts.Names("followers"): // its request comes first
+		return namedWeight
+	case e.Kind == event.Rolled && e.Why == why.SegmentFull && a.parts.Names("size-limit"):
+		return fittingWeight
 	case play != nil && !a.draws(e):
 		return 1
 	case a.draws(e) && a.isTurn(e):
@@ -332,6 +340,9 @@ func (a attention) travels(step event.Step) bool {
 			shows(func(k event.Kind) bool { return k != event.Waited }))
 	case "replicas": // fetches of __transaction_state are not drawn
 		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k != event.TxnState })
+	case "cluster": // the Fetch that moves the high watermark
+		return isFetch(step.Cause) && !step.Cause.Answer && a.parts.Names("watermarks") &&
+			shows(func(k event.Kind) bool { return k == event.HighWatermarkMoved })
 	case "mirror": // only fetches between the clusters are drawn
 		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k == event.Fetched })
 	}

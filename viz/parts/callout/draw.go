@@ -36,7 +36,7 @@ func Draw(k ui.Kit, callouts []view.Callout, stage draw.Box) (result Result) {
 		case found && c.Highlight > 0:
 			k.At(draw.Fx, func() {
 				k.Rect(wholeLabel(k.Frame, object).Inset(-2-6*c.Highlight).Meet(stage),
-					draw.Edge(k.T.Focus.Fade(1-c.Highlight*c.Highlight), 3).Round(10).MayCross())
+					draw.Fill(k.T.Focus.Fade(0.2*(1-c.Highlight*c.Highlight))).Round(10).MayCross())
 			})
 		case found:
 			k.At(draw.Over, func() {

@@ -15,7 +15,7 @@ func distance(a, b draw.Pt) float32 { return draw.Length([]draw.Pt{a, b}, false)
 
 // pointAt returns the point that lies a share of the way along a path.
 func pointAt(way []draw.Pt, share float32) draw.Pt {
-	way = shortened(way, share)
+	way = draw.PathUpTo(way, share)
 	return way[len(way)-1]
 }
 
@@ -27,22 +27,6 @@ func (r *Row) line(k ui.Kit, ink draw.RGBA, way ...draw.Pt) {
 		style = style.Dashed(dash, space)
 	}
 	k.Line(style, way...)
-}
-
-// shortened returns the beginning of a path, up to a share of its length.
-func shortened(way []draw.Pt, share float32) []draw.Pt {
-	var left float32
-	for i := 1; i < len(way); i++ {
-		left += float32(share * distance(way[i-1], way[i]))
-	}
-	for i := 1; i < len(way); i++ {
-		a, b := way[i-1], way[i]
-		if t := left / distance(a, b); t < 1 {
-			return append(way[:i:i], draw.P(draw.Lerp(a.X, b.X, t), draw.Lerp(a.Y, b.Y, t)))
-		}
-		left -= distance(a, b)
-	}
-	return way
 }
 
 // arrow draws a message's way up to its receiver, or up to the cross at which it is lost.

@@ -65,7 +65,7 @@ func (t *token) drawTrail(k ui.Kit) {
 		k.At(draw.Fx, func() {
 			if t.share < 1 {
 				r.arrow(k, r.ink(k.T).Fade(pale), t.way...)
-				r.line(k, r.ink(k.T), shortened(t.way, t.share)...)
+				r.line(k, r.ink(k.T), draw.PathUpTo(t.way, t.share)...)
 			} else {
 				r.arrow(k, r.ink(k.T), t.way...)
 			}

@@ -8,7 +8,6 @@ import (
 	"highwater/text/i18n"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/nodeview"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -49,36 +48,7 @@ func (s *shot) cells(f *file, b draw.Box, k float32) {
 }
 
 // fallHeight is how far above its place a written batch appears.
-const fallHeight = 30
-
-// rollingBatch draws the batch that rolls a segment. The old segment refuses it, so it waits
-// outside until the new one exists, and then moves in.
-func (s *shot) rollingBatch(rows *shelf) {
-	const closesAt = (offeredAt + 1) / 2
-	for i := 1; i < len(s.after.Segments); i++ {
-		old, next := &s.after.Segments[i-1], &s.after.Segments[i]
-		offered, way := s.offered(next.BaseOffset), s.fallen(next.BaseOffset)
-		refusing, drawn := s.tapes[old.BaseOffset]
-		row, placed := rows.of(key{next.BaseOffset, closed})
-		if !drawn || !placed || offered <= way || len(next.Batches) == 0 {
-			continue
-		}
-		_, to := s.divideRow(row)
-		to.W = s.widened(next, to, s.scale)[0].w
-		waiting := to
-		waiting.X = min(max(to.X+s.length(old, refusing), row.Mid().X), row.Right()-to.W)
-		waiting.X = draw.Lerp(row.Right()-to.W, waiting.X, theme.Out(offered))
-		nodeview.InFlight(s.Kit, func() {
-			if x := waiting.Mid().X; offered >= 1 && s.rolled(next.BaseOffset) < closesAt {
-				logview.Refusal(s.Kit, draw.P(x, waiting.Y),
-					draw.P(x, refusing.Bottom()+tapePadding), s.T.Wait.Edge)
-			}
-			s.Faded(offered, func() {
-				s.batch(&next.Batches[0], waiting.Lerp(to, theme.InOut(way)))
-			})
-		})
-	}
-}
+const fallHeight = 10
 
 // block draws a record or a batch that is as wide as its bytes, with the lines that fit.
 func (s *shot) block(offset int64, name string, b draw.Box, tint theme.Pair, lines ...word) {

@@ -149,7 +149,7 @@ func (s *shot) stays(seg *log.Segment) file {
 }
 
 // offeredAt is the share of a roll's time in which only the write that causes it arrives.
-const offeredAt = 0.5
+const offeredAt = 0.7
 
 // rolled is how far the roll that makes a segment has come.
 func (s *shot) rolled(base int64) float32 {
@@ -163,7 +163,7 @@ func (s *shot) offered(offset int64) float32 {
 		return e.Kind == event.Rolled && s.about(&e) && e.From == offset
 	})
 	if rolls && offset >= s.before.EndOffset {
-		return theme.Phase(s.rolled(offset), 0, offeredAt/2)
+		return theme.Phase(s.rolled(offset), 0, entersBy/2)
 	}
 	return s.fallen(offset)
 }

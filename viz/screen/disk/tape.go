@@ -88,6 +88,7 @@ func (s *shot) tape(b draw.Box) {
 	}
 	now := after
 	now.scale = draw.Lerp(before.scale, after.scale, s.shift())
+	now.scale *= s.limitShare()
 	s.scale = now.scale
 	if area.Y > b.Y && !now.many && s.draws("size-limit") {
 		s.limitTitle(draw.B(area.X, b.Y, float32(now.limit)*now.scale+3, labelHeight), now.limit)
@@ -102,7 +103,7 @@ func (s *shot) tape(b draw.Box) {
 		s.shown(f.here, func() { s.file(&f, row, &now) })
 	}
 	if s.wide() && !s.showsCodecs() {
-		s.rollingBatch(&after)
+		s.rollingBatch(&after, area)
 		s.refusedBatch(area)
 	}
 	s.drawUncompressed(area, &now)

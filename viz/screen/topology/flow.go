@@ -93,6 +93,7 @@ func (sc Screen) drawFlow(s *scene, area draw.Box) {
 	}
 	f.declareWires()
 	f.drawLinks()
+	f.drawFetches()
 	f.drawAcknowledgements()
 	marked := f.partitions[:1] // a line through logs above each other can be only one partition's
 	if f.sideBySide {

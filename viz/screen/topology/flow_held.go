@@ -185,6 +185,10 @@ func (f *flow) drawHeld(held []heldRecord, room draw.Box) {
 		if h.replaces != nil {
 			f.in.DrawCell(f.Kit, *h.replaces, place)
 		}
-		f.fly(h.cell, h.from, place, h.progress)
+		if f.byBroker() && len(f.hosts) > 1 && place.Y > f.Body.Bottom() && !h.from.Empty() {
+			f.drawFetchedInPlace(&h, place)
+		} else {
+			f.fly(h.cell, h.from, place, h.progress)
+		}
 	}
 }

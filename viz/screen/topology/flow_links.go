@@ -80,7 +80,8 @@ func (f *flow) electionLink(card *planner.Card, l *shownLog) {
 		f.Route(card, lower), f.T.State.Edge, true)
 }
 
-// copyLink leads from the leader's log to that of a running follower, along their right edge.
+// copyLink joins the leader's log to that of a running follower, along their right edge. It has no
+// direction, since the follower asks and the leader responds.
 func (f *flow) copyLink(l *shownLog) {
 	leader := f.leading(l.tp)
 	if leader == nil || !cluster.Up(f.World, l.id) || !cluster.Up(f.World, leader.id) {
@@ -90,8 +91,14 @@ func (f *flow) copyLink(l *shownLog) {
 	if f.carries(leader.id.String(), l, route) {
 		return
 	}
-	actor.DrawLink(f.Kit, "copy>"+l.object, subject.PartPrefix+"fetch", route, f.T.Wood,
-		f.reaches(l.id, leader.id))
+	pen := draw.Edge(f.T.Wood, actor.LinkStroke)
+	if !f.reaches(l.id, leader.id) {
+		pen = draw.Edge(f.T.Gone.Edge, actor.LinkStroke).Dashed(4, 4)
+	}
+	group := draw.Group{ID: "copy>" + l.object, Role: draw.RoleMessage,
+		Names: subject.PartPrefix + "fetch",
+		Box:   around(route[len(route)-1], planner.Arrowhead, planner.Arrowhead)}
+	f.Group(group, func() { f.At(draw.Links, func() { f.Line(pen.MayCross(), route...) }) })
 }
 
 // logsOf lists the leaders' logs that a group has assigned to a member.

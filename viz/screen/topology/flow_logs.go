@@ -382,6 +382,8 @@ func (f *flow) drawRecord(row *logrow.Row, l *shownLog, record *view.Record, b d
 	case progress < 0:
 	case progress < 1 && l.crossesRecords(from, b) && !f.in.Reduced:
 		nodeview.InFlight(f.Kit, func() { c.Draw(f.Kit, overLog(from, b, l.host.Box.Y, progress)) })
+	case progress < 1 && !l.leads && !from.Empty() && !f.in.Reduced:
+		f.flyCopy(l, c, from, b, progress)
 	case progress < 1:
 		f.fly(c, from, b, progress)
 	case f.showsTruncation() && c.Marks&logview.Lost != 0: // this disk has it until it is truncated

@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/eventview"
 	"highwater/explain/subject"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
@@ -31,7 +30,13 @@ func (f *flow) elapsed(index int) float32 {
 }
 
 // progress is how far the records of an event have come, from 0 to 1.
-func (f *flow) progress(index int) float32 { return theme.Phase(f.elapsed(index), 0, landsAt) }
+func (f *flow) progress(index int) float32 {
+	const leavesAt, copiedAt = asksUntil + 0.1, 0.97
+	if f.windows != nil && f.showsFetch(index) {
+		return theme.Phase(f.elapsed(index), leavesAt, copiedAt)
+	}
+	return theme.Phase(f.elapsed(index), 0, landsAt)
+}
 
 // after is the progress of a marker, which waits until the last of its causes has landed.
 func (f *flow) after(isCause func(*event.Event) bool) float32 {
@@ -48,6 +53,16 @@ func (f *flow) afterWrites() float32 {
 	return f.after(func(e *event.Event) bool {
 		return e.Kind == event.Appended && slices.Contains(f.partitions, partitionOf(e))
 	})
+}
+
+// afterCopies is the progress of what follows from the step's writes and their copies.
+func (f *flow) afterCopies() float32 {
+	for i, e := range slices.Backward(f.in.Step.Events[:len(f.windows)]) {
+		if e.Kind == event.Fetched && slices.Contains(f.partitions, partitionOf(&e)) {
+			return theme.InOut(theme.Phase(f.progress(i), 0.9, 1))
+		}
+	}
+	return f.afterWrites()
 }
 
 // afterReads is the progress of the pointers of a partition.
@@ -150,14 +165,29 @@ func (f *flow) drawAcknowledgements() {
 		if e.Kind != event.ClientAcked || progress == 0 || progress == 1 {
 			continue
 		}
-		offset := eventview.ClientAcked(e).BaseOffset
-		from, to := f.leading(partitionOf(e)).boxOf(offset), f.senderOf(e.Node)
-		if from.Empty() || to == nil {
+		l, card := f.leading(partitionOf(e)), f.senderOf(e.Node)
+		if l == nil || card == nil {
 			continue
 		}
-		text, b := f.in.Say("cluster.acknowledged"), from.Lerp(to.Box, theme.InOut(progress))
-		group := draw.Group{ID: "ack-" + number(i), Role: draw.RoleMessage, Say: text, Box: b,
-			Names: subject.AnyResponse}
-		f.Group(group, func() { view.Token(f.Kit, b.Mid(), text, f.T.Live, theme.Body) })
+		route := f.Route(card, l.linked()) // it goes back along the producer's arrow
+		margin := min(detourWidth/2/draw.Length(route, false), 0.5)
+		way := draw.PathUpTo(route, draw.Lerp(1-margin, margin, theme.InOut(progress)))
+		b := around(way[len(way)-1], detourWidth, detourHeight)
+		b.X = max(b.X, 0)
+		group := draw.Group{ID: "ack-" + number(i), Role: draw.RoleMessage, Box: b,
+			Say: f.in.Say("cluster.acknowledged"), Names: subject.AnyResponse}
+		f.Group(group, func() { f.drawSign(b, "OK", f.T.Live) })
 	}
+}
+
+// drawSign draws a response that is small enough to follow an arrow beside the brokers.
+func (f *flow) drawSign(b draw.Box, text string, tint theme.Pair) {
+	nodeview.InFlight(f.Kit, func() {
+		f.Rect(b, tint.Style(1, flowGap))
+		f.TextIn(b, text, f.signWords(tint))
+	})
+}
+
+func (f *flow) signWords(tint theme.Pair) draw.Words {
+	return f.T.Words(theme.Tiny).Bold().In(tint.Edge).At(draw.Middle)
 }

@@ -137,7 +137,7 @@ func (f *flow) drawWatermark(tp api.TP) {
 	if row.Empty() || leader == nil {
 		return
 	}
-	x := leader.window.way(leader.in(f.in.Before).HW, leader.log.HW, f.afterWrites())
+	x := leader.window.way(leader.in(f.in.Before).HW, leader.log.HW, f.afterCopies())
 	marker := logview.Marker{ID: "hw", Label: "high watermark", Tint: f.T.Flight,
 		Say: "high watermark " + number(leader.log.HW), Names: subject.NameHW}
 	f.drawPole(tp, marker, x, row)

@@ -336,7 +336,7 @@ func (f *flow) tag(cell *logview.Cell, b draw.Box, tint theme.Pair, forms ...str
 		return
 	}
 	tag := draw.B(b.Mid().X-width/2, b.Bottom()-overlap, width, float32(len(rows))*tagLine+1)
-	if f.withLedgers { // a tile is low, so its value is close to the edge
+	if b.H <= ledgerTile { // the value of a low record is close to its edge
 		tag.Y += overlap - 1
 	}
 	f.Group(draw.Group{ID: "damage-" + cell.ID, Role: draw.RoleNote, Say: text, Box: tag}, func() {

@@ -138,6 +138,7 @@ func (f *flow) drawMessages() {
 		return
 	}
 	if !f.in.Steps.HidesMessages() {
+		f.drawLiveFetches()
 		f.drawInFlight()
 	}
 	for _, step := range f.live.Recent {
@@ -241,21 +242,15 @@ func (f *flow) drawResponse(m *network.Message, l *shownLog, card *planner.Card)
 	at := from.Lerp(to, f.progressOf(m))
 	paint := func() { view.Token(f.Kit, at.Mid(), text, tint, theme.Body) }
 	if f.takesDetours() { // it goes back along the producer's arrow
-		words := f.T.Words(theme.Tiny).Bold().In(tint.Edge).At(draw.Middle)
 		sign := text
-		if words.Width(text) > detourWidth {
+		if f.signWords(tint).Width(text) > detourWidth {
 			sign = "×"
 		}
 		at = f.detour(draw.Left, from.Mid().Y, to.Mid().Y, f.progressOf(m))
 		if at.Empty() {
 			return
 		}
-		paint = func() {
-			nodeview.InFlight(f.Kit, func() {
-				f.Rect(at, tint.Style(1, flowGap))
-				f.TextIn(at, sign, words)
-			})
-		}
+		paint = func() { f.drawSign(at, sign, tint) }
 	}
 	group := draw.Group{ID: network.MessageName(m.ID), Role: draw.RoleMessage, Say: text, Box: at,
 		Names: subject.AnyResponse}

@@ -309,8 +309,16 @@ func (d *diagram) drawRecord(k ui.Kit, id partID, r *view.Record, b draw.Box, sh
 }
 
 // onWayIn is the box of a batch that has come some of its way from its leader's door to its place.
-func (d *diagram) onWayIn(t *trip, place draw.Box, way float32) draw.Box {
-	return cargoBox(t, d.door(t)).Lerp(place, theme.InOut(way/landed))
+// One whose place lies further left fades at the door, and then appears there.
+func (d *diagram) onWayIn(t *trip, place draw.Box, way float32) (b draw.Box, visible float32) {
+	door := cargoBox(t, d.door(t))
+	switch {
+	case !d.isPlacedBehind(t):
+		return door.Lerp(place, theme.InOut(way/landed)), 1
+	case way < halfway:
+		return door, 1 - theme.Phase(way, 0, halfway)
+	}
+	return place, theme.Phase(way, halfway, landed)
 }
 
 // drawWritten moves the records of a request into the log. Those that the leader no longer has are
@@ -319,7 +327,8 @@ func (d *diagram) drawWritten(k ui.Kit, t *trip, shown float32) {
 	batch, v := d.placeBox(t.place, d.leader(t.part).cells), &t.Verdict
 	count := int(v.To-v.From) + 1
 	if shown < landed && !d.in.Reduced && len(t.records) > 0 {
-		d.drawMoving(fmt.Sprint("cargo ", t.index), t, d.onWayIn(t, batch, shown), 1)
+		b, visible := d.onWayIn(t, batch, shown)
+		d.drawMoving(fmt.Sprint("cargo ", t.index), t, b, visible)
 		return
 	}
 	d.inView(batch, shown, func() {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/theme"
@@ -26,6 +27,10 @@ type label struct {
 	names   string // those of the thing that it is part of
 	// mark, if it has a label, stands before the words, and says which batch they are about.
 	mark logview.Marker
+	// shuns is a place that it takes only if there is no other. It never does if isPassed says that
+	// a batch is moving there.
+	shuns    draw.Box
+	isPassed bool
 }
 
 // The ranks of labels. A lower one chooses its place first.
@@ -83,7 +88,7 @@ func (d *diagram) freeStretches(row draw.Box) (free []draw.Box) {
 				[2]float32{min(top, bottom) - arrowMargin, max(top, bottom) + arrowMargin})
 		}
 	}
-	slices.SortFunc(blocked, func(a, b [2]float32) int { return cmp.Compare(a[0], b[0]) })
+	sorting.Stable(blocked, func(a, b [2]float32) int { return cmp.Compare(a[0], b[0]) })
 	x := row.X
 	for _, span := range append(blocked, [2]float32{row.Right(), row.Right()}) {
 		if end := min(span[0], row.Right()); end > x {
@@ -95,10 +100,10 @@ func (d *diagram) freeStretches(row draw.Box) (free []draw.Box) {
 }
 
 func (d *diagram) drawLabels() {
-	slices.SortStableFunc(d.labels, func(a, b label) int { return a.rank - b.rank })
+	sorting.Stable(d.labels, func(a, b label) int { return a.rank - b.rank })
 	var homeless []*label
 	for i := range d.labels {
-		if l := &d.labels[i]; d.fitLabel(l, labelReach).Empty() && l.reasons != nil {
+		if l := &d.labels[i]; !d.fitClearOfWay(l) && l.reasons != nil {
 			homeless = append(homeless, l)
 		}
 	}
@@ -110,6 +115,20 @@ func (d *diagram) drawLabels() {
 		}
 		d.drawPointer(l, d.fitLabel(l, d.window.W))
 	}
+}
+
+// fitClearOfWay reports whether a label has found a place near its point.
+func (d *diagram) fitClearOfWay(l *label) bool {
+	if !l.shuns.Empty() {
+		way := len(d.taken)
+		d.taken = append(d.taken, l.shuns)
+		b := d.fitLabel(l, max(l.shuns.W/2+labelReach/2, labelReach))
+		d.taken = slices.Delete(d.taken, way, way+1)
+		if !b.Empty() || l.isPassed {
+			return !b.Empty()
+		}
+	}
+	return !d.fitLabel(l, labelReach).Empty()
 }
 
 // drawPointer leads from a label in the row of reasons up to its request, if the way is free.

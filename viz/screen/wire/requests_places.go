@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"highwater/text/sorting"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 )
@@ -25,7 +26,7 @@ type entry struct {
 func (p *plot) packLogs() {
 	for _, id := range p.parts {
 		entries := p.entriesOf(id)
-		slices.SortStableFunc(entries, func(a, b entry) int {
+		sorting.Stable(entries, func(a, b entry) int {
 			return cmp.Or(cmp.Compare(a.awaited, b.awaited), cmp.Compare(a.from, b.from))
 		})
 		var free float32
@@ -68,13 +69,16 @@ func (d *diagram) sideways(t *trip) float32 {
 // slides reports whether a written batch turns inside its leader. It goes straight to a place that
 // lies under its column, unless another request may be stopped on that way.
 func (d *diagram) slides(t *trip) bool {
-	isApart := func(distance, most float32) bool { return distance > most || -distance > most }
-	if !t.writes() || !isApart(d.sideways(t), 1) {
+	if !t.writes() || max(d.sideways(t), -d.sideways(t)) <= 1 {
 		return false
 	}
 	fromSender := d.logOrigin + t.place.from - (d.origin + t.from)
-	return d.passes || t.arrives != t.column || isApart(fromSender, d.cell/2)
+	return d.passes || t.arrives != t.column || fromSender < -1 || fromSender > d.cell/2
 }
+
+// isPlacedBehind reports whether a written batch has its place left of its arrival. Time runs to
+// the right, so a way that led there would seem to go back in time.
+func (d *diagram) isPlacedBehind(t *trip) bool { return d.slides(t) && d.sideways(t) < 0 }
 
 // isOverAnother reports whether a request that writes nothing arrives above the record of another
 // batch, or of a later attempt.

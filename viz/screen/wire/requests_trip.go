@@ -106,7 +106,7 @@ func (d *diagram) door(t *trip) draw.Pt {
 	b := d.leader(t.part)
 	at := draw.P(d.leaderBox(t.arrives, b.log).Mid().X, b.log.Y)
 	switch {
-	case d.slides(t) && !d.passes:
+	case d.slides(t) && (!d.passes || d.isPlacedBehind(t)):
 		at.Y = b.gate.Y + inside
 	case d.slides(t):
 		at.Y = b.chute.Y
@@ -178,7 +178,7 @@ func (d *diagram) drawTrip(i int) {
 	p := d.progressOf(t)
 	from, to := draw.P(d.origin+t.middle(), d.sender.cells.Bottom()), d.door(t)
 	tip, lost := between(from, to, p.there), p.lost >= dies && t.Response == 0
-	goesOn := d.slides(t) && p.handled > 0
+	goesOn := d.slides(t) && !d.isPlacedBehind(t) && p.handled > 0
 	group := draw.Group{ID: fmt.Sprint("request ", t.index), Role: draw.RoleMessage,
 		Say: d.tellTrip(t, &p), Box: around(tip, draw.P(tokenSize, tokenSize))}
 	d.Group(group, func() {
@@ -208,6 +208,12 @@ func (d *diagram) drawTrip(i int) {
 		d.say(beside, d.T.Flight.Edge, rankDetail, d.in.Say("requests.by-hand"))
 	case t.Previous >= 0 && (i == 0 || d.trips[i-1].Previous < 0 || d.trips[i-1].key == t.key):
 		d.say(beside, d.T.Flight.Edge, rankFault, d.in.Say("requests.retry"))
+		retry := &d.labels[len(d.labels)-1]
+		retry.shuns = draw.B(to.X, from.Y, t.width, to.Y-from.Y) // there it would name the response
+		retry.isPassed = d.in.Phase < 1 && p.handled < halfway && p.lost < dies
+		if retry.isPassed {
+			retry.shuns = cargoBox(t, from).Join(cargoBox(t, to))
+		}
 	}
 }
 
@@ -217,7 +223,9 @@ func (d *diagram) cargoShown(t *trip, p *progress) float32 {
 	if t.writes() && p.handled > 0 || len(t.records) == 0 {
 		return 0
 	}
-	return p.sent * (1 - theme.Phase(p.handled, 0, halfway)) * (1 - theme.Phase(p.lost, 0, dies))
+	const clearsSender = 0.7 // until then it would cover the batch that the producer holds
+	return theme.Phase(p.sent, clearsSender, 1) * (1 - theme.Phase(p.handled, 0, halfway)) *
+		(1 - theme.Phase(p.lost, 0, dies))
 }
 
 // namedArrow draws an arrow as a thing that prose can point at.

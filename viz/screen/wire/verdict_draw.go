@@ -57,10 +57,40 @@ func (d *diagram) isPlaceInView(t *trip) bool {
 }
 
 // drawWayIn continues a request's arrow from its leader's door to its place, as far as it has come.
+// If that lies further left, the arrow ends at the door, and names the offset instead.
 func (d *diagram) drawWayIn(t *trip, way float32) {
-	if d.slides(t) && d.isPlaceInView(t) {
+	pen := d.pen(d.T.Flight.Edge, t.Handled.Step)
+	switch {
+	case d.isPlacedBehind(t):
+		d.Faded(theme.Phase(way, halfway, landed), func() { d.drawAssignedOffset(t, pen.Edge) })
+	case d.slides(t) && d.isPlaceInView(t):
 		tip := between(d.door(t), d.landing(t), theme.InOut(min(way/landed, 1)))
-		d.drawArrow(d.pen(d.T.Flight.Edge, t.Handled.Step), d.door(t), tip, way >= landed)
+		d.drawArrow(pen, d.door(t), tip, way >= landed)
+	}
+}
+
+// drawAssignedOffset says under a request's arrow where its batch was written.
+func (d *diagram) drawAssignedOffset(t *trip, ink draw.RGBA) {
+	const below = 2
+	if d.isOld(t.Handled.Step) {
+		ink = d.T.Mute
+	}
+	words, door := d.T.Words(theme.Body).In(ink).At(draw.Middle), d.door(t)
+	text := fmt.Sprint("offset ", t.Verdict.From)
+	if words.Width(text) > t.width {
+		text = fmt.Sprint(t.Verdict.From)
+	}
+	b := around(draw.P(door.X, door.Y+below+textLine/2), draw.P(words.Width(text)+1, textLine))
+	switch {
+	case d.visible(b) < 1:
+	case d.covers(b) || b.Bottom() > d.leader(t.part).log.Y:
+		d.say(door, ink, rankDetail, fmt.Sprint("offset ", t.Verdict.From))
+	default:
+		d.taken = append(d.taken, b)
+		d.At(draw.Labels, func() { // its broker may be offline, and dark
+			d.Rect(b.Pad(-below, 0), draw.Fill(d.T.Card).Round(textLine/2))
+			d.TextIn(b, text, words)
+		})
 	}
 }
 
