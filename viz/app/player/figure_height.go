@@ -14,6 +14,7 @@ import (
 const (
 	figureLeast = 100
 	figureMost  = 900
+	heightStep  = 2
 	steppedMost = 1600 // it holds the diagram of the longest conversation
 	// More height does not always help a note or a countdown, so they get only so much.
 	calloutStep, calloutSpare = 16, 96
@@ -50,6 +51,9 @@ func (f *Figure) Fit(lib *Library, run *Run, input func(r *Run, beat float32) *v
 		}
 	}
 	usual := fitAll(moments, figureLeast, figureMost)
+	if slices.ContainsFunc(moments, isGameOnPhone) {
+		return squeezed(moments, usual)
+	}
 	if !slices.ContainsFunc(moments, outgrowsPhone) {
 		return usual
 	}
@@ -67,7 +71,7 @@ func (f *Figure) Fit(lib *Library, run *Run, input func(r *Run, beat float32) *v
 // outgrowsPhone reports whether a scene's picture, as it was last drawn, would take most of a
 // phone's screen, and so would each of its stills. A machine and two runs have no stills.
 func outgrowsPhone(in *view.Input) bool {
-	const phoneWidth, heightMost = 480, 456
+	const heightMost = 456
 	return in.W < phoneWidth && in.Room.ControlsFrom > heightMost && in.Machine == nil &&
 		in.Beside == nil
 }
@@ -110,7 +114,7 @@ func fitAll(moments []*view.Input, least, most float32) Fit {
 		case in.Room.LegendRows > fit.LegendRows:
 			fit.LegendRows, fitting = in.Room.LegendRows, 0
 		case in.Room.Lacking > 0:
-			more := 2 * float32(math.Ceil(float64(in.Room.Lacking)/2))
+			more := heightStep * float32(math.Ceil(float64(in.Room.Lacking)/heightStep))
 			fit.Height, fitting = min(fit.Height+more, most), 0
 		case in.Room.Crowded && spare > 0:
 			fit.Height, fitting = fit.Height+calloutStep, 0

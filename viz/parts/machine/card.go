@@ -13,7 +13,7 @@ import (
 const (
 	wideCard, narrowCard = 76, 88
 	titleRow, harmRow    = 18, 26
-	cardAir              = 1
+	cardAir, cardInset   = 1, 4
 )
 
 // Card is the result of one world.
@@ -78,7 +78,7 @@ func (c *Card) draw(k ui.Kit, b draw.Box) {
 
 // Paint draws the card without a target.
 func (c *Card) Paint(k ui.Kit, b draw.Box) {
-	title, rest := b.Pad(boardPadding, invite.Gap).CutTop(titleRow, 0)
+	title, rest := b.Pad(boardPadding, cardInset).CutTop(titleRow, 0)
 	k.Rect(b, c.style(k.T).Round(boardRadius))
 	width := k.TextIn(title, c.Title, k.T.Words(theme.Body).Bold())
 	if c.Closed {

@@ -14,7 +14,7 @@ import (
 
 // The heights of the rows of a card's table, in points. On a narrow card, the price's value stands
 // under its label.
-const leadRow, tableRow, priceGap = 24, 16, 4
+const leadRow, tableRow, priceGap = 22, 16, 2
 
 // isTable reports whether the card has labels and values, and not a headline and a price.
 func (c *Card) isTable() bool { return len(c.Rows) > 2 || len(c.Rows) > 0 && c.Rows[0].Note != "" }
@@ -36,7 +36,7 @@ func (c *Card) height(stageWidth float32, among int) float32 {
 	if stageWidth < inLineFrom && among > 1 {
 		rows++
 	}
-	return float32(2*invite.Gap + titleRow + leadRow + rows*tableRow + priceGap + 2*cardAir)
+	return float32(2*cardInset + titleRow + leadRow + rows*tableRow + priceGap + 2*cardAir)
 }
 
 // drawTable gives the last row all the room that the others leave.

@@ -155,6 +155,7 @@ const (
 	cardHeight, cardLeast    = 42, 24
 	cardWidth, cardWidthMost = 116, 168
 	cardPadding, cardsApart  = 7, 3
+	twoLineCard              = 2*textLeast + 2
 )
 
 // placesMost is how many producers a site has places for, and how many consumers.

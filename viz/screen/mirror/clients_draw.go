@@ -129,7 +129,7 @@ func (s *scene) drawCard(c *client, b draw.Box, others int) {
 	}
 	a.Draw(s.Kit, b, b, func(k ui.Kit) {
 		inside := b.Pad(cardPadding, 0)
-		if b.H < 2*textLeast+2 {
+		if b.H < twoLineCard {
 			name.Shape, name.Words = nodeview.NoShape, name.Words.Size(theme.Body)
 			_, inside = inside.CutLeft(name.Write(k, inside), cardPadding)
 			status.Write(k, inside)

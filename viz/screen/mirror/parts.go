@@ -5,6 +5,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/parts/fit"
+	"highwater/viz/parts/invite"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
 	"highwater/viz/theme"
@@ -114,9 +115,21 @@ func (p *planner) size(usual, compact float32) float32 {
 	return usual
 }
 
+// isGame is true of a machine in a figure. That gets the height that it needs, so its rows shrink
+// only as far as they keep all their words and whole buttons.
+func (p *planner) isGame() bool { return p.in.Machine != nil && p.in.Bare }
+
+// least chooses the least height of a row.
+func (p *planner) least(usual, inGame float32) float32 {
+	if p.isGame() {
+		return inGame
+	}
+	return usual
+}
+
 // table lists every part of the picture.
 func (p *planner) table() table {
-	gapLeast := float32(21)
+	gapLeast := p.least(21, invite.Height+sitePadding+2*(textLeast+1))
 	if p.copiers != nil {
 		gapLeast = copiersGapLeast
 	}
@@ -181,8 +194,8 @@ func (p *planner) siteParts() table {
 		}
 	}
 	return table{
-		onlyIf(p.gable == 0, part{Name: rowRoof, Size: p.size(roof, roofCompact), Least: roofLeast,
-			Priority: fit.Essential}),
+		onlyIf(p.gable == 0, part{Name: rowRoof, Size: p.size(roof, roofCompact),
+			Least: p.least(roofLeast, roof), Priority: fit.Essential}),
 		{Name: rowMargin, Size: p.marginHeight(), Least: 2, Priority: fit.Essential},
 		{Name: rowOffsets, Size: textLeast + 1, Least: textLeast, Priority: keepOffsets,
 			Named: p.tiles == nil},
@@ -211,7 +224,8 @@ func (p *planner) recordsPart() part {
 	row := part{Name: partRecords, Size: cells, Least: cellsLeast, Priority: fit.Essential}
 	switch {
 	case p.tiles != nil && p.tiles.named:
-		row.Size, row.Least = p.size(tiles, tilesCompact), tilesLeast
+		row.Size = p.size(tiles, tilesCompact)
+		row.Least = p.least(tilesLeast, logview.RecordHeightLeast+2*logMargin)
 	case p.tiles != nil:
 		row.Size, row.Least = lengths, tilesLeast
 	case p.gable > 0: // a key and its value share a line
@@ -231,7 +245,8 @@ func (p *planner) clientsPart() part {
 		row.Size, row.Least = max(lines-1, 0)*labelRow, 1
 		row.Priority = fit.Essential
 	} else {
-		row.Size, row.Least = lines*cardHeight+min(lines, 1)*wireLength/2, lines*cardLeast
+		row.Size = lines*cardHeight + min(lines, 1)*wireLength/2
+		row.Least = lines * p.least(cardLeast, twoLineCard+cardsApart)
 		if p.in.Machine != nil || p.hasTies() { // it has to fit a phone's screen
 			row.Size = lines * cardHeight
 		}
