@@ -63,16 +63,26 @@ export function otherDrafts() {
     trimmed(draft.text) !== own && all.findIndex(({ text }) => text === draft.text) === i);
 }
 
-/** @param {{text: string}} draft */
-function titleOf({ text }) {
-  const title = [...text.trim().split("\n", 1)[0].replace(/^[# ]+/, "")];
-  return title.slice(0, draftTitleMax).join("") + (title.length > draftTitleMax ? "…" : "");
+/**
+ * A draft's first line. If others begin with the same, the first line that none of them has in that place follows.
+ * @param {Draft} draft
+ * @param {Draft[]} [all]
+ */
+function titleOf(draft, all = []) {
+  const linesOf = (/** @type {Draft} */ { text }) => text.trim().split("\n").map((line) => line.replace(/^[# ]+/, ""));
+  const short = (/** @type {string} */ line) =>
+    [...line].slice(0, draftTitleMax).join("") + ([...line].length > draftTitleMax ? "…" : "");
+  const lines = linesOf(draft);
+  const alike = all.filter((other) => other !== draft).map(linesOf).filter((other) => short(other[0]) === short(lines[0]));
+  if (!alike.length) return short(lines[0]);
+  const own = lines.find((line, i) => line && alike.every((other) => short(other[i] ?? "") !== short(line)));
+  return `${short(lines[0])} · ${own ? short(own) : new Date(draft.time).toLocaleString(document.documentElement.lang)}`;
 }
 
 /** Lists the examples, the scenarios and the reader's drafts. */
 function showChoices() {
   const examples = shown?.examples ?? [];
-  const own = otherDrafts().map((draft) => ({ id: draft.id, title: titleOf(draft) }));
+  const own = otherDrafts().map((draft, _, all) => ({ id: draft.id, title: titleOf(draft, all) }));
   const label = own.length > 0 ? t("history-examples-drafts") : t("history-examples");
   byID("history-examples").setAttribute("aria-label", label);
   part(byID("history-examples"), [examples, scenarios, own], () => [el("option", { value: "" }, label),

@@ -29,7 +29,7 @@ export function showSandbox(sandbox) {
   }
   setAttribute(byID("now"), "data-tone", sandbox?.tone || null);
   part(byID("harm"), sandbox?.verdict ?? "", rich);
-  showControls("offers", sandbox?.offers);
+  showControls("offers", inOrderOfArrival(sandbox?.offers));
   part(byID("news"), sandbox?.news ?? "", rich);
   showControls("history-tools", sandbox?.tools);
   showControls("sandbox-bar", sandbox?.bar);
@@ -37,7 +37,17 @@ export function showSandbox(sandbox) {
 }
 
 /**
- * A new offer or a longer verdict may move a button while it is pressed. The press then stays with it,
+ * Puts new offers after those on the page, so that none takes the place of a button that is being aimed at.
+ * @param {Control[]} [offers]
+ */
+function inOrderOfArrival(offers = []) {
+  const shown = [...byID("offers").querySelectorAll("button")].map((button) => button.dataset.id);
+  const placeOfOffer = (/** @type {Control} */ { id }) => shown.includes(id) ? shown.indexOf(id) : shown.length;
+  return [...offers].sort((a, b) => placeOfOffer(a) - placeOfOffer(b));
+}
+
+/**
+ * An offer that goes, or a longer verdict, may move a button while it is pressed. The press then stays with it,
  * unless the pointer leaves the place where the button was.
  * @param {HTMLElement} button
  */
