@@ -26,7 +26,7 @@ func (p *tab) tapAt(x, y float64) {
 }
 
 func TestAPhoneStepsByTouch(t *testing.T) {
-	p := newTab(t, setup{w: 390, h: 844, scale: 1, touch: true}).open("ru" + steppedScene)
+	p := newTab(t, setup{w: 390, h: 844, scale: 1, touch: true}).openAsItIs("ru" + steppedScene)
 	p.await("the steps", visibility("#steps-next"))
 	v, next, stage := visitor{p, mirror(t, "motion full")}, p.box("#steps-next"), p.box("#stage")
 	tap := func(f *draw.Frame, command string) {

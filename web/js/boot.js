@@ -26,7 +26,8 @@ import { isBare, needsPlayer, sandboxPage, sceneKeys, scenePage } from "./way.js
   }
 
   // A reload must not lead away from the player once the reader has undone what the link had.
-  if ("hasScenes" in data && needsPlayer(link) && !link.has("ui") && window.parent === window) {
+  // Steps need no such key: without it, closing them leads back to the text.
+  if ("hasScenes" in data && needsPlayer(link) && !link.has("ui") && !link.has("steps") && window.parent === window) {
     history.replaceState(history.state, "", String(link.with({ ui: "player" })));
   }
 
