@@ -26,6 +26,7 @@ const pagingProbes = `(() => {
 		const isLast = !mark.closest(".moment").nextElementSibling;
 		return top <= innerHeight / 2 && bottom > (isLast ? 0 : innerHeight / 2);
 	});
+	window.currentMoment = current;
 	window.hasSettled = () => !current() || (attendTo(current()), isShown());
 	window.pause = () => {
 		if (current() && !faults().length) seen.add(current());
@@ -57,6 +58,47 @@ func TestPageDownShowsEveryMomentWholeBesideItsParagraph(t *testing.T) {
 				})
 			}
 		}
+	}
+}
+
+// noveltyProbe follows pagingProbes. bringsNews tells whether a block that the reader has not seen
+// is in view, or a moment that was not shown before. A figure's edge does not count as seen.
+const noveltyProbe = `(() => {
+	const seen = new Set();
+	const isInView = (block) => {
+		const { top, bottom, height } = block.getBoundingClientRect();
+		const shown = Math.min(bottom, innerHeight) - Math.max(top, 38);
+		const enough = block.matches("highwater-figure") ? innerHeight / 2 : 60;
+		return block.checkVisibility() && shown > Math.min(height * 0.9, enough);
+	};
+	window.bringsNews = () => {
+		const count = seen.size;
+		const blocks = "main :is(h1, h2, p, li, tr, summary, fieldset, highwater-figure), footer";
+		for (const block of document.querySelectorAll(blocks)) if (isInView(block)) seen.add(block);
+		if (currentMoment()) seen.add(currentMoment());
+		return seen.size > count;
+	};
+})()`
+
+func TestEveryPageDownBringsANewParagraphOrANewMoment(t *testing.T) {
+	for i, chapter := range course.Builtin().Chapters() {
+		s := []setup{{w: 1440, h: 800}, {w: 1366, h: 650}}[i%2]
+		t.Run(chapter.ID, func(t *testing.T) {
+			s.before = savingData + cueProbes + ";" + pagingProbes + ";" + noveltyProbe
+			s.media = reducedMotion()
+			p := newTab(t, s)
+			p.visit(siteURL + "en/articles/" + chapter.ID + "/")
+			p.await("all figures", allFigures)
+			for goesOn := true; goesOn; {
+				p.await("the figure to follow", "hasSettled()")
+				assert.True(t, eval[bool](p, "bringsNews()"),
+					"at %d", eval[int](p, "Math.round(scrollY)"))
+				goesOn = eval[bool](p, "pause()")
+				if goesOn {
+					p.pageDown()
+				}
+			}
+		})
 	}
 }
 

@@ -36,6 +36,45 @@ const fitAll = () => document.querySelectorAll(".passage highwater-figure")
 // A size that changed within the observer's own turn would be reported as an error.
 const sizes = new ResizeObserver(() => requestAnimationFrame(fitAll));
 
+/** The shortest step of any browser's PageDown, which leaves out the page's scroll padding. */
+const shortestPage = () => 0.875 * (innerHeight - 60);
+
+/** So much of what follows a passage must come into view to be read, with the margin above it, in pixels. */
+const nextLines = 190;
+
+/**
+ * Adds to the room that a style sheet's length gives up.
+ * @param {HTMLElement} element
+ * @param {string} property
+ * @param {number} pixels
+ */
+function spend({ style }, property, pixels) {
+  if (pixels >= 1) style.setProperty(property, `${(parseFloat(style.getPropertyValue(property)) || 0) + pixels}px`);
+}
+
+/**
+ * A passage's last moment holds for longer than any PageDown, so a short step could end in it twice.
+ * Once the reader has stopped there, it gives up that room, all of which lies below the window.
+ * @param {HTMLElement} passage
+ */
+function shortenEnd(passage) {
+  const last = /** @type {HTMLElement | undefined} */ ([...passage.querySelectorAll(".moment")].at(-1));
+  if (!last?.firstElementChild || !besideText.matches) return;
+  const { top, bottom } = last.getBoundingClientRect();
+  if (top > innerHeight / 2) {
+    last.style.removeProperty("--spent");
+    passage.style.removeProperty("--spent-end");
+    return;
+  }
+  const excess = passage.getBoundingClientRect().bottom + nextLines - innerHeight - shortestPage();
+  const spare = bottom - last.firstElementChild.getBoundingClientRect().bottom;
+  spend(last, "--spent", Math.min(excess, spare));
+  spend(passage, "--spent-end", excess - spare);
+}
+
+const shortenEnds = () =>
+  /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".passage")).forEach(shortenEnd);
+
 /** @param {HTMLElement} scene which need not be in a passage */
 export function wirePinning(scene) {
   const figure = scene.querySelector("highwater-figure"), passage = scene.closest(".passage");
@@ -44,4 +83,5 @@ export function wirePinning(scene) {
   fit(figure);
   sizes.observe(figure);
   addEventListener("resize", fitAll);
+  addEventListener("scrollend", shortenEnds);
 }
