@@ -40,13 +40,16 @@ const chapterList = "offline-files.json";
 const lanes = 3;
 
 /**
- * Keeps what a page has loaded, and all of a chapter; see web/js/keep-page.js.
+ * Keeps what a page has loaded, and all of a chapter and of the front page; see web/js/keep-page.js.
  * @param {{keep: string[], chapter?: string, stills?: boolean}} request
  */
 async function keepRead({ keep: urls, chapter = "", stills = false }) {
   const paths = urls.filter((url) => url.startsWith(root)).map(pathOf).filter((path) => ownPath.test(path));
   await Promise.allSettled(paths.map(keep));
-  if (site.chapters.includes(pathOf(chapter))) await keepChapter(pathOf(chapter), { withSimulator: true, withStills: stills });
+  if (!site.chapters.includes(pathOf(chapter))) return;
+  await keepChapter(pathOf(chapter), { withSimulator: true, withStills: stills });
+  const front = pathOf(chapter).replace(/\/.*/, "/");
+  if (site.chapters.includes(front)) await keepChapter(front, { withSimulator: false, withStills: false });
 }
 
 /** @param {string} path */
@@ -319,7 +322,8 @@ async function lessonPage(cache, { href, search, hash }) {
 // substitute answers offline for a page that has no copy.
 function substitute(path) {
   const preferred = navigator.language.startsWith("ru") ? "ru/" : "en/";
-  const [, lang, lesson, stop] = (path || preferred).match(pagePath) ?? [];
+  if (!path) return Response.redirect(root + preferred);
+  const [, lang, lesson, stop] = path.match(pagePath) ?? [];
   if (!lang) return path.startsWith("docs/") ? Response.redirect(`${root}${preferred}contents/#offline`) : null;
   if (lesson === "contents" && !stop) return null; // it would lead to itself
   if (lesson === "routes" && stop) return Response.redirect(`${root}${lang}/articles/${stop}/`);

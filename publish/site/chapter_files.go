@@ -10,7 +10,7 @@ import (
 	"highwater/publish/article"
 )
 
-// chapterList lies beside a chapter's page, and holds its chapterFiles.
+// chapterList lies beside a chapter's page and the front page, and holds its chapterFiles.
 const chapterList = "offline-files.json"
 
 // chapterFiles is what a chapter needs offline, by paths from the root. web/keeper.js reads it.
@@ -73,6 +73,20 @@ func (s site) addChapterList(p chapterPage) error {
 		return err
 	}
 	return p.schedule.add(s, build, p.Chapter.Href+chapterList)
+}
+
+// addFrontList lets the front page be kept with a chapter. It needs that page and its figure.
+func (s site) addFrontList(p frontPage) error {
+	list := chapterFiles{Stills: []string{}, Simulator: []string{},
+		Page: append(scriptsAndStyles(s[p.Lang+"/index.html"]), embedScript, figureStyles)}
+	for _, name := range sorted(s) {
+		if p.Figure.Holds(name) && !p.Figure.HoldsSteps(name) {
+			list.Page = append(list.Page, name)
+		}
+	}
+	body, err := json.Marshal(list)
+	s.page(path.Join(p.Lang, chapterList), body)
+	return err
 }
 
 // listedChapters returns the addresses of the pages that have a chapterList.

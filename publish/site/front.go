@@ -64,10 +64,11 @@ func (s site) addFront(t *template.Template, base sheet) error {
 				return err
 			}
 		}
-		return nil
+		return s.addFrontList(p)
 	}
+	names := append(frontPages(base), path.Join(base.Lang, chapterList))
 	search := func(s site) error { return s.addSearchIndex(base) }
-	return errors.Join(base.schedule.add(s, build, frontPages(base)...),
+	return errors.Join(base.schedule.add(s, build, names...),
 		base.schedule.add(s, search, base.SearchIndex()), s.addCauseScenes(base))
 }
 

@@ -84,6 +84,12 @@ func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
 	p.do("scrollBy(0, 10)")
 	first := readOffline()
 
+	p.await("the front page", fmt.Sprintf(`caches.match("%sen/").then(Boolean)`, root))
+	isDown.Store(true)
+	p.visit(root + "en/")
+	p.await("its figure", firstFigure+".ready")
+	isDown.Store(false)
+
 	p.await("the lessons", fmt.Sprintf(`caches.keys().then(([name]) => caches.open(name))
 		.then((cache) => cache.keys()).then((kept) => kept.some(({ url }) => url.match(%q)))`,
 		lessonsFile))

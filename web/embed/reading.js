@@ -116,7 +116,12 @@ function topOfText(figure, marks) {
  */
 function notePress(event) {
   const figure = /** @type {Figure} */ (event.target);
-  const marks = operatesFigure(event) && marksByFigure().get(figure);
+  if (operatesFigure(event)) holdCues(figure);
+}
+
+/** Leaves a figure to its reader until the page has scrolled on. */
+export function holdCues(/** @type {Figure} */ figure) {
+  const marks = marksByFigure().get(figure);
   if (!marks || !marks[0].matches(cueSelector)) return;
   pressedAt.set(figure, topOfText(figure, marks));
   dropArriving(figure);

@@ -5,9 +5,9 @@ import { currentLink } from "./fragment.js";
 import { wireLessonLinks } from "./lesson-links.js";
 import { countText, scenesOf } from "./marks.js";
 import { wirePinning } from "./pinning.js";
-import { leaveAt, readScenes, recordScene } from "./progress.js";
+import { leaveAt, leaveAtPlace, readScenes, recordScene } from "./progress.js";
 import { keepReadingPlace, readingLine } from "./reading-place.js";
-import { keepPlaceOverLinks } from "./return-place.js";
+import { keepPlace, keysOfPlace } from "./return-place.js";
 import { wireSource } from "./snippet.js";
 import { defineTerm, wireTerms } from "./terms.js";
 
@@ -18,6 +18,7 @@ const contents = /** @type {HTMLDetailsElement} */ (all("#contents details")[0])
 const [summary] = all("#contents summary span");
 const items = all("#contents li");
 const headings = all("article :is(h1, h2):not(.highwater-aside *)");
+const [text] = all("article");
 const besideText = matchMedia("(min-width: 1800px)"); // as in chapter.css
 
 // A scene has been read once half of it has been in view for so many milliseconds.
@@ -64,6 +65,25 @@ function wireScene(scene) {
 
 const foldContents = () => { contents.open = besideText.matches; };
 
+/** At the chapter's end there is no place to come back to, and "Continue" leads on. */
+function notePlace() {
+  const keys = keysOfPlace(text), hasEnded = text.getBoundingClientRect().bottom < innerHeight;
+  if (keys) leaveAtPlace(document.documentElement.dataset.route ?? "", hasEnded ? "" : keys);
+}
+
+/** Closes the contents, or else the aside in view. A figure has kept the key if it closed something of its own. */
+function closeOnEscape(/** @type {KeyboardEvent} */ event) {
+  if (event.key !== "Escape" || event.defaultPrevented || document.querySelector(":popover-open")) return;
+  const isInView = (/** @type {HTMLElement} */ aside) => {
+    const { top, bottom } = aside.getBoundingClientRect();
+    return top < innerHeight && bottom > 0;
+  };
+  const asides = all(".highwater-aside[open]").filter(isInView);
+  const open = contents.open && !besideText.matches ? contents : asides.find((aside) => aside.matches(":focus-within")) ?? asides[0];
+  open?.removeAttribute("open");
+  open?.querySelector("summary")?.focus();
+}
+
 /** Follows an anchor whose section has moved to another page. */
 function followAnchor() {
   const target = document.querySelector(":target:not([data-lesson-link])");
@@ -84,7 +104,18 @@ showPlace();
 showProgress();
 fetchFigures(wireScene);
 keepReadingPlace(all("main")[0]);
-keepPlaceOverLinks(all("main")[0]);
+keepPlace(text);
+new IntersectionObserver((entries) => all("#contents")[0].toggleAttribute("data-alone", !entries.at(-1)?.isIntersecting))
+  .observe(all("header")[0]);
+for (const link of all("a.language")) {
+  for (const type of ["pointerdown", "focus", "click"]) {
+    link.addEventListener(type, () => { /** @type {HTMLAnchorElement} */ (link).hash = keysOfPlace(text); });
+  }
+}
+addEventListener("scrollend", notePlace);
+addEventListener("pagehide", notePlace);
+document.addEventListener("visibilitychange", notePlace);
+addEventListener("keydown", closeOnEscape);
 besideText.addEventListener("change", foldContents);
 for (const item of items) item.addEventListener("click", foldContents);
 addEventListener("scroll", showPlace, { passive: true });

@@ -3,7 +3,7 @@ import "./box-drop.js";
 import { wireBox } from "./box.js";
 import { scenesOf } from "./marks.js";
 import { followFormerAnchor, unfinishedLesson } from "./migrate.js";
-import { lastChapter, readScenes } from "./progress.js";
+import { lastChapter, placeLeftIn, readScenes } from "./progress.js";
 import { speak } from "./say.js";
 
 const $ = (id) => document.getElementById(id);
@@ -17,14 +17,15 @@ function offerContinue() {
   const last = chapters.find((c) => c.dataset.route === route) ?? chapters.findLast(read);
   const inLesson = unfinishedLesson();
   const isOpen = (c) => read(c) < scenesOf(c).length || !scenesOf(c).length; // levels have no last scene
-  const chapter = last && chapters.slice(chapters.indexOf(last)).find(isOpen);
+  const place = last ? placeLeftIn(last.dataset.route) : "";
+  const chapter = place ? last : last && chapters.slice(chapters.indexOf(last)).find(isOpen);
   const link = $("learn");
   if (inLesson) {
     link.href = inLesson;
     link.textContent = link.dataset.continue;
   } else if (chapter) {
     link.href = chapter.querySelector("a").href;
-    if (read(chapter)) link.hash = "continue";
+    link.hash = place || (read(chapter) ? "continue" : "");
     link.textContent = `${link.dataset.continue}: ${chapter.querySelector("h3").textContent}`;
   }
 }

@@ -4,6 +4,7 @@ import { load, store } from "./storage.js";
 
 const scenesKey = "highwater.scenes"; // LESSON/SCENE of the figures seen in chapters
 const placeKey = "highwater.place"; // begins with the chapter in which the learner left off
+const paragraphKey = "highwater.paragraph"; // a chapter, and the keys of the place in it
 const levelPrefix = "highwater.level."; // and its lesson
 
 /**
@@ -24,6 +25,21 @@ export const lastChapter = () => load(placeKey)[0] ?? "";
 
 /** @param {string} chapter */
 export const leaveAt = (chapter) => store(placeKey, [chapter]);
+
+/**
+ * @param {string} chapter
+ * @param {string} keys of the place in it, or empty if the learner has come to its end
+ */
+export function leaveAtPlace(chapter, keys) {
+  leaveAt(chapter);
+  store(paragraphKey, keys ? [chapter, keys] : []);
+}
+
+/** @returns {string} the keys of the place at which the learner left a chapter, if that was the last one */
+export function placeLeftIn(/** @type {string} */ chapter) {
+  const [last, keys = ""] = load(paragraphKey);
+  return last === chapter && chapter === lastChapter() ? keys : "";
+}
 
 /**
  * @param {string} level

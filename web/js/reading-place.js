@@ -70,15 +70,27 @@ function findPlace(text) {
  * @param {Place} place
  */
 function returnTo(place) {
-  const { top, height } = place.block.getBoundingClientRect();
+  const { height } = place.block.getBoundingClientRect();
   const spare = root.clientHeight - height;
   const onLine = lineOfReading() - place.share * height;
   const mostInView = Math.min(Math.max(onLine, Math.min(spare, 0)), Math.max(spare, 0));
   // A still may make its paragraph higher than the window, and the words come first.
   const underBar = 52, keepsWords = !place.share && place.block.querySelector("[data-highwater-still]");
   const wanted = keepsWords ? Math.max(mostInView, underBar) : mostInView;
-  scrollBy({ top: top - heldBack(place.block) - wanted, behavior: "instant" });
+  scrollBy({ top: topAtRest(place.block) - wanted, behavior: "instant" });
   place.top = place.block.getBoundingClientRect().top;
+}
+
+/** @returns {Element | undefined} nothing at the top of the page */
+export const blockBeingRead = (/** @type {Element} */ text) => findPlace(text)?.block;
+
+/** Scrolls so that a block is the one that is being read. */
+export const bringToLine = (/** @type {Element} */ block) => returnTo({ block, share: 0, top: 0 });
+
+/** Where a block would stand in the window if its passage did not hold it back. */
+export function topAtRest(/** @type {Element} */ block) {
+  const passage = isSticky(block) && block.closest(".passage");
+  return (passage || block).getBoundingClientRect().top - heldBack(block);
 }
 
 /** @param {Element} text */

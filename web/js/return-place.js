@@ -1,49 +1,137 @@
-// Brings a reader who comes back from a link to the place from which they left. The browser only
-// knows how far the page was scrolled, but asides have closed since, and figures may come late.
-
-/** @typedef {{id: string, top: number}} Place a heading, and where it stood in the window */
+// Every way back into a chapter leads to the paragraph and the step: Back, a reload, "Continue", the
+// other language and a copied link. The browser only knows how far the page was scrolled, but asides
+// have closed since, and figures may come late.
+import { currentLink, Link } from "./fragment.js";
+import { addressEvent, linkTo, placeIn } from "./place-link.js";
+import { blockBeingRead, bringToLine, topAtRest } from "./reading-place.js";
 
 /**
- * @param {Element} text
- * @param {MouseEvent} event
+ * @typedef {import("./place-link.js").Place} Place
+ * @typedef {HTMLElement & {view?: import("../embed/bare.js").Bare}} Figure
  */
-function notePlace(text, event) {
-  const { target } = event;
-  const link = event.composedPath().find((node) => node instanceof HTMLAnchorElement);
-  if (!link || link.pathname === location.pathname || !(target instanceof Element)) return;
-  const heading = [...text.querySelectorAll(":is(h1, h2, h3)[id]")].findLast((other) =>
-    other.compareDocumentPosition(target) & Node.DOCUMENT_POSITION_FOLLOWING && other.checkVisibility());
-  if (heading) history.replaceState({ left: { id: heading.id, top: heading.getBoundingClientRect().top } }, "");
+
+const sceneSelector = ".scene, .awaited, #ending";
+const blockSelector = `:is(h1, h2, h3, p, li, tr, pre, ${sceneSelector}):not(:is(${sceneSelector}, summary) p, :is(${sceneSelector}) *)`;
+
+/** @returns {HTMLElement[][]} the blocks of each section, from its heading on */
+function sectionsOf(/** @type {Element} */ text) {
+  const /** @type {HTMLElement[][]} */ sections = [];
+  for (const block of /** @type {NodeListOf<HTMLElement>} */ (text.querySelectorAll(blockSelector))) {
+    if (block.matches("h1, h2, h3")) sections.push([]);
+    sections.at(-1)?.push(block);
+  }
+  return sections;
 }
 
+const sceneOf = (/** @type {HTMLElement[]} */ section) => section.find((block) => block.dataset.scene)?.dataset.scene;
+
+/** @returns {Figure | null} */
+const figureOf = (/** @type {HTMLElement[]} */ section) =>
+  section.find((block) => block.matches(".scene"))?.querySelector("highwater-figure") ?? null;
+
 /**
- * Holds the place until the reader does something.
+ * The place that is being read. A figure in another section stands for itself, and always has its spot.
+ * @param {Element} text
+ * @param {Element} [figure]
+ * @returns {Place | null} null at the top of the page
+ */
+function placeOf(text, figure) {
+  const sections = sectionsOf(text), read = blockBeingRead(text);
+  const holderOf = (/** @type {Element | undefined} */ node) =>
+    node && sections.find((blocks) => blocks.some((block) => block.contains(node)));
+  const section = holderOf(figure) ?? holderOf(read);
+  if (!section) return null;
+  const block = holderOf(read) === section ? read : figure, view = figureOf(section)?.view;
+  const name = sceneOf(section), isUnique = name && sections.find((other) => sceneOf(other) === name) === section;
+  return { section: isUnique ? name : String(sections.indexOf(section)),
+    paragraph: section.findLastIndex((other) => other.contains(block ?? null)),
+    spot: view && (figure || view.isReaders) ? view.spot : null };
+}
+
+/** @type {(text: Element, place: Place) => HTMLElement[] | undefined} */
+const sectionAt = (text, { section }) => sectionsOf(text).find((blocks, i) => sceneOf(blocks) === section || String(i) === section);
+
+/**
+ * A scene beside its text has no box of its own.
+ * @type {(text: Element, place: Place) => Element | undefined}
+ */
+function blockAt(text, place) {
+  const section = sectionAt(text, place), block = section?.[Math.min(place.paragraph, section.length - 1)];
+  return block?.querySelector("highwater-figure") ?? block;
+}
+
+/** Lets the place that is being held go. */
+let release = () => {};
+
+/**
+ * Holds a place until the reader does something.
  * @param {Element} text
  * @param {Place} place
+ * @param {number} [top] where its block stood in the window
  */
-function holdPlace(text, { id, top }) {
-  const heading = document.getElementById(id);
-  if (!heading) return;
-  heading.closest("details")?.setAttribute("open", "");
-  const hold = () => scrollBy({ top: heading.getBoundingClientRect().top - top, behavior: "instant" });
-  const sizes = new ResizeObserver(hold);
-  const release = () => {
+function holdPlace(text, place, top) {
+  let { spot } = place;
+  const hold = () => {
+    const block = blockAt(text, place), view = figureOf(sectionAt(text, place) ?? [])?.view;
+    if (!block) return;
+    if (!block.closest("summary") || spot) block.closest("details")?.setAttribute("open", "");
+    if (top === undefined) bringToLine(block);
+    else scrollBy({ top: topAtRest(block) - top, behavior: "instant" });
+    if (!spot || !view) return;
+    view.returnTo(spot);
+    spot = null;
+  };
+  release();
+  const sizes = new ResizeObserver(hold), listeners = new AbortController();
+  release = () => {
     sizes.disconnect();
+    listeners.abort();
     history.scrollRestoration = "auto";
   };
   history.scrollRestoration = "manual";
   sizes.observe(text);
-  for (const type of ["pointerdown", "keydown", "wheel", "hashchange", "resize"]) {
-    addEventListener(type, release, { once: true, capture: true, passive: true });
-  }
+  const options = { capture: true, passive: true, signal: listeners.signal };
+  for (const type of ["pointerdown", "keydown", "wheel"]) addEventListener(type, () => release(), options);
+  const width = document.documentElement.clientWidth; // reading-place.js follows a change of that
+  addEventListener("resize", () => width === document.documentElement.clientWidth || release(), options);
+  addEventListener("highwater", () => spot && hold(), options); // the figure has come
+}
+
+/** @param {Element} text */
+function followAddress(text) {
+  const place = placeIn(currentLink());
+  release();
+  if (!place) return;
+  history.replaceState(null, "", currentLink().page); // a reload must keep the place that the reader goes on to
+  holdPlace(text, place);
+}
+
+/** @returns {string} the keys of the place that is being read; empty at the top of the page */
+export function keysOfPlace(/** @type {Element} */ text) {
+  const place = placeOf(text);
+  return place ? linkTo(place).fragment : "";
+}
+
+/** Notes the place in the browser's history, for a reader who may leave or reload. */
+function noteLeaving(/** @type {Element} */ text) {
+  const place = placeOf(text), block = place && blockAt(text, place);
+  history.replaceState(place && block && { left: { keys: linkTo(place).fragment, top: topAtRest(block) } }, "");
 }
 
 /** @param {HTMLElement} text */
-export function keepPlaceOverLinks(text) {
-  text.addEventListener("click", (event) => notePlace(text, event));
-  addEventListener("pageshow", ({ persisted }) => persisted && history.replaceState(null, "")); // it is as it was
-  const place = history.state?.left;
-  if (!place) return;
+export function keepPlace(text) {
+  const left = history.state?.left, place = left?.keys && placeIn(new Link(left.keys));
   history.replaceState(null, "");
-  holdPlace(text, place);
+  if (place) holdPlace(text, place, left.top);
+  else followAddress(text);
+  addEventListener("hashchange", () => followAddress(text));
+  for (const type of ["scrollend", "beforeunload"]) addEventListener(type, () => noteLeaving(text));
+  addEventListener("click", (event) => {
+    const link = event.composedPath().find((node) => node instanceof HTMLAnchorElement);
+    if (link && link.pathname !== location.pathname) noteLeaving(text);
+  });
+  text.addEventListener(addressEvent, (event) => {
+    const own = placeOf(text, /** @type {Element} */ (event.target));
+    if (own) /** @type {CustomEvent} */ (event).detail.address = String(linkTo(own).on(currentLink().page));
+  });
 }

@@ -30,15 +30,16 @@ export function loadIndex() {
 }
 
 /**
- * Returns the glossary entries whose name contains the query.
+ * Returns the glossary entry whose name has the query and the least besides.
  * @param {string} query
  * @param {Summary[]} terms
  * @returns {Summary[]}
  */
 function definitions(query, terms) {
   const wanted = query.toLowerCase();
+  const byLength = (/** @type {Summary} */ a, /** @type {Summary} */ b) => a.title.length - b.title.length;
   return terms.filter(({ title }) => wanted.length > 1 && title.toLowerCase().includes(wanted))
-    .slice(0, 1);
+    .sort(byLength).slice(0, 1);
 }
 
 /**
