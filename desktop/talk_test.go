@@ -12,25 +12,29 @@ import (
 	"highwater/viz/draw"
 )
 
-func TestPageDownMakesEachMoveAndThenShowsTheOtherWay(t *testing.T) {
+func TestPageDownMakesEachMoveAndThenPlaysTheCues(t *testing.T) {
 	u := openChapter(t, "en/articles/replication/")
 	u.press("F5")
 	require.True(t, u.os.fullscreen)
 	assert.NotContains(t, u.text(), "ships the goods", "a slide has no prose")
-	endings := map[string]bool{}
 	for presses := 0; u.book.talk.at == 0; presses++ {
 		require.Less(t, presses, 10)
-		if first := u.player(0); first.Share() == 1 {
-			endings[first.Report.Control.Choice] = true
-		}
 		u.press("PageDown")
 	}
-	assert.Len(t, endings, 2)
 
 	u.press("PageDown", "PageUp")
 	assert.Zero(t, u.player(1).Position(), "PgUp starts a figure again")
 	u.press("PageUp")
 	assert.Contains(t, u.text(), "What an OK is worth")
+	var endings []string
+	for presses := 0; u.book.talk.at < 3; presses++ {
+		require.Less(t, presses, 30)
+		if u.book.talk.at == 2 && u.player(2).Report.Stop == "replaced" {
+			endings = append(endings, u.player(2).Report.Control.Choice)
+		}
+		u.press("PageDown")
+	}
+	assert.Equal(t, []string{"set acks=1", "set acks=all"}, slices.Compact(endings))
 	u.press("End", "Escape")
 	assert.False(t, u.os.fullscreen)
 	assert.Contains(t, u.text(), "Production checklist", "the text is at the last slide")
