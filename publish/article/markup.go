@@ -270,9 +270,14 @@ func (f *Figure) figure(p page) string {
 	stills := f.ownMomentsMarkup(p)
 	fmt.Fprintf(&b, `<figure %s="highwater"`, class)
 	if stills != "" {
-		attribute("data-stills", strconv.Itoa(len(f.ownMoments)))
+		attribute("data-highwater-stills", strconv.Itoa(len(f.ownMoments)))
 	}
-	b.WriteString(">")
+	// The caption says what to look for in the stills, so it comes before them.
+	head, foot := "", f.captionMarkup()
+	if stills != "" {
+		head, foot = foot, ""
+	}
+	b.WriteString(">" + head)
 	if p.first {
 		fmt.Fprintf(&b, `%s<script defer src="%sembed.js"></script>`, p.styleSheet(),
 			escapeAttribute(root))
@@ -314,7 +319,7 @@ func (f *Figure) figure(p page) string {
 	if f.hasLines() && f.stillLine != "" {
 		b.WriteString("<noscript>" + escape(f.stillLine) + "</noscript>")
 	}
-	b.WriteString("</highwater-figure>" + after + f.captionMarkup())
+	b.WriteString("</highwater-figure>" + after + foot)
 	return f.underQuestion(b.String()+"</figure>", class)
 }
 

@@ -3,6 +3,7 @@
 package article
 
 import (
+	"cmp"
 	"io/fs"
 	"path/filepath"
 	"strings"
@@ -38,6 +39,39 @@ func TestEveryStillOfTheBookFitsAPhonesScreen(t *testing.T) {
 	})
 	assert.Positive(t, stills["ru"])
 	assert.Equal(t, stills["en"], stills["ru"])
+}
+
+func TestAGameFitsAPhonesScreenWithItsControls(t *testing.T) {
+	const heightMost, controls = 664, 40
+	// These would lose a row or a word in less, so they only must not grow.
+	higher := map[string]float32{"machine-deleted-key": 736, "machine-two-sites": 722,
+		"level-orders": 732, "level-bills": 800, "level-erasure ru": 712}
+	games := 0
+	forEachChapter(t, func(d *Document, o Options) {
+		for i := range d.Figures {
+			live, err := d.Open(i, o)
+			require.NoError(t, err)
+			if !live.IsMachine {
+				continue
+			}
+			s := live.Session
+			l := s.History().Lesson
+			check := func(round string) {
+				most := cmp.Or(higher[l.ID], higher[l.ID+" "+o.Lang], heightMost)
+				assert.LessOrEqual(t, s.FigureHeight(narrowWidth)+controls, most,
+					"%s %s in %s", l.ID, round, o.Lang)
+			}
+			check("")
+			for _, round := range l.Variants {
+				if l.IsLevel() {
+					require.NoError(t, s.Do("machine round="+round.ID))
+					check(round.ID)
+				}
+			}
+			games++
+		}
+	})
+	assert.Greater(t, games, 2*len(higher))
 }
 
 func TestEveryStepOfTheBookHasTheUsualType(t *testing.T) {

@@ -83,7 +83,10 @@ func (d *Document) place(plan *Document) (p placing) {
 }
 
 // placeWords are those of the paragraph or the sentence that the block follows, if it names one.
-func (f *Figure) placeWords() string { return cmp.Or(f.value("under"), f.value("after")) }
+func (f *Figure) placeWords() string {
+	sentence, _ := sections.Ends(f.value("under"))
+	return cmp.Or(sentence, f.value("after"))
+}
 
 // lacking returns those blocks of a plan that the document does not have. Each of its own stands
 // for one with the same subject, and preferably for one that names the same section. The blocks of

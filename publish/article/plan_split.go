@@ -66,16 +66,20 @@ func (d *Document) gapUnder(f *Figure) (gap edit, found bool) {
 }
 
 // isInPlainText reports whether an offset is inside a paragraph, and outside any list, quote, link,
-// emphasis or code.
+// emphasis, code or element of HTML.
 func (d *Document) isInPlainText(offset int) bool {
 	for block := d.root.FirstChild(); block != nil; block = block.NextSibling() {
 		if block.Kind() != ast.KindParagraph {
 			continue
 		}
+		open := 0 // elements of raw HTML
 		for n := block.FirstChild(); n != nil; n = n.NextSibling() {
+			if tag, isTag := n.(*ast.RawHTML); isTag {
+				open += 1 - 2*strings.Count(string(tag.Segments.Value(d.body)), "</")
+			}
 			words, isText := n.(*ast.Text)
 			if isText && words.Segment.Start <= offset && offset <= words.Segment.Stop {
-				return offset < words.Segment.Stop || n.NextSibling() != nil
+				return open == 0 && (offset < words.Segment.Stop || n.NextSibling() != nil)
 			}
 		}
 	}

@@ -31,7 +31,7 @@ func standIn(t *testing.T, name string) (post, plan *Document) {
 			section = f.Section()
 			text += "## " + strings.Trim(section, `"`) + "\n\n"
 		}
-		text += fmt.Sprintf("Абзац со словами %s.\n\n", cmp.Or(f.wrongWords(), f.value("after")))
+		text += fmt.Sprintf("Абзац со словами %s.\n\n", cmp.Or(f.wrongWords(), f.placeWords()))
 	}
 	post, err = Parse("post.md", []byte(text))
 	require.NoError(t, err)
@@ -39,10 +39,6 @@ func standIn(t *testing.T, name string) (post, plan *Document) {
 }
 
 func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
-	// Every other figure with moments must wait for the reader. These have no move to wait for.
-	withoutMoves := map[string][]string{
-		"compaction-bug": {"saved-transfer", "missed-commit", "frozen", "poison"},
-	}
 	for _, name := range plans.Names {
 		t.Run(name, func(t *testing.T) {
 			post, plan := standIn(t, name)
@@ -51,26 +47,37 @@ func TestEveryBuiltInPlanIllustratesItsArticle(t *testing.T) {
 			require.NoError(t, d.Check(allLessons(t)))
 			assert.Empty(t, d.Warnings())
 			require.Len(t, d.Figures, len(plan.Figures))
-			var unattended []string
 			for i, f := range d.Figures {
 				assert.Equal(t, plan.Figures[i].Source, f.Source)
 				assert.Equal(t, f.value("corrects") != "", f.contradicts, f.Source)
-				assert.Regexp(t, "[а-я]", f.value("prompt"), f.Source)
+				assert.Equal(t, f.goesOn, f.value("prompt") == "", f.Source)
 				assert.Equal(t, i == len(d.Figures)-1, f.machine, f.Source)
-				if len(f.ownMoments) > 0 { // they tell its outcomes, and its prompt asks for a move
-					assert.Empty(t, f.value("fold")+f.value("plays"), f.Source)
-					if len(f.waits) == 0 {
-						unattended = append(unattended, f.value("scene"))
-					}
-				}
+				assert.Equal(t, !f.machine && !f.IsStepped(), f.sleeps(), f.Source)
 			}
-			assert.Equal(t, withoutMoves[name], unattended)
 			require.NotEmpty(t, d.Differences())
 			for _, note := range d.Differences() {
 				assert.Regexp(t, `^post.md:\d+: (ошибка|уточнение)`, note)
 				assert.NotRegexp(t, `уточнение.*помечена`, note, "only an error marks a caption")
 			}
 		})
+	}
+}
+
+func TestNoTwoStillsOfAPlansFigureShareALine(t *testing.T) {
+	for _, name := range plans.Names {
+		plan, err := ReadPlan(name)
+		require.NoError(t, err)
+		for i, f := range plan.Figures {
+			live, err := plan.Open(i, allLessons(t))
+			require.NoError(t, err)
+			var lines []string
+			for _, m := range f.ownMoments {
+				require.NoError(t, openAt(live.Session, f.drawnLink(), m))
+				line := momentLine(live.Session, m, f.shownLine)
+				assert.NotContains(t, lines, line, f.Source)
+				lines = append(lines, line)
+			}
+		}
 	}
 }
 

@@ -74,6 +74,9 @@ func (f *Figure) record(s *app.Session, link string, o Options) error {
 	return nil
 }
 
+// Holds reports whether one of the document's files is a still or a recording of the figure.
+func (f *Figure) Holds(file string) bool { return f.files[file] != nil }
+
 // HoldsSteps reports whether one of the document's files is a recording of the figure's steps.
 func (f *Figure) HoldsSteps(file string) bool {
 	return slices.Contains(f.stepTakes, path.Base(file))

@@ -21,10 +21,11 @@ func (f *Figure) standsInRow() bool { return len(f.ownMoments) > 1 }
 func (f *Figure) isOnlyMoments(images string) bool { return images != "" && f.sleeps() }
 
 // isContinuedBy reports whether the next block has more stills of the same story, under a later
-// sentence. A prompt ends a story, and a folded block stands alone.
+// sentence. A prompt ends a story.
 func (f *Figure) isContinuedBy(next *Figure) bool {
+	differs := func(key string) bool { return f.value(key) != next.value(key) }
 	return f.sleeps() && next.sleeps() && f.subject() == next.subject() &&
-		f.value("prompt") == "" && !f.isFolded() && !next.isFolded()
+		f.value("prompt") == "" && !slices.ContainsFunc([]string{"set", "rename", "hide"}, differs)
 }
 
 // joinStories marks the figures that go on in another block. Folded ones may stand between them.
@@ -83,8 +84,8 @@ func (f *Figure) ownMomentsMarkup(p page) (markup string) {
 	}
 	for i, m := range f.ownMoments {
 		markup += fmt.Sprintf(`<span data-highwater-still="own"%s%s>%s%s</span>`,
-			attributeMarkup("data-stop", m.Stop), attributeMarkup("data-choice", m.Choice),
-			f.momentStill(i, p), f.wakingButton(i))
+			attributeMarkup("data-highwater-stop", m.Stop),
+			attributeMarkup("data-choice", m.Choice), f.momentStill(i, p), f.wakingButton(i))
 	}
 	return markup
 }

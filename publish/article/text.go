@@ -183,8 +183,8 @@ func (r blockReader) table(table ast.Node) Block {
 func (r blockReader) verbatim(n ast.Node) []Block {
 	switch f := r.fences[n]; {
 	case f == nil:
-	case f.isDeclaration(), f.goesOn && f.value("caption")+f.value("id") == "":
-		return nil // a window plays a story once, where its last stills stand
+	case f.isDeclaration():
+		return nil
 	case !f.isQuestion():
 		return append(f.promptBlocks(),
 			Block{Kind: FigureBlock, Figure: slices.Index(r.Figures, f), ID: f.value("id")})

@@ -25,8 +25,10 @@ func TestTheAuthorsPagePlaysAPlanAndOffersItsText(t *testing.T) {
 	p.do(`window.plan = document.getElementById("plan-producer").closest("details");
 		plan.querySelector("summary").click()`)
 	p.await("a figure", `!!plan.querySelector(`+unfoldedFigure+`)`)
-	p.do(`plan.querySelector(` + unfoldedFigure + `).id = "f"; f.scrollIntoView()`)
-	p.await("the article's names", `f.ready && f.shadowRoot.textContent.includes("Orders")`)
+	p.do(`plan.querySelector(` + unfoldedFigure + `).id = "f"; f.scrollIntoView();
+		f.parentElement.querySelector("[data-task]").click()`)
+	p.await("the article's names",
+		`f.matches("[data-awake]") && f.shadowRoot.textContent.includes("Orders")`)
 	text, _ := plans.Text("producer")
 	assert.Equal(t, string(text), eval[string](p, `plan.querySelector("pre[lang]").textContent`))
 	assert.True(t, eval[bool](p, `!plan.querySelector("pre[lang] + button").hidden`))

@@ -2,6 +2,7 @@
 // it has one that fits, and otherwise the simulator. One that has stopped keeps its last picture.
 import { loadDetour, storeDetour } from "../js/detour.js";
 import { Link } from "../js/fragment.js";
+import { addressEvent } from "../js/place-link.js";
 import { postKey } from "../js/post.js";
 import { sandboxPage, scenePage } from "../js/way.js";
 import { Announcer } from "./announcer.js";
@@ -14,6 +15,7 @@ import { colourProbes, layOut, lookOf, shapeStill } from "./look.js";
 import { copyItem, sourceItem } from "./menu.js";
 import { fullScreenKeys, keysOf, lessonKeys } from "./place.js";
 import { reader } from "./reader.js";
+import { holdCues } from "./reading.js";
 import { Recorded } from "./recorded.js";
 import { Recovery } from "./recovery.js";
 import { Rules } from "./rules.js";
@@ -21,6 +23,7 @@ import { refresh, refreshOne, views } from "./schedule.js";
 import { linkWithGame, sharedAddress } from "./shared-game.js";
 import { Simulated } from "./simulated.js";
 import { Simulator } from "./simulator.js";
+import { spotOf, wayTo } from "./spot.js";
 import { Standby } from "./standby.js";
 import { isCovered } from "./step-trail.js";
 import { backdrop } from "./theme.js";
@@ -45,8 +48,9 @@ export class Bare extends View {
   #recovery = new Recovery((keepsMoves) => this.#restart(keepsMoves));
   #announcer = new Announcer((text) => this.controls.announce(text));
   #waking = new Waking(this.element, { ask: (cue) => this.#askStill(cue), resized: () => this.update(),
-    shows: (cue) => this.ready && this.#rules.restsAt(cue) });
+    shows: (cue) => this.ready && this.#rules.restsAt(cue), beginTask: () => this.#beginTask() });
   /** It has started the simulator's download, which is tried only once unasked. */ #preloaded = false;
+  /** @type {Generator<void> | null} what is left of the way to a spot that the page has named */ #way = null;
   /** It has asked for the takes of its presses. */ #prefetched = false;
   /** @type {string[]} the values of its cues and stills, until it has asked for their takes */ #cuedChoices = this.#waking.choices;
   /** @type {import("./engine.js").Try | undefined} the panel's last contents, which outlast an engine */ #offers;
@@ -217,12 +221,51 @@ export class Bare extends View {
 
   wake() { this.#waking.wake(); }
 
+  /** Where it is, unless it is a machine or a task, whose links hold their moves. */
+  get spot() { return this.#isMachine || this.exercise instanceof Task ? null : spotOf(this.#rules); }
+
+  /** Whether its reader has taken it there, and not its own first play or a paragraph. */
+  get isReaders() { return this.#rules.isReaders; }
+
+  /** @param {import("./spot.js").Spot} spot */
+  returnTo(spot) {
+    if (this.#isMachine || this.exercise instanceof Task) return;
+    this.#way = wayTo(this.#rules, spot);
+    for (const type of ["pointerdown", "keydown", "wheel"]) {
+      addEventListener(type, () => { this.#way = null; }, { once: true, capture: true, passive: true });
+    }
+    refreshOne(this);
+  }
+
+  /** A way ends at the first refusal, and at anything that the reader does. */
+  #followWay() {
+    if (this.#refusal) this.#way = null;
+    if (!this.#way) return;
+    holdCues(/** @type {import("./element.js").Figure} */ (this.element));
+    if (this.ready && this.#way.next().done) this.#way = null;
+  }
+
+  /** A page may answer with an address of its own, which has the text around the figure too. */
+  get #ownAddress() {
+    const detail = { address: this.#href };
+    if (!this.#isMachine) this.element.dispatchEvent(new CustomEvent(addressEvent, { detail, bubbles: true }));
+    return detail.address;
+  }
+
   /** @param {import("./engine.js").Cue} cue the moment of a still that was pressed */
   #askStill(cue) {
     this.recover();
     this.#cancelWait();
     this.#rules.askCue(cue);
     refreshOne(this);
+  }
+
+  /** A control can be used at once. Without one, the task is to make the moves, or else to watch. */
+  #beginTask() {
+    const rules = this.#rules;
+    if (this.#status?.control?.handle) return;
+    if (this.#status?.stops.some(({ waits }) => waits)) rules.goToFirstMove();
+    else if (rules.step(-Infinity)) rules.toggle();
   }
 
   get waits() { return this.#rules.waits || this.#rules.isCovered; }
@@ -303,6 +346,7 @@ export class Bare extends View {
     if (this.ready && !this.#returnsToRecording) this.#rules.follow({ seen: isWatched, inView: this.inView });
     if (this.failure) this.#waking.giveUp(this.failure);
     this.#waking.follow();
+    this.#followWay();
   }
 
   /**
@@ -391,7 +435,7 @@ export class Bare extends View {
       ...this.#status?.offer?.menu?.map((move) => ({ label: move.name, choose: () => this.#move(move) })) ?? [],
       lacksValues && { key: "all-values", choose: () => this.#rules.simulate([]) },
       this.#level && this.#tour && { ...copyItem(() => this.#tour), key: "share-design" },
-      this.#isMachine && this.#href && copyItem(() => this.#href),
+      this.#href && copyItem(() => this.#ownAddress),
       this.element.closest("[data-route]") && !this.fileQuery &&
         { key: "open-lines", choose: () => this.#openLines() },
       sourceItem(this.element),
@@ -524,7 +568,7 @@ export class Bare extends View {
   #revealTry(/** @type {string} */ line) {
     const { panel } = this.controls, cards = panel.querySelector(".cards");
     const shown = line && `${line} ${this.#rules.hasTry}`; // the try's own picture has another height
-    const isNew = shown && shown !== this.#revealedTry && this.#rules.isPanelOpen && this.share > 0;
+    const isNew = shown && shown !== this.#revealedTry && this.#rules.isPanelOpen && this.share > 0 && !this.#way;
     this.#revealedTry = shown;
     if (!isNew || !cards) return;
     panel.scrollTop = 0;
@@ -545,7 +589,7 @@ export class Bare extends View {
   /** The figure has its new height at once, so that the picture and the buttons can be brought into view. */
   #followSteps() {
     this.update();
-    if (!this.share) return; // the reader has scrolled on while the simulator was on its way
+    if (!this.share || this.#way || this.#waking.sleeps) return; // the reader has scrolled on while the simulator was on its way
     this.controls.focusSteps(this.#rules.hasOpenedSteps);
     this.#revealWhole();
   }
@@ -777,6 +821,7 @@ export class Bare extends View {
    */
   refuseChoice(text, line) {
     this.#rules.choice &&= line;
+    this.#way = null;
     this.#waking.giveUp(text);
     this.warn(text);
   }

@@ -112,6 +112,7 @@ export class Controls {
     const row = this.#row;
     this.element.part.add("controls");
     row.part.add("row");
+    this.#tryRow.part.add("try-row");
     this.#line.part.add("line");
     const { previous, next, counter, list, opener } = this.#stepping;
     row.append(this.#play, previous, next, this.timeline.element, counter, this.#share,

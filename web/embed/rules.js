@@ -438,6 +438,9 @@ export class Rules {
     }
   }
 
+  /** Whether it shows what its reader has made of it. */
+  get isReaders() { return this.isCovered || this.#touched && !this.isCued; }
+
   /** Whether a paragraph has it, and not its reader. */
   get isCued() { return !!this.#loan; }
 

@@ -28,7 +28,7 @@ const upTo = (most, rules) => `@media (max-width: ${most}px) { ${rules} } @conta
 export const styles = `
 :host { display: block; position: relative; }
 :host([data-awake]) { container: woken / inline-size; outline: none; }
-:host([data-awake]) .caption { padding-top: 4px; font-weight: 600; text-align: center; }
+:host([data-awake]) .caption { padding-top: 4px; text-align: center; opacity: .8; }
 :host([hidden]), [hidden] { display: none !important; }
 :host([data-form="player"]) { display: flex !important; flex-direction: column; }
 :host([data-form="bare"]) { padding-bottom: 0 !important; min-height: 0 !important;
@@ -149,6 +149,7 @@ input.value { --width: 128px; outline: 2px solid #2e2619; background: #fff; colo
 ${upTo(440, `
   :host([waits]) .row:not(.stepped), .row:has(.back:not([hidden])), :host([machine="cards"]) .row:not(.stepped) {
     gap: 0; font-size: 12px; }
+  .row .back.urged { margin-inline: 4px; }
   .row .share { width: 76px; padding: 0 0 0 4px; }
   .row.game :is(.previous, .next):empty { margin: 0; }
 `)}
@@ -264,6 +265,7 @@ ${upTo(520, `
   :host, :host([data-form]) { display: block !important; position: relative !important;
     inset: auto !important; min-height: 0 !important; background: none !important;
     break-inside: avoid; }
+  :host([data-form][data-has-stills]) { display: none !important; } /* its stills stand for it */
   .box.box { display: block; min-height: 0; background: none; color: inherit; }
   .controls, .overlay, [data-still] > :is(slot, .live), .player ::slotted(:is(iframe, div)) {
     display: none !important; }

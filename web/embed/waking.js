@@ -7,11 +7,13 @@ import { create } from "./basics.js";
  * @typedef {object} Sleeper what the stills need of their figure
  * @property {(cue: Cue) => void} ask for a moment
  * @property {(cue: Cue) => boolean} shows whether its picture is at one
+ * @property {() => void} beginTask
  * @property {() => void} resized
  */
 
 /** @returns {Cue} */
-const momentOf = (/** @type {HTMLElement} */ { dataset: { stop = "", choice = "" } }) => ({ stop, from: stop, choice });
+const momentOf = (/** @type {HTMLElement} */ { dataset: { highwaterStop: stop = "", choice = "" } }) =>
+  ({ stop, from: stop, choice });
 
 /** @returns {number} the top of its picture in the viewport */
 const topOf = (/** @type {Element} */ holder) => holder.querySelector("img")?.getBoundingClientRect().top ?? 0;
@@ -19,6 +21,7 @@ const topOf = (/** @type {Element} */ holder) => holder.querySelector("img")?.ge
 export class Waking {
   /** @type {HTMLElement | null} the still that was pressed, until the figure has its moment */ #awaited = null;
   /** @type {HTMLElement | null} the still whose place the figure has */ #replaced = null;
+  /** That press was on the button with the task. */ #isForTask = false;
   #failure = create("small", { role: "alert" });
   #figure;
   #stills;
@@ -31,10 +34,15 @@ export class Waking {
   constructor(figure, sleeper) {
     this.#figure = figure;
     this.#sleeper = sleeper;
-    this.#stills = /** @type {HTMLElement[]} */ ([...figure.parentElement?.querySelectorAll(":scope > [data-stop]") ?? []]);
+    this.#stills = /** @type {HTMLElement[]} */ (
+      [...figure.parentElement?.querySelectorAll(":scope > [data-highwater-stop]") ?? []]);
+    figure.toggleAttribute("data-has-stills", this.hasStills);
     this.#stills.forEach((still, index) => {
       still.style.order = String(index);
-      still.onclick = () => this.#press(still);
+      still.onclick = ({ target }) => {
+        this.#isForTask = target instanceof Element && !!target.closest("[data-task]");
+        this.#press(still);
+      };
     });
   }
 
@@ -66,13 +74,14 @@ export class Waking {
     if (!still || !this.#sleeper.shows(momentOf(still))) return;
     const hasFocus = still.matches(":focus-within");
     this.#replace(still);
+    if (this.#isForTask) this.#sleeper.beginTask();
     if (hasFocus) this.#figure.focus({ preventScroll: true });
   }
 
   /** The text has moved the figure or pointed into it, so it takes the place of its last still. */
   wake() {
     const last = this.#stills.at(-1);
-    if (last && this.sleeps) this.#replace(this.#awaited ?? last);
+    if (last && this.sleeps && !this.#awaited) this.#replace(last);
   }
 
   /** @param {string} reason why the moment that was pressed cannot be shown; the next press tries again */
