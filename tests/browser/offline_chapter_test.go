@@ -82,9 +82,9 @@ func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
 	assertValue(p, 0, frameCount, "the reader has done nothing yet")
 	itsLesson := eval[string](p, firstFigure+`.getAttribute("lesson")`)
 	p.do("scrollBy(0, 10)")
+	p.await("the front page", fmt.Sprintf(`caches.match("%sen/").then(Boolean)`, root))
 	first := readOffline()
 
-	p.await("the front page", fmt.Sprintf(`caches.match("%sen/").then(Boolean)`, root))
 	isDown.Store(true)
 	p.visit(root + "en/")
 	p.await("its figure", firstFigure+".ready")

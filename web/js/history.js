@@ -65,18 +65,18 @@ export function otherDrafts() {
 
 /**
  * A draft's first line. If others begin with the same, the first line that none of them has in that place follows.
- * @param {Draft} draft
+ * @param {{text: string, time?: Draft["time"]}} draft
  * @param {Draft[]} [all]
  */
 function titleOf(draft, all = []) {
-  const linesOf = (/** @type {Draft} */ { text }) => text.trim().split("\n").map((line) => line.replace(/^[# ]+/, ""));
+  const linesOf = (/** @type {{text: string}} */ { text }) => text.trim().split("\n").map((line) => line.replace(/^[# ]+/, ""));
   const short = (/** @type {string} */ line) =>
     [...line].slice(0, draftTitleMax).join("") + ([...line].length > draftTitleMax ? "…" : "");
   const lines = linesOf(draft);
   const alike = all.filter((other) => other !== draft).map(linesOf).filter((other) => short(other[0]) === short(lines[0]));
   if (!alike.length) return short(lines[0]);
   const own = lines.find((line, i) => line && alike.every((other) => short(other[i] ?? "") !== short(line)));
-  return `${short(lines[0])} · ${own ? short(own) : new Date(draft.time).toLocaleString(document.documentElement.lang)}`;
+  return `${short(lines[0])} · ${own ? short(own) : new Date(draft.time ?? 0).toLocaleString(document.documentElement.lang)}`;
 }
 
 /** Lists the examples, the scenarios and the reader's drafts. */

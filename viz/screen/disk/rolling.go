@@ -78,7 +78,8 @@ func (s *shot) rollingBatch(rows *shelf, area draw.Box) {
 		}
 		sizes, overflows := s.overflowOf(next)
 		overflows = overflows && end+to.W <= row.Right()+1
-		if tried := s.tried(next.BaseOffset); overflows {
+		if overflows {
+			tried := s.tried(next.BaseOffset)
 			at.X = draw.Lerp(at.X, end, theme.Phase(tried, 0, passesBy))
 			at.Y = draw.Lerp(at.Y, refusing.Y, tried)
 		}
