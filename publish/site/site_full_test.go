@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"image/png"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -139,11 +140,18 @@ func TestAContactSheetShowsEverySceneWideAndNarrow(t *testing.T) {
 
 func TestAChaptersListNamesOnlyFilesOfTheSite(t *testing.T) {
 	s := madeSite(t)
-	require.Len(t, s.listedChapters(), len(languages)*len(course.Builtin().Chapters()))
+	require.Len(t, s.listedChapters(), len(languages)*(len(course.Builtin().Chapters())+1),
+		"each chapter, and the front page")
 	for _, page := range s.listedChapters() {
 		var list chapterFiles
 		require.NoError(t, json.Unmarshal(s[page+chapterList].body, &list))
-		for _, name := range slices.Concat(list.Page, list.Simulator, []string{list.Program}) {
+		names := slices.Concat(list.Page, list.Simulator)
+		if slices.Contains(languages, path.Clean(page)) {
+			assert.Empty(t, list.Program, "the front page is kept without the simulator")
+		} else {
+			names = append(names, list.Program)
+		}
+		for _, name := range names {
 			if strings.HasSuffix(name, "/") { // a page is kept under the address that is visited
 				name += "index.html"
 			}

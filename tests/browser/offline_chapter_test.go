@@ -82,13 +82,7 @@ func TestAChapterWorksOfflineAsAWholeAndAfterARedeploy(t *testing.T) {
 	assertValue(p, 0, frameCount, "the reader has done nothing yet")
 	itsLesson := eval[string](p, firstFigure+`.getAttribute("lesson")`)
 	p.do("scrollBy(0, 10)")
-	p.await("the front page", fmt.Sprintf(`caches.match("%sen/").then(Boolean)`, root))
 	first := readOffline()
-
-	isDown.Store(true)
-	p.visit(root + "en/")
-	p.await("its figure", firstFigure+".ready")
-	isDown.Store(false)
 
 	p.await("the lessons", fmt.Sprintf(`caches.keys().then(([name]) => caches.open(name))
 		.then((cache) => cache.keys()).then((kept) => kept.some(({ url }) => url.match(%q)))`,

@@ -145,6 +145,23 @@ func TestAChapterThatWasReadOpensOfflineAndAnotherPageSaysSo(t *testing.T) {
 	p.await("the figure", firstFigure+"?.ready")
 }
 
+func TestTheFrontPageOpensOfflineOnceAChapterWasRead(t *testing.T) {
+	p := newTab(t, setup{before: hardware})
+	h := newHost(t)
+	site := strings.Replace(h.URL, "127.0.0.1", "highwater.localhost", 1)
+	p.visit(site + "/en/articles/basics/")
+	p.await("the page", firstFigure+"?.ready && "+workerActive)
+	p.do("scrollBy(0, 10)")
+	p.await("the front page", `caches.match("/en/").then(Boolean)`)
+
+	h.CloseClientConnections()
+	h.Close()
+	call(p, network.ClearBrowserCache, cdp.Empty{})
+	p.visit(site + "/en/")
+	p.await("its figure", firstFigure+"?.ready")
+	assertValue(p, "/en/", "location.pathname")
+}
+
 func TestAFallbackPageOrACutFileIsNotKeptAsAnAsset(t *testing.T) {
 	p := newTab(t, setup{})
 	h := newHost(t)
