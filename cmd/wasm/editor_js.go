@@ -3,10 +3,10 @@
 package main
 
 import (
-	"reflect"
 	"syscall/js"
 
 	"highwater/publish/figure"
+	"highwater/viz/app/statusjson"
 )
 
 // editorReply is what web/js/figure-draft.js gets for a request.
@@ -47,5 +47,5 @@ func (b *bridge) edit(_ js.Value, args []js.Value) any {
 		reply.Error = err.Error()
 	}
 	b.stir()
-	return string(appendJSON(nil, reflect.ValueOf(reply)))
+	return string(statusjson.Append(nil, reply))
 }

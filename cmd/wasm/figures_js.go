@@ -3,12 +3,12 @@
 package main
 
 import (
-	"reflect"
 	"syscall/js"
 	"time"
 
 	"highwater/book/link"
 	"highwater/viz/app"
+	"highwater/viz/app/statusjson"
 )
 
 // figures are the sessions of a page's bare figures, which share one worker. Each function takes a
@@ -108,7 +108,7 @@ func (f *liveFigure) turn(args []js.Value) any {
 }
 
 func (f *liveFigure) report([]js.Value) any {
-	return string(appendJSON(nil, reflect.ValueOf(f.session.FigureReport())))
+	return string(statusjson.Append(nil, f.session.FigureReport()))
 }
 
 // study makes one run of the search for the handle's thresholds, and reports whether more are left.

@@ -1,4 +1,4 @@
-package main
+package statusjson
 
 import (
 	"encoding/json"

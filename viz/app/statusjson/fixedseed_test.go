@@ -1,3 +1,3 @@
-package main
+package statusjson
 
 import _ "highwater/tests/support/fixedseed"
