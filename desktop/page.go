@@ -14,7 +14,7 @@ import (
 	"highwater/desktop/prose"
 	"highwater/publish/article"
 	"highwater/viz/parts/scroll"
-	"highwater/web"
+	"highwater/web/articles"
 )
 
 // book is what the window has open of chapters and articles.
@@ -121,8 +121,8 @@ func (p *page) headingOf(figure int) (heading string) {
 }
 
 func parseChapter(chapter, lang string) (*article.Document, error) {
-	name := "articles/" + chapter + "." + lang + ".md"
-	return article.Parse(name, builtin(fs.ReadFile(web.Chapters, name)))
+	name := chapter + "." + lang + ".md"
+	return article.Parse("articles/"+name, builtin(fs.ReadFile(articles.Chapters, name)))
 }
 
 func (a *App) chapterPage(r *course.Route) *page {

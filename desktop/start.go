@@ -1,7 +1,6 @@
 package desktop
 
 import (
-	"io/fs"
 	"slices"
 	"sync"
 
@@ -142,7 +141,7 @@ func (c *column) ways() {
 }
 
 var chapterPictures = sync.OnceValue(func() map[string]*art.Picture {
-	return builtin(art.Read(builtin(fs.ReadFile(web.Chapters, "shared.html"))))
+	return builtin(art.Read(web.SharedMarkup))
 })
 
 func (a *App) chapterCard(r *course.Route) card {

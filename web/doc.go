@@ -1,6 +1,6 @@
 // Package web embeds the sources of the figures' script, which `highwater article -site` writes
-// without a bundle, and the chapters, which the desktop app draws. It is here, and not under
-// internal, because Go can only embed files from a package's own directory.
+// without a bundle, and the illustrations, which the desktop app draws. It is here because Go can
+// only embed files from a package's own directory.
 package web
 
 import "embed"
@@ -10,7 +10,7 @@ import "embed"
 //go:embed embed js css post.html
 var Scripts embed.FS
 
-// Chapters holds the directory articles, and the markup that has their illustrations.
+// SharedMarkup has the chapters' illustrations.
 //
-//go:embed articles shared.html
-var Chapters embed.FS
+//go:embed shared.html
+var SharedMarkup []byte

@@ -1,7 +1,6 @@
 package art
 
 import (
-	"io/fs"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -13,9 +12,7 @@ import (
 )
 
 func TestEveryChapterHasAPicture(t *testing.T) {
-	markup, err := fs.ReadFile(web.Chapters, "shared.html")
-	require.NoError(t, err)
-	pictures, err := Read(markup)
+	pictures, err := Read(web.SharedMarkup)
 	require.NoError(t, err)
 	for _, chapter := range course.Builtin().Chapters() {
 		assert.Contains(t, pictures, chapter.ID)

@@ -13,7 +13,7 @@ import (
 	"highwater/book/course"
 	"highwater/book/lessonfile"
 	"highwater/viz/draw"
-	"highwater/web"
+	"highwater/web/articles"
 )
 
 // exampleWithGoal returns the lines of the example that has a goal.
@@ -242,12 +242,12 @@ func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 		listed = append(listed, scenario.ID)
 	}
 	link := regexp.MustCompile(course.Sandbox + `/#\S*variant=([a-z-]+)`)
-	chapters, err := fs.Glob(web.Chapters, "articles/*.md")
+	chapters, err := fs.Glob(articles.Chapters, "*.md")
 	require.NoError(t, err)
 	history := regexp.MustCompile(course.Sandbox + `/(#\S*example=[^)]+)`)
 	var linked []string
 	for _, name := range chapters {
-		text, err := web.Chapters.ReadFile(name)
+		text, err := articles.Chapters.ReadFile(name)
 		require.NoError(t, err)
 		for _, match := range link.FindAllSubmatch(text, -1) {
 			linked = append(linked, string(match[1]))

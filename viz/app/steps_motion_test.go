@@ -16,7 +16,7 @@ import (
 	"highwater/tests/support/suite"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/web"
+	"highwater/web/articles"
 )
 
 // eachSceneOfTheBook opens its steps in a figure. The quick suite takes one with each kind of wire.
@@ -24,11 +24,11 @@ func eachSceneOfTheBook(t *testing.T, check func(*testing.T, *Session)) {
 	quick := []string{"late-retry", "slow-follower", "full-file", "same-bytes", "lowest-mcco"}
 	block := regexp.MustCompile(`lesson: (\S+)\n(?:\w.*\n)*?scene: (\S+)\n(?:\w.*\n)*`)
 	key := regexp.MustCompile(`(?m)^(variant|from|to): (\S+)`)
-	chapters, err := fs.Glob(web.Chapters, "articles/*.en.md")
+	chapters, err := fs.Glob(articles.Chapters, "*.en.md")
 	require.NoError(t, err)
 	s, seen := open(t, Options{Motion: "full"}), map[string]bool{}
 	for _, chapter := range chapters {
-		text, err := fs.ReadFile(web.Chapters, chapter)
+		text, err := fs.ReadFile(articles.Chapters, chapter)
 		require.NoError(t, err)
 		for _, m := range block.FindAllStringSubmatch(string(text), -1) {
 			link := "#ui=bare&v=15&lang=ru&lesson=" + m[1] + "&scene=" + m[2]
