@@ -14,6 +14,7 @@ import (
 
 	"highwater/assets"
 	"highwater/publish/article"
+	"highwater/publish/cache"
 	"highwater/publish/site"
 )
 
@@ -163,6 +164,8 @@ func writeArticle(input articleInput, play article.Options, output site.ArticleO
 		defer printing.Unlock()
 		fmt.Fprintln(output.Log, line)
 	}
+	play.Cache = cache.Open(output.Log)
+	defer play.Cache.Trim()
 	prepare := doc.Play
 	if output.Markdown == "" {
 		prepare = doc.Check

@@ -19,6 +19,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/assets"
+	"highwater/publish/cache"
 )
 
 const (
@@ -48,7 +49,7 @@ var figureMarkup = regexp.MustCompile(`<figure .*?</figure>`)
 
 func TestOnlyTheBlocksChange(t *testing.T) {
 	const unchanged = ""
-	cache := &Cache{}
+	kept := cache.At(t.TempDir(), "", t.Output())
 	for source, want := range map[string]string{
 		"a  \n\n" + block + "\n\n\tb": "a  \n\nFIGURE\n\n\tb",
 		block:                         "FIGURE",
@@ -78,7 +79,7 @@ func TestOnlyTheBlocksChange(t *testing.T) {
 			want = source
 		}
 		for _, newline := range []string{"\n", "\r\n", "\r"} {
-			got := convert(t, strings.ReplaceAll(source, "\n", newline), Options{Cache: cache})
+			got := convert(t, strings.ReplaceAll(source, "\n", newline), Options{Cache: kept})
 			assert.Equal(t, strings.ReplaceAll(want, "\n", newline),
 				figureMarkup.ReplaceAllString(got, "FIGURE"))
 		}

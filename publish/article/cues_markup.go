@@ -31,22 +31,22 @@ func (c *cueLink) element(still string) string {
 
 // MomentStills returns the markup of each of the figure's Moments, for Document.StillsOf.
 func (f *Figure) MomentStills(root string) (list []string) {
-	for i := range f.moments {
+	for i := range f.DrawnMoments {
 		list = append(list, f.momentStill(i, page{root: root}))
 	}
 	return list
 }
 
 func (f *Figure) momentStill(index int, p page) (markup string) {
-	m, line := f.moments[index], f.lineOfMoment(index)
-	if m.value != "" {
-		markup = "<b>" + escape(m.value) + "</b>"
+	m, line := f.DrawnMoments[index], f.lineOfMoment(index)
+	if m.Value != "" {
+		markup = "<b>" + escape(m.Value) + "</b>"
 	}
 	clip := ""
-	if m.clip != "" {
-		clip = attributeMarkup("data-clip", p.root+m.clip)
+	if m.Clip != "" {
+		clip = attributeMarkup("data-clip", p.root+m.Clip)
 	}
-	markup += "<picture" + clip + ">" + p.sources(m.stills, momentAlt(m.value, line)) + "</picture>"
+	markup += "<picture" + clip + ">" + p.sources(m.Stills, momentAlt(m.Value, line)) + "</picture>"
 	if f.repeatsLine(index) {
 		line = ""
 	}
@@ -59,7 +59,7 @@ func (f *Figure) lineOfMoment(index int) string {
 	if f.value(key) != "" && f.isFixed(key) {
 		return f.value(key)
 	}
-	return f.moments[index].line
+	return f.DrawnMoments[index].Line
 }
 
 func momentAlt(value, line string) string {
@@ -117,7 +117,7 @@ func (d *Document) stillInPage(c *cueLink) (string, error) {
 func (d *Document) cueEdits(root string) (edits []edit) {
 	for _, c := range d.cues {
 		f, end := d.Figures[c.Figure], d.endOfParagraph(c.paragraph)
-		isDrawn := c.Moment < len(f.moments)
+		isDrawn := c.Moment < len(f.DrawnMoments)
 		if d.images != "" {
 			if isDrawn && !c.SharesStill {
 				text := d.paragraphsAfter(c.paragraph, d.plainMoment(f, c.Moment, root))
@@ -137,15 +137,15 @@ func (d *Document) cueEdits(root string) (edits []edit) {
 
 // plainMoment returns the image, and under it its value and its line, if it has any.
 func (d *Document) plainMoment(f *Figure, index int, root string) []string {
-	m := f.moments[index]
-	image := plainImage{source: root + f.momentImageName(index), width: m.width,
-		alt: momentAlt(m.value, m.line)}
+	m := f.DrawnMoments[index]
+	image := plainImage{source: root + f.momentImageName(index), width: m.Width,
+		alt: momentAlt(m.Value, m.Line)}
 	var words []string
-	if m.value != "" {
-		words = append(words, "**"+escape(asSentence(m.value))+"**")
+	if m.Value != "" {
+		words = append(words, "**"+escape(asSentence(m.Value))+"**")
 	}
-	if m.line != "" && !f.repeatsLine(index) {
-		words = append(words, "*"+escape(m.line)+"*")
+	if m.Line != "" && !f.repeatsLine(index) {
+		words = append(words, "*"+escape(m.Line)+"*")
 	}
 	if words == nil {
 		return []string{d.imageMarkup(f, image)}

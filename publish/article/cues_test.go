@@ -69,7 +69,7 @@ func TestAStillCanShowAnotherValueThanTheFigureOpensWith(t *testing.T) {
 		drawAll(d)
 		f := d.Figures[0]
 		assert.False(t, f.link.Has("set.state"))
-		return string(f.files[f.stills[0].name]), nil
+		return string(f.Files[f.Stills[0].Name]), nil
 	}
 	usual, err := stillOf("id: orders")
 	require.NoError(t, err)

@@ -16,6 +16,7 @@ import (
 
 	"highwater/book/lesson"
 	"highwater/book/link"
+	"highwater/publish/cache"
 	"highwater/publish/picture"
 	"highwater/text/markup"
 	"highwater/viz/app"
@@ -23,89 +24,76 @@ import (
 
 // still is a picture of a figure.
 type still struct {
-	name          string // relative to the root of the assets
-	media         string // when a browser chooses it; empty for the last one
-	width, height float32
+	Name          string // relative to the root of the assets
+	Media         string // when a browser chooses it; empty for the last one
+	Width, Height float32
 }
 
-// drawing is the slow part of a figure. Figures may share one, so it is never changed.
+// drawing is the slow part of a figure. The cache keeps it, so all its fields are exported.
 type drawing struct {
-	caption string // of the still, as plain text
+	Caption string // of the still, as plain text
 
-	stills     []still
-	files      map[string][]byte // the stills and the recordings
-	recording  string            // the element's attribute
-	stepTakes  []string          // the base names of those files that hold steps
-	unrecorded error             // why the figure needs the simulator
-	moments    []drawnMoment     // one for each of the figure's Moments
+	Stills    []still
+	Files     map[string][]byte // the stills and the recordings
+	Recording string            // the element's attribute
+	StepTakes []string          // the base names of those files that hold steps
+	// RecordedLinks has the link of each take, by the command of its value. The first has none.
+	RecordedLinks map[string]string
+	Unrecorded    string        // why the figure needs the simulator
+	DrawnMoments  []drawnMoment // one for each of the figure's Moments
 
-	image      []byte // instead of all these, for Options.Images
-	format     string
-	imageWidth float32 // in points
-	// compares is set if the image shows several values of the control, and drawsLines if it has
+	Image      []byte // instead of all these, for Options.Images
+	Format     string
+	ImageWidth float32 // in points
+	// Compares is set if the image shows several values of the control, and DrawsLines if it has
 	// the lines in it.
-	compares, drawsLines bool
+	Compares, DrawsLines bool
 }
 
-// drawingKey holds everything that a drawing depends on.
-type drawingKey struct {
-	lesson, texts, attributes, lines, theme, images, still, moments string
-	wide, hasLines, ownPage, follows                                bool
+// drawingKey holds all that a drawing depends on, but for the program and the texts. A block's keys
+// count unless they are known not to.
+func (f *Figure) drawingKey(o Options) any {
+	keys := map[string]string{}
+	for key, given := range f.options {
+		isFixedLine := strings.HasPrefix(key, linePrefix) && f.isFixed(key) && o.Images == ""
+		if !isFixedLine && !slices.Contains(undrawnKeys, key) {
+			keys[key] = given.value
+		}
+	}
+	return []any{o.look(), cmp.Or(f.source.published, f.source.builtin.Text), keys,
+		f.paced(f.drawnLink()).String(), f.recordedAttributes(), f.Moments, f.ownMoments,
+		f.follows != nil}
 }
 
-// Cache keeps the drawings of a document for its next version. It serves one Play at a time.
-type Cache struct {
-	Drawn    int // how many drawings the last Play had to make
-	drawings map[drawingKey]drawing
-}
-
-func (f *Figure) drawingKey(o Options) drawingKey {
-	return drawingKey{lesson: cmp.Or(f.source.published, f.source.builtin.Text), texts: o.Texts,
-		attributes: fmt.Sprintf("%q", f.recordedAttributes()), theme: f.forcedTheme(),
-		lines: fmt.Sprintf("%q", f.changingLines(o.Images)), images: o.Images, wide: o.Wide,
-		ownPage: o.OwnPage, hasLines: f.hasLines(), still: f.value("still"),
-		follows: f.follows != nil,
-		moments: fmt.Sprintf("%q", [][]Moment{f.Moments, f.ownMoments})}
-}
+// undrawnKeys are those of a block that only its markup shows.
+var undrawnKeys = []string{"id", "alt", "caption", "prompt"}
 
 func (f *Figure) forcedTheme() string { return strings.TrimPrefix(f.value("theme"), "auto") }
 
 // drawFigures draws, on all processors, the figures that have no mistakes and are not in the cache.
 func (d *Document) drawFigures(o Options) {
-	cache := cmp.Or(o.Cache, &Cache{})
-	cache.Drawn = 0
-	figures := slices.DeleteFunc(slices.Clone(d.Figures), func(f *Figure) bool {
-		return !f.hasLink()
-	})
+	texts := cache.Digest(o.Texts)
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
-	for _, f := range figures {
-		var cached bool
-		f.drawing, cached = cache.drawings[f.drawingKey(o)]
-		if cached {
+	for _, f := range d.Figures {
+		if !f.hasLink() {
 			continue
 		}
-		cache.Drawn++
 		group.Go(func() error {
-			if err := f.draw(o); err != nil {
-				f.drawing = drawing{}
+			drawn, err := cache.Get(o.Cache, []any{texts, f.drawingKey(o)},
+				func() (drawing, error) {
+					err := f.draw(o)
+					return f.drawing, err
+				})
+			if err != nil {
+				drawn = drawing{}
 				f.problems.add(f.line, "%v", err)
 			}
+			f.drawing, f.Alt = drawn, cmp.Or(f.value("alt"), drawn.Caption)
 			return nil
 		})
 	}
 	_ = group.Wait() // the errors are the figures' problems
-
-	// While the text has a mistake, its other blocks may be hidden or unplayable.
-	if cache.drawings == nil || d.err() == nil {
-		cache.drawings = map[drawingKey]drawing{}
-	}
-	for _, f := range figures {
-		if len(f.problems) == 0 {
-			f.Alt = cmp.Or(f.value("alt"), f.caption)
-			cache.drawings[f.drawingKey(o)] = f.drawing
-		}
-	}
 }
 
 // newSession has the figure's lesson.
@@ -124,7 +112,7 @@ func (f *Figure) draw(o Options) error {
 		return err
 	}
 	defer o.Sessions.retire(f.source, s)
-	f.files = map[string][]byte{}
+	f.Files = map[string][]byte{}
 	if err := f.drawMoments(s, o); err != nil || f.isOnlyMoments(o.Images) {
 		return err
 	}
@@ -142,9 +130,9 @@ func (f *Figure) draw(o Options) error {
 			return err
 		}
 	}
-	f.caption = markup.Plain(s.FigureReport().Caption)
-	if f.caption == "" {
-		f.caption = s.Status().Description
+	f.Caption = markup.Plain(s.FigureReport().Caption)
+	if f.Caption == "" {
+		f.Caption = s.Status().Description
 	}
 	if o.Images != "" {
 		return f.drawImage(s, drawn, o)
@@ -185,32 +173,36 @@ func (f *Figure) drawStills(s *app.Session, o Options) error {
 	}
 	for _, layout := range f.layouts(o) {
 		for _, theme := range f.themes() {
-			drawn, err := f.drawStill(s, layout.width, theme, o.LightStills)
+			drawn, err := f.drawStill(s, layout.width, theme, o)
 			if err != nil {
 				return err
 			}
-			drawn.media = layout.mediaIn(theme)
-			f.stills = append(f.stills, drawn)
+			drawn.Media = layout.mediaIn(theme)
+			f.Stills = append(f.Stills, drawn)
 		}
 	}
 	return nil
 }
 
 // drawStill adds the session's picture to the figure's files.
-func (f *Figure) drawStill(s *app.Session, width float32, theme string, light bool) (still, error) {
+func (f *Figure) drawStill(s *app.Session, width float32, theme string, o Options) (still, error) {
+	drawn := still{Width: width, Height: figureHeight(s, width)}
+	if o.OnlyFirstTake {
+		return drawn, nil
+	}
 	if err := s.Do("theme " + cmp.Or(f.forcedTheme(), theme)); err != nil {
 		return still{}, err
 	}
 	// A still that does not follow the page's theme brings its own background.
-	o := picture.Options{Format: "svg", Width: width, Height: figureHeight(s, width),
-		Opaque: f.forcedTheme() != "", SystemFonts: light}
+	image := picture.Options{Format: "svg", Width: width, Height: drawn.Height,
+		Opaque: f.forcedTheme() != "", SystemFonts: o.LightStills}
 	var out bytes.Buffer
-	if err := picture.Write(&out, s, o); err != nil {
+	if err := picture.Write(&out, s, image); err != nil {
 		return still{}, err
 	}
-	name := hashedName("figures", f.Lesson, ".svg", out.Bytes())
-	f.files[name] = out.Bytes()
-	return still{name: name, width: o.Width, height: o.Height}, nil
+	drawn.Name = hashedName("figures", f.Lesson, ".svg", out.Bytes())
+	f.Files[drawn.Name] = out.Bytes()
+	return drawn, nil
 }
 
 func figureHeight(s *app.Session, width float32) float32 {
@@ -221,14 +213,14 @@ func figureHeight(s *app.Session, width float32) float32 {
 func (f *Figure) drawImage(s *app.Session, drawn link.Link, o Options) error {
 	image := picture.Options{Format: o.Images, Width: imageWidth(o), Scale: 2, Opaque: true,
 		Coarse: true, OnlyWatched: true}
-	f.imageWidth = image.Width
+	f.ImageWidth = image.Width
 	if f.IsStepped() {
 		return f.drawDiagram(s, image)
 	}
 	image.Comparison = picture.Compare(s, image.Width)
-	f.compares = image.Comparison != nil
-	if f.compares {
-		f.caption += " (" + strings.Join(image.Comparison.Results(), "; ") + ")"
+	f.Compares = image.Comparison != nil
+	if f.Compares {
+		f.Caption += " (" + strings.Join(image.Comparison.Results(), "; ") + ")"
 	} else if f.value("scene") != "" && f.value("control") == "" {
 		unpressed := drawn.With("control", "none") // nobody could press it
 		if err := s.OpenLink(unpressed.String()); err != nil {
@@ -245,13 +237,13 @@ func (f *Figure) drawImage(s *app.Session, drawn link.Link, o Options) error {
 	}
 	var out bytes.Buffer
 	err := picture.Write(&out, s, image)
-	f.image, f.format, f.drawsLines = out.Bytes(), image.Format, image.DrawsLines()
+	f.Image, f.Format, f.DrawsLines = out.Bytes(), image.Format, image.DrawsLines()
 	return err
 }
 
 // imageName begins with the figure's number, for authors who upload the images by hand.
 func (f *Figure) imageName() string {
-	return fmt.Sprintf("%02d-%s.%s", f.number, fileName(f.Lesson), f.format)
+	return fmt.Sprintf("%02d-%s.%s", f.number, fileName(f.Lesson), f.Format)
 }
 
 // hashedName names a file after its content, so that no cache can serve an older one.

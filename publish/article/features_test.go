@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/publish/cache"
 	"highwater/publish/recording"
 	"highwater/viz/app"
 )
@@ -73,7 +74,7 @@ func TestAStillImageOfAMachineSaysHowToPlayIt(t *testing.T) {
 func TestAnImageOfASceneWithOneOutcomeHasNoControl(t *testing.T) {
 	image := func(more string) []byte {
 		block := fenced("lesson: deleted-comes-back\nscene: key-returns\nto: deleted" + more)
-		return played(t, block, Options{Images: "png"}).Figures[0].image
+		return played(t, block, Options{Images: "png"}).Figures[0].Image
 	}
 	assert.Equal(t, image("\ncontrol: none"), image(""))
 }
@@ -98,8 +99,8 @@ func TestAForcedThemeHasItsBackground(t *testing.T) {
 	ground := regexp.MustCompile(`<rect[^>]* width="(720|360)"[^>]* fill=`)
 	for theme, opaque := range map[string]bool{"dark": true, "auto": false} {
 		f := played(t, fenced("theme: "+theme+"\n"+twoStops), Options{}).Figures[0]
-		for _, s := range f.stills {
-			assert.Equal(t, opaque, ground.Match(f.files[s.name]), theme)
+		for _, s := range f.Stills {
+			assert.Equal(t, opaque, ground.Match(f.Files[s.Name]), theme)
 		}
 	}
 }
@@ -202,23 +203,36 @@ func TestTheAuthorIsToldWhatTheLessonsContradict(t *testing.T) {
 
 func TestOnlyChangedBlocksAreDrawnAgain(t *testing.T) {
 	first, second := fenced(twoStops), fenced("lesson: mine\nat: a\nline a: A")
-	cache := &Cache{}
+	dir := t.TempDir()
 	for _, c := range []struct {
-		change, text string
-		drawn        int
+		change, text, lang, images string
+		drawn                      int
 	}{
-		{"the first version", first + second, 2},
-		{"words", "Moved.\n\n" + first + fenced("lesson: mine\nat: a\nalt: A\nline a: B"), 0},
-		{"a mistake", fenced("lesson: none"), 0},
-		{"its correction", first + second, 0},
-		{"one block", first + fenced("lesson: mine\nat: b"), 1},
-		{"its theme", first + fenced("lesson: mine\nat: b\ntheme: dark"), 1},
-		{"the lesson", strings.Replace(first, "topic t", "topic u", 1) + second, 2},
+		{change: "the first version", text: first + second, drawn: 2},
+		{change: "words",
+			text: "Moved.\n\n" + first + fenced("lesson: mine\nat: a\nalt: A\nline a: B")},
+		{change: "a mistake", text: fenced("lesson: none")},
+		{change: "its correction", text: first + second},
+		{change: "one block", text: first + fenced("lesson: mine\nat: b"), drawn: 1},
+		{change: "its theme", text: first + fenced("lesson: mine\nat: b\ntheme: dark"), drawn: 1},
+		{change: "a cue", text: first + fenced("lesson: mine\nto: b") + "[](#cue=a)A.\n", drawn: 1},
+		{change: "its stop", drawn: 1,
+			text: first + fenced("lesson: mine\nto: b") + "[](#cue=b)A.\n"},
+		{change: "the lesson", drawn: 2,
+			text: strings.Replace(first, "topic t", "topic u", 1) + second},
+		{change: "the language", text: first + second, lang: "ru", drawn: 2},
+		{change: "the format", text: first + second, images: "png", drawn: 2},
+		{change: "a line in an image", images: "png", drawn: 1,
+			text: first + fenced("lesson: mine\nat: a\nline a: B")},
 	} {
-		d, err := play(t, "post.md", c.text, Options{Cache: cache})
-		assert.Equal(t, c.drawn, cache.Drawn, c.change)
+		fresh := Options{Lang: c.lang, Images: c.images}
+		o := fresh
+		o.Cache = cache.At(dir, "", t.Output())
+		d, err := play(t, "post.md", c.text, o)
+		_, drawn := o.Cache.Counts()
+		assert.Equal(t, c.drawn, drawn, c.change)
 		if err == nil {
-			fresh := played(t, c.text, Options{})
+			fresh := played(t, c.text, fresh)
 			assert.Equal(t, string(fresh.Markdown("")), string(d.Markdown("")), c.change)
 			assert.Equal(t, fresh.Files(), d.Files(), c.change)
 		}

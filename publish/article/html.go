@@ -15,7 +15,7 @@ import (
 // figure's block; a block with mistakes stays a code block. Call it once.
 func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 	for _, f := range d.blocks() {
-		isUndrawn := f.number > 0 && f.stills == nil // Play has numbered it
+		isUndrawn := f.number > 0 && f.Stills == nil // Play has numbered it
 		if f.texts == nil || len(f.problems) > 0 || isUndrawn {
 			continue
 		}

@@ -51,7 +51,7 @@ func TestTheImageOfAComparisonTellsBothValues(t *testing.T) {
 func TestAnImageLeavesOutTheMovesThatItsBlockShows(t *testing.T) {
 	const scene = "lesson: basics\nscene: log"
 	d := played(t, fenced(scene)+fenced(scene+"\nshow: moves"), Options{Images: "png"})
-	assert.Equal(t, d.Figures[0].image, d.Figures[1].image)
+	assert.Equal(t, d.Figures[0].Image, d.Figures[1].Image)
 }
 
 func TestAnAltTextKeepsTheUnderscoresOfAName(t *testing.T) {

@@ -103,16 +103,6 @@ func (f *Figure) shownLine(run *lesson.Run, stop *lesson.Stop) string {
 	return line
 }
 
-// changingLines are the lines that a drawing holds.
-func (f *Figure) changingLines(images string) (lines []string) {
-	for _, key := range f.lineKeys() {
-		if images != "" || !f.isFixed(key) {
-			lines = append(lines, key, f.value(key))
-		}
-	}
-	return lines
-}
-
 func (f *Figure) checkLines() {
 	for _, key := range f.lineKeys() {
 		if stop, _ := splitLineKey(key); f.stops != nil && !slices.Contains(f.stops, stop) {

@@ -154,9 +154,9 @@ func (d *Document) plainImage(f *Figure, root string) (paragraphs []string) {
 	}
 	line := ""
 	if !f.isOnlyMoments(d.images) {
-		image := plainImage{source: root + f.imageName(), alt: f.Alt, width: f.imageWidth}
+		image := plainImage{source: root + f.imageName(), alt: f.Alt, width: f.ImageWidth}
 		paragraphs = append(paragraphs, d.imageMarkup(f, image))
-		if f.hasLines() && !f.drawsLines {
+		if f.hasLines() && !f.DrawsLines {
 			line = f.stillLine
 		}
 	}
@@ -240,6 +240,9 @@ func attributeMarkup(name, value string) string {
 	return fmt.Sprintf(` %s="%s"`, name, escapeAttribute(value))
 }
 
+// blankStill only holds the place of a picture.
+const blankStill = "data:image/svg+xml,%3Csvg%20xmlns='http://www.w3.org/2000/svg'/%3E"
+
 // sources is the content of a <picture>.
 func (p page) sources(stills []still, alt string) (markup string) {
 	srcset := "srcset"
@@ -247,14 +250,18 @@ func (p page) sources(stills []still, alt string) (markup string) {
 		srcset = "srcSet"
 	}
 	for _, s := range stills {
-		if s.media != "" {
-			markup += "<source" + attributeMarkup("media", s.media) +
-				attributeMarkup(srcset, p.root+s.name)
+		address := p.root + s.Name
+		if s.Name == "" {
+			address = blankStill
+		}
+		if s.Media != "" {
+			markup += "<source" + attributeMarkup("media", s.Media) +
+				attributeMarkup(srcset, address)
 		} else {
-			markup += `<img loading="lazy"` + attributeMarkup("src", p.root+s.name) +
+			markup += `<img loading="lazy"` + attributeMarkup("src", address) +
 				attributeMarkup("alt", alt)
 		}
-		markup += fmt.Sprintf(` width="%.0f" height="%.0f"%s`, s.width, s.height, p.voidEnd())
+		markup += fmt.Sprintf(` width="%.0f" height="%.0f"%s`, s.Width, s.Height, p.voidEnd())
 	}
 	return markup
 }
@@ -300,7 +307,7 @@ func (f *Figure) figure(p page) string {
 	}
 	attribute("lang", f.lang)
 	attribute("stops", strings.Join(f.stops, " "))
-	attribute("recording", f.recording)
+	attribute("recording", f.Recording)
 	attribute("site", p.site)
 	attribute("hold", f.hold)
 	attribute("waits", strings.Join(f.waits, " "))
@@ -315,7 +322,7 @@ func (f *Figure) figure(p page) string {
 			attribute("line-"+stop, f.value(key))
 		}
 	}
-	b.WriteString("><picture>" + p.sources(f.stills, f.Alt) + "</picture>")
+	b.WriteString("><picture>" + p.sources(f.Stills, f.Alt) + "</picture>")
 	if f.hasLines() && f.stillLine != "" {
 		b.WriteString("<noscript>" + escape(f.stillLine) + "</noscript>")
 	}

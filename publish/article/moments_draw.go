@@ -24,13 +24,13 @@ import (
 
 // drawnMoment is the still of a Moment. Its texts are plain.
 type drawnMoment struct {
-	value string // of the control, with its name; empty if the figure has none
-	line  string // says what the picture shows
+	Value string // of the control, with its name; empty if the figure has none
+	Line  string // says what the picture shows
 
-	stills []still
-	clip   string // the file with its motion, if it has any
-	image  []byte // a PNG instead of these, for Options.Images
-	width  float32
+	Stills []still
+	Clip   string // the file with its motion, if it has any
+	Image  []byte // a PNG instead of these, for Options.Images
+	Width  float32
 }
 
 // openMoment brings a session to a cue's moment, without the moves and the notice.
@@ -55,11 +55,11 @@ func openAt(s *app.Session, figure link.Link, m Moment) error {
 
 // drawMoments must come before any recording, which leaves its own colours in the session.
 func (f *Figure) drawMoments(s *app.Session, o Options) error {
-	f.moments = nil
+	f.DrawnMoments = nil
 	if err := f.drawOwnMoments(s, o); err != nil {
 		return err
 	}
-	for _, m := range f.Moments[len(f.moments):] {
+	for _, m := range f.Moments[len(f.DrawnMoments):] {
 		if err := f.openMoment(s, m); err != nil {
 			return err
 		}
@@ -88,15 +88,15 @@ type framing struct {
 // drawMoment adds the session's moment to the figure's. It leaves the session at another value.
 func (f *Figure) drawMoment(s *app.Session, m Moment, framings []framing, o Options) (err error) {
 	view := framings[0].view
-	drawn := drawnMoment{line: momentLine(s, m, f.recordedLine), width: view.Width}
+	drawn := drawnMoment{Line: momentLine(s, m, f.recordedLine), Width: view.Width}
 	if o.Images != "" {
-		drawn.line = momentLine(s, m, f.shownLine)
-		drawn.image, err = momentImage(view.Frame(s, m.Terms...))
+		drawn.Line = momentLine(s, m, f.shownLine)
+		drawn.Image, err = momentImage(view.Frame(s, m.Terms...))
 	} else {
-		drawn.stills, err = f.drawMomentStills(s, m, framings, o)
+		drawn.Stills, err = f.drawMomentStills(s, m, framings, o)
 	}
-	drawn.value = valueInWords(s, m, view)
-	f.moments = append(f.moments, drawn)
+	drawn.Value = valueInWords(s, m, view)
+	f.DrawnMoments = append(f.DrawnMoments, drawn)
 	return err
 }
 
@@ -150,9 +150,9 @@ func (f *Figure) drawMomentStills(s *app.Session, m Moment, framings []framing,
 				return nil, err
 			}
 			file := hashedName("figures", f.Lesson, ".svg", out.Bytes())
-			f.files[file] = out.Bytes()
-			stills = append(stills, still{name: file, width: frame.W, height: frame.H,
-				media: layout{media: framed.media}.mediaIn(name)})
+			f.Files[file] = out.Bytes()
+			stills = append(stills, still{Name: file, Width: frame.W, Height: frame.H,
+				Media: layout{media: framed.media}.mediaIn(name)})
 		}
 	}
 	return stills, s.Do("colours")
@@ -175,7 +175,7 @@ func (f *Figure) recordClips(s *app.Session, o recording.Options) error {
 		if err := f.openMoment(s, m); err != nil {
 			return err
 		}
-		view := picture.Illustrate(s, f.moments[i].width)
+		view := picture.Illustrate(s, f.DrawnMoments[i].Width)
 		clip := recording.Clip{From: f.startOfMoment(i, s), To: m.Stop,
 			Frame: func() *draw.Frame { return view.Frame(s) }}
 		if clip.From == clip.To {
@@ -185,7 +185,7 @@ func (f *Figure) recordClips(s *app.Session, o recording.Options) error {
 		if err != nil {
 			return err
 		}
-		f.moments[i].clip = path.Join("figures", name)
+		f.DrawnMoments[i].Clip = path.Join("figures", name)
 	}
 	return nil
 }
@@ -193,8 +193,8 @@ func (f *Figure) recordClips(s *app.Session, o recording.Options) error {
 // HoldsMoment reports whether one of the document's files is a still of the figure's cues, or the
 // motion of one.
 func (f *Figure) HoldsMoment(file string) bool {
-	isFile := func(s still) bool { return s.name == file }
-	return slices.ContainsFunc(f.moments, func(m drawnMoment) bool {
-		return m.clip == file || slices.ContainsFunc(m.stills, isFile)
+	isFile := func(s still) bool { return s.Name == file }
+	return slices.ContainsFunc(f.DrawnMoments, func(m drawnMoment) bool {
+		return m.Clip == file || slices.ContainsFunc(m.Stills, isFile)
 	})
 }

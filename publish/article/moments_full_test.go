@@ -13,7 +13,7 @@ func TestAStillNamesNoChoiceThatIsYetToBeMade(t *testing.T) {
 	d, err := play(t, "post.md", "```highwater\nlesson: blocked-consumer\nscene: on-call\n```\n\n"+
 		"[](#cue=stuck)Before.\n\n[](#cue=tried)After.\n", Options{NoRecordings: true})
 	require.NoError(t, err)
-	moments := d.Figures[0].moments
-	assert.Empty(t, moments[0].value)
-	assert.Equal(t, "Remedy: New leader", moments[1].value)
+	moments := d.Figures[0].DrawnMoments
+	assert.Empty(t, moments[0].Value)
+	assert.Equal(t, "Remedy: New leader", moments[1].Value)
 }

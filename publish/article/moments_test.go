@@ -55,27 +55,30 @@ func TestAStillShowsItsOwnValueWithoutButtonsAndRingsItsTerms(t *testing.T) {
 	d := drawn(t, "[](#cue=empty)Empty.\n\n[](#cue=written)Paid.\n\n"+
 		"[](#cue=written&set.state=sent)[It](#object=key:alice) is sent.\n", "")
 	f := d.Figures[0]
-	require.Len(t, f.moments, 3)
-	picture := func(moment int) string { return string(f.files[f.moments[moment].stills[1].name]) }
+	require.Len(t, f.DrawnMoments, 3)
+	picture := func(moment int) string {
+		return string(f.Files[f.DrawnMoments[moment].Stills[1].Name])
+	}
 	const ring = "#E8930C"
 	assert.NotContains(t, picture(0), "Ship it")
 	assert.Equal(t, 2, strings.Count(picture(1), ">paid<"), "in the record and on the axis")
 	assert.NotContains(t, picture(1), ring)
 	assert.Equal(t, 2, strings.Count(picture(2), ">sent<"))
 	assert.Equal(t, 1, strings.Count(picture(2), ring))
-	assert.NotEqual(t, f.moments[1].stills[0].name, f.moments[1].stills[1].name, "two themes")
+	assert.NotEqual(t, f.DrawnMoments[1].Stills[0].Name, f.DrawnMoments[1].Stills[1].Name,
+		"two themes")
 }
 
 func TestAStillHasTheMotionThatLeadsToIt(t *testing.T) {
 	d := drawn(t, "[](#cue=empty)A.\n\n[](#cue=written)B.\n\n[](#cue=written&move=ship)C.\n", "")
 	f := d.Figures[0]
 	frames := func(moment int) int {
-		_, text, _ := strings.Cut(string(d.Files()[f.moments[moment].clip]), "=")
+		_, text, _ := strings.Cut(string(d.Files()[f.DrawnMoments[moment].Clip]), "=")
 		var take recording.Take
 		require.NoError(t, json.Unmarshal([]byte(text), &take))
 		return len(take.Frames)
 	}
-	assert.Empty(t, f.moments[0].clip, "nothing leads to the first stop")
+	assert.Empty(t, f.DrawnMoments[0].Clip, "nothing leads to the first stop")
 	assert.Greater(t, frames(2), 1)
 	assert.Greater(t, frames(1), frames(2), "it goes on from the still before, over two stops")
 }
@@ -144,10 +147,10 @@ func TestACueOnALineOfItsOwnLeavesItsParagraphWhole(t *testing.T) {
 
 func TestAPlainStillWithoutALineHasNoEmptyEmphasis(t *testing.T) {
 	d := drawn(t, "[](#cue=written)A.\n", "png")
-	m := &d.Figures[0].moments[0]
-	m.line = ""
+	m := &d.Figures[0].DrawnMoments[0]
+	m.Line = ""
 	assert.Regexp(t, `png\)\n\n\*\*State: paid\.\*\*\n$`, proseOf(d))
-	m.value = ""
+	m.Value = ""
 	assert.Regexp(t, `png\)\n$`, proseOf(d))
 }
 

@@ -17,6 +17,7 @@ import (
 	"highwater/book/lesson"
 	"highwater/book/lessonfile"
 	"highwater/book/link"
+	"highwater/publish/cache"
 	"highwater/text/i18n"
 	"highwater/viz/app"
 )
@@ -28,8 +29,8 @@ type Options struct {
 	Lang    string // of the figures that name none; it overrides the front matter
 	// Images is "png" or "gif" for one plain image of each figure, instead of its stills.
 	Images string
-	Wide   bool   // plain images have the layout for a large screen
-	Cache  *Cache // optional
+	Wide   bool         // plain images have the layout for a large screen
+	Cache  *cache.Cache // optional
 	// Sessions, if set, is shared with other documents that have the same Texts.
 	Sessions *Sessions
 	// NoWarnings saves the time that looking for them takes.
@@ -44,11 +45,22 @@ type Options struct {
 	RoomyGames bool
 	// NoRecordings leaves the figures' motion to the simulator.
 	NoRecordings bool
+	// NoTries leaves "Try it yourself" to the simulator, which is half of a recording's time.
+	NoTries bool
+	// OnlyFirstTake is for a page that makes its figures by script. It leaves out the stills, and
+	// leaves the control's other values to the simulator.
+	OnlyFirstTake bool
 	// StepsWith is for a page on which "Step by step" must not wait for the simulator; see
 	// recording.Options.
 	StepsWith []string
 	// Progress, if set, gets a line now and then during a long recording, from any goroutine.
-	Progress func(line string)
+	Progress func(line string) `json:"-"`
+}
+
+// look is the options without what cannot change a drawing, or what its key has in a shorter form.
+func (o Options) look() Options {
+	o.Lessons, o.Texts, o.Cache, o.Sessions = nil, "", nil, nil
+	return o
 }
 
 func (o Options) builtin(id string) (app.Source, bool) {
@@ -130,16 +142,16 @@ func (d *Document) Check(o Options) error {
 func (d *Document) Files() map[string][]byte {
 	files := map[string][]byte{}
 	for _, f := range d.Figures {
-		maps.Copy(files, f.files)
+		maps.Copy(files, f.Files)
 		if f.file != "" {
 			files[f.file] = []byte(f.source.published)
 		}
-		if f.image != nil {
-			files[f.imageName()] = f.image
+		if f.Image != nil {
+			files[f.imageName()] = f.Image
 		}
-		for i, m := range f.moments {
-			if m.image != nil {
-				files[f.momentImageName(i)] = m.image
+		for i, m := range f.DrawnMoments {
+			if m.Image != nil {
+				files[f.momentImageName(i)] = m.Image
 			}
 		}
 	}

@@ -43,9 +43,14 @@ func (f *Figure) record(s *app.Session, link string, o Options) error {
 	if err := s.OpenLink(link); err != nil {
 		return err
 	}
-	tries, err := recording.RecordTries(s, recording.Options{Store: store, StepsWith: o.StepsWith})
-	if err != nil {
-		return err
+	var tries string
+	if !o.NoTries {
+		var err error
+		tries, err = recording.RecordTries(s,
+			recording.Options{Store: store, StepsWith: o.StepsWith})
+		if err != nil {
+			return err
+		}
 	}
 	var takes []string
 	colours := map[draw.RGBA]recording.Colour{}
@@ -57,11 +62,12 @@ func (f *Figure) record(s *app.Session, link string, o Options) error {
 		name, err := recordTakes(s, recording.Options{Width: width, Height: figureHeight(s, width),
 			Attributes: f.recordedAttributes(), Tries: tries, Store: store, Line: f.recordedLine,
 			Progress: f.reporter(width, o.Progress), StepsWith: o.StepsWith, Colours: colours,
-			NoteSteps: func(name string) { f.stepTakes = append(f.stepTakes, name) }})
+			OnlyFirstTake: o.OnlyFirstTake, NoteLink: f.noteLink,
+			NoteSteps: func(name string) { f.StepTakes = append(f.StepTakes, name) }})
 		if _, unplayable := errors.AsType[*lesson.Error](err); unplayable {
 			return err // the simulator would fail on that value too
 		} else if err != nil {
-			f.unrecorded = err
+			f.Unrecorded = err.Error()
 			return nil
 		}
 		takes = append(takes, fmt.Sprintf("%s %.0fw", name, width))
@@ -69,17 +75,21 @@ func (f *Figure) record(s *app.Session, link string, o Options) error {
 	if err := f.recordClips(s, recording.Options{Store: store, Colours: colours}); err != nil {
 		return err
 	}
-	maps.Copy(f.files, scripts)
-	f.recording = strings.Join(takes, ", ")
+	maps.Copy(f.Files, scripts)
+	f.Recording = strings.Join(takes, ", ")
 	return nil
 }
 
-// Holds reports whether one of the document's files is a still or a recording of the figure.
-func (f *Figure) Holds(file string) bool { return f.files[file] != nil }
+func (f *Figure) noteLink(choice, link string) {
+	if f.RecordedLinks == nil {
+		f.RecordedLinks = map[string]string{}
+	}
+	f.RecordedLinks[choice] = link
+}
 
 // HoldsSteps reports whether one of the document's files is a recording of the figure's steps.
 func (f *Figure) HoldsSteps(file string) bool {
-	return slices.Contains(f.stepTakes, path.Base(file))
+	return slices.Contains(f.StepTakes, path.Base(file))
 }
 
 // recordedLine leaves out a fixed line of the author, so that an edit of it records nothing again.

@@ -42,7 +42,7 @@ func TestALineReplacesTheOutcomeOfARange(t *testing.T) {
 	for keys, drawn := range map[string]bool{"lines: titles": false,
 		"lines: titles\nshow: outcome": true, "lines: titles\ncontrol: brokers": true} {
 		d := played(t, fenced(keys+"\n"+race), Options{})
-		still := d.Files()[d.Figures[0].stills[0].name]
+		still := d.Files()[d.Figures[0].Stills[0].Name]
 		assert.Equal(t, drawn, bytes.Contains(still, []byte(">One copy<")), keys)
 	}
 }

@@ -61,7 +61,7 @@ func (f *Figure) drawOwnMoments(s *app.Session, o Options) error {
 			return err
 		}
 		if !slices.ContainsFunc(f.ownMoments, func(m Moment) bool { return m.Choice != "" }) {
-			f.moments[i].value = "" // nothing is compared
+			f.DrawnMoments[i].Value = "" // nothing is compared
 		}
 	}
 	return nil
@@ -79,7 +79,7 @@ func (f *Figure) repeatsLine(index int) bool {
 
 // ownMomentsMarkup is empty unless the block names some.
 func (f *Figure) ownMomentsMarkup(p page) (markup string) {
-	if len(f.moments) < len(f.ownMoments) {
+	if len(f.DrawnMoments) < len(f.ownMoments) {
 		return ""
 	}
 	for i, m := range f.ownMoments {

@@ -36,8 +36,8 @@ func lightStills(t *testing.T, post string) (d *Document, pictures []string) {
 	d, err := play(t, "post.md", post, Options{NoRecordings: true, LightStills: true})
 	require.NoError(t, err)
 	for _, f := range d.Figures {
-		for _, m := range f.moments {
-			pictures = append(pictures, string(f.files[m.stills[1].name]))
+		for _, m := range f.DrawnMoments {
+			pictures = append(pictures, string(f.Files[m.Stills[1].Name]))
 		}
 	}
 	return d, pictures

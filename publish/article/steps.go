@@ -83,6 +83,6 @@ func (f *Figure) drawDiagram(s *app.Session, image picture.Options) error {
 			err = picture.Write(&out, s, image)
 		}
 	}
-	f.image, f.format, f.caption = out.Bytes(), image.Format, strings.Join(headlines, " ")
+	f.Image, f.Format, f.Caption = out.Bytes(), image.Format, strings.Join(headlines, " ")
 	return err
 }

@@ -68,7 +68,7 @@ func TestARecordingWaitsAtEachStepWithTheAuthorsNames(t *testing.T) {
 	require.NoError(t, d.Play(allLessons(t)))
 	assert.Empty(t, d.Warnings())
 	f := d.Figures[0]
-	_, script, _ := bytes.Cut(f.files["figures/"+strings.Fields(f.recording)[0]], []byte("="))
+	_, script, _ := bytes.Cut(f.Files["figures/"+strings.Fields(f.Recording)[0]], []byte("="))
 	var take recording.Take
 	require.NoError(t, json.Unmarshal(script, &take))
 	assert.Nil(t, take.Control)
@@ -88,7 +88,7 @@ func TestTheImageOfStepsIsTheirDiagram(t *testing.T) {
 	d.Site, o.Images = "https://example.org/", "gif"
 	require.NoError(t, d.Play(o))
 	f := d.Figures[0]
-	size, err := png.DecodeConfig(bytes.NewReader(f.image))
+	size, err := png.DecodeConfig(bytes.NewReader(f.Image))
 	require.NoError(t, err)
 	assert.InDelta(t, framePixels+rowPixels*(len(f.stops)-1), size.Height, rowPixels/2)
 	assert.GreaterOrEqual(t, strings.Count(f.Alt, "."), len(f.stops)-1)
@@ -168,7 +168,7 @@ func TestAHistorysImageStandsAloneAndLinksToItsLines(t *testing.T) {
 		require.NoError(t, s.OpenLink(link))
 		assert.Equal(t, history, s.Status().History.Text)
 		assert.Equal(t, follow != "", strings.Contains(s.Link(), "follow=bob"))
-		size, err := png.DecodeConfig(bytes.NewReader(d.Figures[0].image))
+		size, err := png.DecodeConfig(bytes.NewReader(d.Figures[0].Image))
 		require.NoError(t, err)
 		assert.EqualValues(t, 2*s.HistoryImage(narrowWidth).H, size.Height)
 	}

@@ -102,24 +102,24 @@ func (d *Document) Warnings() []string {
 		d.secretWarnings())
 	for _, f := range d.Figures {
 		list = append(list, f.warnings...)
-		if f.unrecorded != nil {
+		if f.Unrecorded != "" {
 			where := "the simulator"
 			if d.Site != "" {
 				where += " of " + d.Site
 			}
 			list = append(list, d.at(f.line, "the figure is not recorded, because %v; readers "+
-				"will download %s to play it", f.unrecorded, where))
+				"will download %s to play it", f.Unrecorded, where))
 		}
 		if size := f.largestFile(); size >= recordingLarge {
 			list = append(list, d.at(f.line, "a recording of this figure has %.1f MB; choose "+
 				"fewer stops with from and to", float64(size)/1e6))
 		}
-		if f.machine && f.format == "png" {
+		if f.machine && f.Format == "png" {
 			list = append(list, d.at(f.line, "the image shows only the machine's start; %s",
 				f.gifAdvice()))
 		}
 		if control := f.options["control"]; cmp.Or(control.value, "none") != "none" &&
-			d.images != "" && !f.compares {
+			d.images != "" && !f.Compares {
 			list = append(list, d.at(control.line, "an image has no control; it shows one value "+
 				"of %s, which `set` chooses", control.value))
 		}
@@ -138,7 +138,7 @@ func (f *Figure) gifAdvice() string {
 }
 
 func (f *Figure) largestFile() (size int) {
-	for _, body := range f.files {
+	for _, body := range f.Files {
 		size = max(size, len(body))
 	}
 	return size

@@ -38,6 +38,10 @@ type Options struct {
 	Store func(script []byte) string
 	// NoteSteps, if set, is told which of those names are the takes of steps.
 	NoteSteps func(name string)
+	// NoteLink, if set, is told the command of each value, and the link at which its take begins.
+	NoteLink func(choice, link string)
+	// OnlyFirstTake leaves the control's other values to the simulator.
+	OnlyFirstTake bool
 	// Line, if set, gives the plain text under the picture in place of a stop's own line.
 	Line func(*lesson.Run, *lesson.Stop) string
 	// Progress, if set, is called before each take, counted from 1.
@@ -107,7 +111,8 @@ func (r *recorder) otherValues(control *bare.Control) (*Control, error) {
 	stills := Stills{Version: Version, Takes: map[string]*Take{}}
 	for i, p := range control.Positions {
 		position := Position{Label: p.Label, Line: p.Line, Outcome: p.Outcome, Tone: p.Tone}
-		if i != control.At {
+		position.IsUnrecorded = i != control.At && r.OnlyFirstTake
+		if i != control.At && !position.IsUnrecorded {
 			t, err := r.recordValue(&position)
 			if err == nil && !isPressed { // a press plays, so it needs the whole take anyway
 				stills.Takes[p.Line], err = t, r.keepStops(t)
@@ -119,7 +124,7 @@ func (r *recorder) otherValues(control *bare.Control) (*Control, error) {
 		recorded.Positions = append(recorded.Positions, position)
 	}
 	var err error
-	if !isPressed {
+	if !isPressed && !r.OnlyFirstTake {
 		recorded.Stills, err = r.store(stills)
 	}
 	return recorded, err
@@ -194,6 +199,9 @@ func (r *recorder) machineTake() (*Take, error) {
 // sceneTake is take, with the steps if they are wanted for the value that is chosen.
 func (r *recorder) sceneTake(choice string) (*Take, error) {
 	t, err := r.take()
+	if err == nil && r.NoteLink != nil {
+		r.NoteLink(choice, t.Moments[0].Link)
+	}
 	if err != nil || !slices.Contains(r.StepsWith, choice) {
 		return t, err
 	}

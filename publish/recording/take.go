@@ -89,6 +89,8 @@ type Position struct {
 	Tone    string `json:"tone"`
 	// File is the take with this value, beside the first one. It is empty for that one itself.
 	File string `json:"file"`
+	// IsUnrecorded is set if only the simulator can show this value.
+	IsUnrecorded bool `json:"isUnrecorded,omitempty"`
 }
 
 // Stills has the takes of a control's other values, by their Line, with only the frames of their

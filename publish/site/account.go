@@ -4,23 +4,22 @@ import (
 	"cmp"
 	"html/template"
 
-	"highwater/book/lesson"
-	"highwater/book/lessonsearch"
 	"highwater/publish/contactsheet"
 	"highwater/viz/app"
 )
 
-// account is what a lesson says and shows of itself in one language.
+// account is what a lesson says and shows of itself in one language. The cache keeps it, so all
+// its fields are exported.
 type account struct {
 	ID, Part, Title, Claim  string
 	Alt                     string // its first picture in words
 	Moments                 []moment
-	Places                  map[lessonsearch.Place]bool // every stop in every variant
-	Experimenting, Incident bool                        // at the first stop
+	Stops                   map[string][]string // by variant
+	Experimenting, Incident bool                // at the first stop
 	Sandbox                 bool
 	Wide, Tall, Card        picture // only a partial site has cards
-	lesson                  *lesson.Lesson
-	runs                    []contactsheet.Run // of each variant
+	// Sheet has its rows, unless the server lists them when it is asked for the page.
+	Sheet contactsheet.Sheet
 }
 
 // moment is a stop of a lesson.
@@ -61,7 +60,6 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 	a = account{ID: st.Lesson, Part: st.Part, Title: st.Title, Claim: st.Claim,
 		Alt: st.Description, Experimenting: st.Experimenting, Incident: st.Incident != nil,
 		Sandbox: st.Sandbox != nil}
-	a.lesson = session.History().Lesson
 	err = s.addStills(draw, p, &a)
 	if err != nil {
 		return a, err

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"highwater/publish/cache"
+
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
@@ -46,12 +48,15 @@ func TestThePreviewShowsTheTextAndItsMistakes(t *testing.T) {
 	require.NoError(t, put(dir, "post.md", []byte(text)))
 	file := filepath.Join(dir, "post.md")
 	b, p := bundledBuilder(t, Content{}), &previewed{file: file}
+	b.cache = cache.At(t.TempDir(), "", t.Output())
 	_, _, err := b.buildPreview(p, newProgress(io.Discard))
 	require.NoError(t, err)
-	assert.Equal(t, 1, p.drawings.Drawn)
+	_, first := b.cache.Counts()
+	assert.Positive(t, first)
 	s, watched, err := b.buildPreview(p, newProgress(io.Discard))
 	require.NoError(t, err)
-	assert.Zero(t, p.drawings.Drawn, "no block has changed")
+	_, made := b.cache.Counts()
+	assert.Equal(t, first, made, "no block has changed")
 	assert.Equal(t, []string{filepath.Join(dir, "<b>.lesson"), file}, watched)
 	page := string(s["index.html"].body)
 	assert.Regexp(t, `(?s)post.md:9: .*&lt;b&gt;.lesson.*<h1 id="title">.*<highwater-figure`, page)

@@ -47,7 +47,6 @@ func (d *articleDraft) images() map[string]string {
 // previewed is what serve keeps from one version of an article to the next.
 type previewed struct {
 	file, plan, lang string
-	drawings         article.Cache
 	told             []string // the warnings and notes of the last version
 }
 
@@ -139,7 +138,7 @@ func (b builder) buildPreview(p *previewed, report *progress) (site, []string, e
 	d.doc, d.problems = article.ReadWithPlan(file, p.plan)
 	if d.problems == nil {
 		d.problems = d.doc.Play(article.Options{Lessons: src.indexed, Texts: src.texts,
-			Lang: p.lang, Cache: &p.drawings})
+			Lang: p.lang, Cache: b.cache})
 	} else {
 		d.doc, err = article.Parse(file, nil)
 		if err != nil {
@@ -154,7 +153,7 @@ func (b builder) buildPreview(p *previewed, report *progress) (site, []string, e
 	b.content = articleContent(slices.DeleteFunc(d.doc.Lessons(), func(name string) bool {
 		return src.lessonIndex(name) < 0
 	}), d.doc.Played())
-	built, err := b.build(emptyCache(), report)
+	built, err := b.build(report)
 	return built, append(d.doc.LessonFiles(), p.files()...), err
 }
 

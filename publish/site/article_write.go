@@ -134,12 +134,12 @@ func (o ArticleOutput) buildPlayer(all series) (site, error) {
 	if len(content.Lessons) == 0 {
 		return nil, nil
 	}
-	b, err := newBuilder(Options{Content: content, Bundle: o.Bundle, Log: o.Log})
+	b, err := newBuilder(Options{Content: content, Bundle: o.Bundle, Log: o.Log}, o.Figures.Cache)
 	if err != nil {
 		return nil, err
 	}
 	b.delivery = gzipOnly
-	return b.build(emptyCache(), newProgress(o.Log))
+	return b.build(newProgress(o.Log))
 }
 
 // locate returns the address of the assets, and the path from them to the Markdown file.

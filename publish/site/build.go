@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"golang.org/x/sync/errgroup"
+
+	"highwater/publish/cache"
 )
 
 // builder holds the settings of a site build.
@@ -22,6 +24,7 @@ type builder struct {
 	source   repository
 	watched  bool
 	draft    *articleDraft
+	cache    *cache.Cache
 	log      io.Writer
 }
 
@@ -32,7 +35,7 @@ func (b builder) sources() (sources, error) {
 		err = src.choose(b.content)
 	}
 	src.address, src.watched, src.delivery = b.address, b.watched, b.delivery
-	src.draft, src.repository = b.draft, b.source
+	src.draft, src.repository, src.cache = b.draft, b.source, b.cache
 	if b.delivery == served && !src.forArticle { // dropUnusedAssets needs all pages
 		src.schedule = schedule{onRequest: true, effort: b.effort}
 	}
@@ -41,7 +44,7 @@ func (b builder) sources() (sources, error) {
 
 // build compiles the WebAssembly modules and assembles the site around them. For the server, it
 // leaves whatever is slow to be built on request.
-func (b builder) build(cache *buildCache, report *progress) (built site, err error) {
+func (b builder) build(report *progress) (built site, err error) {
 	src, err := b.sources()
 	if err != nil {
 		return nil, err
@@ -69,7 +72,7 @@ func (b builder) build(cache *buildCache, report *progress) (built site, err err
 	if title == "" {
 		return built, nil
 	}
-	return built, report.stage(title, func() error { return built.pack(b.effort, cache, report) })
+	return built, report.stage(title, func() error { return built.pack(b.effort, b.cache, report) })
 }
 
 func (b builder) compileAndRender(src sources) (site, error) {
@@ -138,7 +141,7 @@ func assemble(src sources, lessons renderedLessons) (site, error) {
 	return s, src.schedule.add(s, build, keeper)
 }
 
-// export writes the site to a directory, reusing what the previous build left there.
+// export writes the site to a directory.
 func (b builder) export(dir string) error {
 	out, err := openSiteFolder(dir)
 	if err != nil {
@@ -158,23 +161,20 @@ func (b builder) export(dir string) error {
 	if b.effort == uncompressed {
 		b.delivery = gzipOnly
 	}
-	renderer, err := b.origin.rendererDigest()
-	if err != nil {
-		return err
-	}
-	cache, report := openCache(dir, renderer), newProgress(b.log)
-	built, err := b.build(cache, report)
+	report := newProgress(b.log)
+	built, err := b.build(report)
 	if err != nil {
 		return err
 	}
 	var notes strings.Builder // the stage writes to the log meanwhile
-	err = report.stage("writing "+dir, func() error { return cache.save(built, out, &notes) })
+	err = report.stage("writing "+dir, func() error { return built.save(out, &notes) })
 	fmt.Fprint(b.log, notes.String())
 	if err != nil {
 		return err
 	}
-	report.printf("done: %d files, %d reused from the previous build", len(out.Names()),
-		cache.reused)
+	reused, made := b.cache.Counts()
+	report.printf("done: %d files; %d of %d parts came from the cache", len(out.Names()), reused,
+		reused+made)
 	b.printSummary(built)
 	return nil
 }

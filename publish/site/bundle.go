@@ -100,14 +100,11 @@ func convertAll(files modules, convert func([]byte) ([]byte, error)) (modules, e
 }
 
 // bundle is an opened result of MakeBundle.
-type bundle struct {
-	data    []byte
-	archive *zip.Reader
-}
+type bundle struct{ archive *zip.Reader }
 
 func openBundle(data []byte) (bundle, error) {
 	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
-	return bundle{data, archive}, err
+	return bundle{archive}, err
 }
 
 // Notices returns the third-party licences stored in a bundle.
@@ -120,8 +117,6 @@ func Notices(data []byte) ([]byte, error) {
 }
 
 func (b bundle) files() fs.FS { return b.archive }
-
-func (b bundle) rendererDigest() (string, error) { return digest(b.data), nil }
 
 func (b bundle) modules() (*moduleStore, error) {
 	r := fileReader{FS: b.archive}

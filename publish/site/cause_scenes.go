@@ -14,7 +14,7 @@ func (s site) addCauseScenes(base sheet) (err error) {
 		build := func(s site) error {
 			f, err := s.addFigure(base, blockKey{lang: base.Lang, source: scene.Block()})
 			if err == nil {
-				s.page(name, []byte(f.Element("../")))
+				s.page(name, []byte(f.element("../")))
 			}
 			return err
 		}

@@ -2,12 +2,9 @@ package site
 
 import (
 	"encoding/json"
-	"maps"
 	"path"
 	"regexp"
 	"slices"
-
-	"highwater/publish/article"
 )
 
 // chapterList lies beside a chapter's page and the front page, and holds its chapterFiles.
@@ -45,26 +42,26 @@ func (s site) addChapterList(p chapterPage) error {
 			Page:      append(scriptsAndStyles(page), embedScript, figureStyles),
 			Simulator: append(scriptsAndStyles(frame), asset(languageFile(p.Lang)))}
 		list.Simulator = append(list.Simulator, fullScreen...)
-		figures, recorded := site{}, []*article.Figure{}
+		isOfCue := map[string]bool{}
 		for _, block := range p.Chapter.doc.Figures {
-			f, err := figures.addFigure(p.sheet, chapterBlock(p.Lang, block))
+			f, err := to.addFigure(p.sheet, chapterBlock(p.Lang, block))
 			if err != nil {
 				return err
 			}
-			recorded = append(recorded, f)
+			for name := range f.Files {
+				// Steps are fetched when they are asked for. Offline, the simulator plays them.
+				if !f.OfSteps[name] {
+					isOfCue[name] = isOfCue[name] || f.OfCues[name]
+				}
+			}
 			if name := asset(singleLessonFile(f.Lesson)); !slices.Contains(list.Simulator, name) {
 				list.Simulator = append(list.Simulator, name)
 			}
 		}
-		maps.Copy(to, figures)
-		for _, name := range sorted(figures) {
-			// Steps are fetched when they are asked for. Offline, the simulator plays them.
-			holds := func(f *article.Figure) bool { return f.HoldsSteps(name) }
-			isOfCue := func(f *article.Figure) bool { return f.HoldsMoment(name) }
-			switch {
-			case slices.ContainsFunc(recorded, isOfCue):
+		for _, name := range sorted(isOfCue) {
+			if isOfCue[name] {
 				list.Stills = append(list.Stills, name)
-			case !slices.ContainsFunc(recorded, holds):
+			} else {
 				list.Page = append(list.Page, name)
 			}
 		}
@@ -79,8 +76,8 @@ func (s site) addChapterList(p chapterPage) error {
 func (s site) addFrontList(p frontPage) error {
 	list := chapterFiles{Stills: []string{}, Simulator: []string{},
 		Page: append(scriptsAndStyles(s[p.Lang+"/index.html"]), embedScript, figureStyles)}
-	for _, name := range sorted(s) {
-		if p.Figure.Holds(name) && !p.Figure.HoldsSteps(name) {
+	for _, name := range sorted(p.Figure.Files) {
+		if !p.Figure.OfSteps[name] {
 			list.Page = append(list.Page, name)
 		}
 	}

@@ -51,7 +51,7 @@ func (s site) addCueStills(base sheet, block blockKey) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return f.MomentStills(base.Up), nil
+	return f.cueStills(base.Up), nil
 }
 
 func (s site) addScene(t *template.Template, base sheet, block blockKey) (string, error) {
@@ -59,9 +59,9 @@ func (s site) addScene(t *template.Template, base sheet, block blockKey) (string
 	if err != nil {
 		return "", err
 	}
-	figure, err := base.figureWithSource(t, f, block.source)
+	figure, err := base.figureWithSource(t, f.element(base.Up), block.source)
 	if err != nil {
 		return "", err
 	}
-	return execute(t, "scene", map[string]any{"Scene": f.Scene(), "Figure": template.HTML(figure)})
+	return execute(t, "scene", map[string]any{"Scene": f.Scene, "Figure": template.HTML(figure)})
 }

@@ -40,18 +40,23 @@ func (contactSheetPage) Still(scene contactsheet.Scene, width int) string {
 	return fmt.Sprintf("%s.scene.%d.svg", scene.Stops[0].ID, width)
 }
 
-// addSceneStills draws the scenes of a lesson's default variant as bare figures.
-func (s site) addSceneStills(draw *studio, p still, runs []contactsheet.Run) error {
+// addSceneStills draws the scenes of a lesson's default variant as bare figures, and gives
+// its account the sheet.
+func (s site) addSceneStills(draw *studio, p still, runs []contactsheet.Run, a *account) error {
 	if draw.content.Lean {
 		return nil
 	}
-	sheet := contactsheet.New(p.lesson, runs, p.lang)
+	source := p.lesson
+	if file := draw.ownFiles[p.lesson]; file != "" {
+		source = path.Base(file)
+	}
+	a.Sheet = contactsheet.New(source, runs, p.lang)
 	if !draw.onDemand { // the studios work in parallel, unlike the pages
-		if err := draw.list(&sheet); err != nil {
+		if err := draw.list(&a.Sheet); err != nil {
 			return err
 		}
 	}
-	for _, scene := range sheet.Variants[0].Scenes {
+	for _, scene := range a.Sheet.Variants[0].Scenes {
 		if scene.Block == "" {
 			continue
 		}
@@ -98,15 +103,13 @@ func (s site) addContactSheets(t *template.Template, base sheet) error {
 			if err != nil {
 				return err
 			}
-			source := l.id
-			if file := base.published[l.id]; file != "" {
-				source = path.Base(file)
-			}
-			page := contactSheetPage{base, contactsheet.New(source, a.runs, base.Lang)}
-			l.studio.mu.Lock()
-			defer l.studio.mu.Unlock()
-			if err := l.studio.list(&page.Sheet); err != nil {
-				return err
+			page := contactSheetPage{base, a.Sheet}
+			if base.schedule.onRequest {
+				l.studio.mu.Lock()
+				defer l.studio.mu.Unlock()
+				if err := l.studio.list(&page.Sheet); err != nil {
+					return err
+				}
 			}
 			return s.render(t, page, target)
 		}

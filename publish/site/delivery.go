@@ -85,7 +85,7 @@ func (s site) addDownloads(src sources, a *hashed) (err error) {
 		a.sizes[name] = len(body)
 		if src.delivery == gzipOnly {
 			if gzipped == nil {
-				gzipped, err = gzipKept(name, body)
+				gzipped, err = compressOnce(src.cache, body, "gzip", full.gzip)
 				if err != nil {
 					return err
 				}

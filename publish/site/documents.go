@@ -84,7 +84,7 @@ func (s site) addDocument(t *template.Template, p documentPage, doc *article.Doc
 	p.Up = strings.Repeat("../", strings.Count(target, "/"))
 	doc.StillsOf = func(f *article.Figure) ([]string, error) { return f.MomentStills(p.Up), nil }
 	body, err := doc.HTML(func(f *article.Figure) (string, error) {
-		return p.figureWithSource(t, f, doc.Alone(f))
+		return p.figureWithSource(t, f.Element(p.Up), doc.Alone(f))
 	})
 	if err != nil {
 		return err
@@ -102,9 +102,8 @@ func (s site) addDocument(t *template.Template, p documentPage, doc *article.Doc
 }
 
 // figureWithSource is a figure's element, and its block for an author to copy.
-func (p sheet) figureWithSource(t *template.Template, f *article.Figure,
-	source string) (string, error) {
-	out := bytes.NewBufferString(f.Element(p.Up))
+func (p sheet) figureWithSource(t *template.Template, markup, source string) (string, error) {
+	out := bytes.NewBufferString(markup)
 	err := t.ExecuteTemplate(out, "source", map[string]any{"Page": p, "Source": source})
 	return out.String(), err
 }

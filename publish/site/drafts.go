@@ -32,7 +32,7 @@ func draftPage(file string) string {
 // firstBuild succeeds even if a draft has errors, so that the author can fix them with the preview
 // open.
 func (b builder) firstBuild() (site, error) {
-	built, err := b.build(emptyCache(), newProgress(b.log))
+	built, err := b.build(newProgress(b.log))
 	if _, invalid := errors.AsType[*lesson.Error](err); !invalid || len(b.content.Files) == 0 {
 		return built, err
 	}
@@ -41,7 +41,7 @@ func (b builder) firstBuild() (site, error) {
 	if !b.content.partial() {
 		b.content.Lessons = []string{course.DefaultLesson} // the player needs a lesson to start
 	}
-	return b.build(emptyCache(), newProgress(b.log))
+	return b.build(newProgress(b.log))
 }
 
 // printError escapes control characters, which may come from a lesson file.

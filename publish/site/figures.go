@@ -7,6 +7,7 @@ import (
 
 	"highwater/ops/causescene"
 	"highwater/publish/article"
+	"highwater/publish/cache"
 	"highwater/publish/plans"
 )
 
@@ -21,6 +22,8 @@ type blockKey struct {
 	moments string
 	// isPlanned marks a figure of a plan, which the page for authors shows.
 	isPlanned bool
+	// isOfLibrary marks a scene as its lesson has it, which only the scene's own page shows.
+	isOfLibrary bool
 }
 
 func planBlock(plan *article.Document, f *article.Figure) blockKey {
@@ -43,12 +46,20 @@ const hookSource = "hook"
 
 // planFigures returns, for each block of the site's own pages, a function that records it once.
 // Each is a document of its own, so that no figure waits for another.
-func planFigures(src sources) (map[blockKey]func() (*article.Document, error), error) {
-	planned := map[blockKey]func() (*article.Document, error){}
-	sessions := &article.Sessions{}
+func planFigures(src sources,
+	scenes sceneLibrary) (map[blockKey]func() (recordedFigure, error), error) {
+	planned := map[blockKey]func() (recordedFigure, error){}
+	sessions, texts := &article.Sessions{}, cache.Digest(src.texts)
 	plan := func(name string, key blockKey, moments ...article.Moment) {
-		planned[key] = sync.OnceValues(func() (*article.Document, error) {
-			return playBlock(src, sessions, name, key, moments)
+		planned[key] = sync.OnceValues(func() (recordedFigure, error) {
+			inputs := []any{texts, lessonOfBlock(src, key), fmt.Sprintf("%#v", key), src.Lean}
+			return cache.Get(src.cache, inputs, func() (recordedFigure, error) {
+				doc, err := playBlock(src, sessions, name, key, moments)
+				if err != nil {
+					return recordedFigure{}, err
+				}
+				return recordedFigureOf(doc), nil
+			})
 		})
 	}
 	for _, lang := range languages {
@@ -57,6 +68,13 @@ func planFigures(src sources) (map[blockKey]func() (*article.Document, error), e
 			plan("the page for authors", blockKey{lang: lang, source: sampleBlock})
 			for _, scene := range causescene.All {
 				plan("the box's scene "+scene.Name, blockKey{lang: lang, source: scene.Block()})
+			}
+		}
+		for id, blocks := range scenes[lang] {
+			for _, block := range blocks {
+				if block.key.isOfLibrary {
+					plan("the scene "+id+"/"+block.scene, block.key)
+				}
 			}
 		}
 		for _, name := range src.articles() {
@@ -92,7 +110,8 @@ func playBlock(src sources, sessions *article.Sessions, name string,
 	isHook := key.source == hookSource
 	o := article.Options{Lessons: src.indexed, Texts: src.texts, Lang: key.lang, NoWarnings: true,
 		LightStills: !isHook, OwnPage: true, RoomyGames: key.isGame, Sessions: sessions,
-		NoRecordings: src.Lean && key.isPlanned}
+		NoRecordings: src.Lean && key.isPlanned, OnlyFirstTake: key.isOfLibrary,
+		NoTries: key.isOfLibrary || key.isPlanned}
 	if key.hasSteps {
 		o.StepsWith = []string{""}
 		for _, m := range moments {
@@ -110,16 +129,23 @@ func playBlock(src sources, sessions *article.Sessions, name string,
 	return doc, doc.Play(o)
 }
 
-// addFigure records a block, and adds its files.
-func (s site) addFigure(base sheet, block blockKey) (*article.Figure, error) {
-	doc, err := base.lessons.figures[block]()
-	if err != nil {
-		return nil, err
+// lessonOfBlock returns the texts of all lessons that a block names, its own among them.
+func lessonOfBlock(src sources, key blockKey) (texts []string) {
+	for _, l := range src.indexed {
+		if strings.Contains(key.source, idOf(l)) || key.source == hookSource {
+			texts = append(texts, l.Text)
+		}
 	}
-	for name, content := range doc.Files() {
+	return texts
+}
+
+// addFigure records a block, and adds its files.
+func (s site) addFigure(base sheet, block blockKey) (recordedFigure, error) {
+	f, err := base.lessons.figures[block]()
+	for name, content := range f.Files {
 		s.page(name, content)
 	}
-	return doc.Figures[0], nil
+	return f, err
 }
 
 // byLesson brings the blocks of one lesson together, so that they find its runs already played.

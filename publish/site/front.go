@@ -19,7 +19,7 @@ type frontPage struct {
 	Languages []titledPage
 	Chapters  []chapter
 	Hook      chapter
-	Figure    *article.Figure
+	Figure    recordedFigure
 	Cards     []account
 	Symptoms  []string
 	Terms     []term
@@ -107,7 +107,7 @@ func (p frontPage) inHook(anchor string) string {
 }
 
 // FigureHTML is the figure's element, which has no text but the lesson's own.
-func (p frontPage) FigureHTML() template.HTML { return template.HTML(p.Figure.Element(p.Up)) }
+func (p frontPage) FigureHTML() template.HTML { return template.HTML(p.Figure.element(p.Up)) }
 
 // addFiles renders the page on which the reader opens files of his own.
 func (s site) addFiles(t *template.Template, base sheet) error {

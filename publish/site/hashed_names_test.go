@@ -13,10 +13,10 @@ import (
 func TestAnAssetIsNamedAfterItsUnpackedContent(t *testing.T) {
 	for _, d := range []delivery{gzipOnly, precompressed} {
 		b, err := newBuilder(Options{Bundle: stubBundle(t),
-			Content: Content{Lessons: []string{"basics"}, Lang: "en"}})
+			Content: Content{Lessons: []string{"basics"}, Lang: "en"}}, nil)
 		require.NoError(t, err)
 		b.delivery = d
-		built, err := b.build(emptyCache(), newProgress(t.Output()))
+		built, err := b.build(newProgress(t.Output()))
 		require.NoError(t, err)
 		packed := 0
 		for name, f := range built {

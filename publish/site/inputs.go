@@ -10,6 +10,7 @@ import (
 
 	"highwater/assets"
 	"highwater/book/lesson"
+	"highwater/publish/cache"
 	"highwater/viz/app"
 )
 
@@ -72,8 +73,6 @@ type origin interface {
 	// files has the layout of the repository.
 	files() fs.FS
 	modules() (*moduleStore, error)
-	// rendererDigest changes whenever the same frame could produce a different PNG file.
-	rendererDigest() (string, error)
 }
 
 // sources are the inputs and settings of one build.
@@ -95,6 +94,7 @@ type sources struct {
 	selection
 	delivery delivery
 	schedule schedule
+	cache    *cache.Cache
 	address  string // the public URL, if known
 	watched  bool   // pages reload themselves when a source changes
 	draft    *articleDraft

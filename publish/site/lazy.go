@@ -42,7 +42,7 @@ func (c schedule) part(build func(site) error) *lazyPart {
 		if err := build(s); err != nil || c.effort == uncompressed {
 			return err
 		}
-		return s.pack(c.effort, emptyCache(), newProgress(io.Discard))
+		return s.pack(c.effort, nil, newProgress(io.Discard))
 	}}
 }
 

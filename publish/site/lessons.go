@@ -1,6 +1,8 @@
 package site
 
 import (
+	"encoding/json"
+	"errors"
 	"fmt"
 	"html/template"
 	"maps"
@@ -11,16 +13,19 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"highwater/book/lesson"
-	"highwater/publish/article"
+	"highwater/publish/cache"
 )
 
 // renderedLessons is what the site has without the WebAssembly modules. In the server, a lesson or
 // a figure is played when it is first needed.
 type renderedLessons struct {
-	files   site                                           // stills and link previews
-	byLang  map[string][]*renderedLesson                   // in reading order
-	figures map[blockKey]func() (*article.Document, error) // of the chapters and the front page
-	studios int                                            // lesson i uses studio i % studios
+	files  site                         // stills and link previews
+	byLang map[string][]*renderedLesson // in reading order
+	// figures are those of the site's own pages.
+	figures  map[blockKey]func() (recordedFigure, error)
+	scenes   sceneLibrary
+	examples site // the parts that record the sandbox's examples
+	studios  int  // lesson i uses studio i % studios
 }
 
 // renderedLesson is a lesson in one language.
@@ -39,10 +44,51 @@ func (l *renderedLesson) play() (account, error) {
 	return l.account, nil
 }
 
+// keptFolder is what the cache has of a lesson in one language.
+type keptFolder struct {
+	Account account
+	Files   map[string][]byte
+	Forever []string // the names of those that have a hash
+}
+
+// buildOnce is build with the cache. A lesson's stills can show other lessons, so the key has all.
+func (l *renderedLesson) buildOnce(folder site, src sources, page *template.Template,
+	inputs string) error {
+	if src.cache == nil || src.schedule.onRequest { // the server draws each still on request
+		return l.build(folder, src, page)
+	}
+	kept, err := cache.Get(src.cache, []string{inputs, l.Href}, func() (keptFolder, error) {
+		built, kept := site{}, keptFolder{Files: map[string][]byte{}}
+		err := l.build(built, src, page)
+		for name, f := range built {
+			err = errors.Join(err, f.drawPreview())
+			kept.Files[name] = f.body
+			if f.forever {
+				kept.Forever = append(kept.Forever, name)
+			}
+		}
+		kept.Account = l.account
+		return kept, err
+	})
+	l.account = kept.Account
+	for name, body := range kept.Files {
+		folder.page(name, body)
+		folder[name].forever = slices.Contains(kept.Forever, name)
+	}
+	return err
+}
+
+// lessonInputs is a digest of all that the lessons' folders are made from.
+func (src sources) lessonInputs() (string, error) {
+	inputs, err := json.Marshal([]any{src.lessons, src.texts, src.Content, src.forArticle,
+		src.published, src.address, src.pages["moment.html"]})
+	return cache.Digest(inputs), err
+}
+
 // build plays the lesson, keeps the account, and adds the stills and link previews to a folder.
 // Several lessons share a studio, so build holds the studio's lock.
-func (l *renderedLesson) build(folder site, src sources, page *template.Template,
-	lang string) (err error) {
+func (l *renderedLesson) build(folder site, src sources, page *template.Template) (err error) {
+	lang := l.Lang
 	l.studio.mu.Lock()
 	defer l.studio.mu.Unlock()
 	l.account, err = folder.account(l.studio, still{lang: lang, theme: "light", lesson: l.id,
@@ -70,6 +116,12 @@ func renderLessons(src sources) (renderedLessons, error) {
 			return err
 		})
 	}
+	for _, name := range sorted(out.examples) {
+		group.Go(func() error {
+			_, err := out.examples[name].part.files()
+			return err
+		})
+	}
 	if err := group.Wait(); err != nil {
 		return out, err
 	}
@@ -94,7 +146,20 @@ func planLessons(src sources) (renderedLessons, error) {
 	if err != nil {
 		return out, fmt.Errorf("web/moment.html: %w", err)
 	}
-	out.figures, err = planFigures(src)
+	out.scenes = sceneLibrary{}
+	for _, lang := range languages {
+		out.scenes[lang], err = sceneBlocks(src, lang)
+		if err != nil {
+			return out, err
+		}
+	}
+	out.figures, err = planFigures(src, out.scenes)
+	if err != nil {
+		return out, err
+	}
+	out.examples = planExamples(src)
+	maps.Copy(out.files, out.examples)
+	inputs, err := src.lessonInputs()
 	if err != nil {
 		return out, err
 	}
@@ -114,7 +179,8 @@ func planLessons(src sources) (renderedLessons, error) {
 			l := &renderedLesson{id: parsed.ID, studio: studio,
 				titledPage: titledPage{Lang: lang, Title: plain(parsed.Title.In(lang)),
 					Href: path.Join(lang, parsed.ID) + "/"}}
-			l.folder = src.schedule.part(func(s site) error { return l.build(s, src, page, lang) })
+			l.folder = src.schedule.part(
+				func(s site) error { return l.buildOnce(s, src, page, inputs) })
 			for _, folder := range append(l.retiredFolders(), l.Href) {
 				out.files[folder] = &file{part: l.folder}
 			}

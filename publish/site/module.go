@@ -8,7 +8,9 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 
+	"highwater/publish/cache"
 	"highwater/publish/launch"
 )
 
@@ -17,6 +19,7 @@ type checkout struct {
 	root   string // folder of go.mod
 	goroot string // the toolchain's own folder, which also holds the loader
 	tool   string // the go command
+	cache  *cache.Cache
 }
 
 func findCheckout() (checkout, error) {
@@ -75,8 +78,18 @@ func (c checkout) modules() (*moduleStore, error) {
 		files: modules{loader: script}}, nil
 }
 
-// module compiles a program for the browser and strips it.
+// module compiles a program for the browser. Go keeps the compiled packages but links them every
+// time, so the result is cached by their build ids.
 func (c checkout) module(name string) ([]byte, error) {
+	ids, err := c.runGo(builds[name].tags, "list", "-deps", "-export", "-f={{.BuildID}}",
+		builds[name].command)
+	if err != nil {
+		return nil, err
+	}
+	return cache.Get(c.cache, []any{name, ids}, func() ([]byte, error) { return c.stripped(name) })
+}
+
+func (c checkout) stripped(name string) ([]byte, error) {
 	linked, err := c.compile(builds[name].tags, builds[name].command)
 	if err != nil {
 		return nil, err
@@ -98,17 +111,32 @@ func (c checkout) compile(tags, command string) ([]byte, error) {
 	}
 	defer os.RemoveAll(dir)
 	out := filepath.Join(dir, "module.wasm")
-	args := append([]string{"build", "-o", out}, BuildFlags()...)
+	if _, err := c.runGo(tags, "build", "-o", out, command); err != nil {
+		return nil, err
+	}
+	return os.ReadFile(out)
+}
+
+// runGo runs a command of go with the flags for the browser, and returns its output.
+func (c checkout) runGo(tags, verb string, args ...string) ([]byte, error) {
+	dir, err := os.MkdirTemp("", "highwater-overlay-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
 	overlay, err := c.overlay(dir)
 	if err != nil {
 		return nil, err
 	}
-	args = append(args, "-overlay", overlay, "-tags="+tags)
-	cmd := exec.Command(c.tool, append(args, command)...)
-	cmd.Dir = c.root
+	cmd := exec.Command(c.tool, slices.Concat([]string{verb}, BuildFlags(),
+		[]string{"-overlay", overlay, "-tags=" + tags}, args)...)
+	var messages bytes.Buffer
+	cmd.Dir, cmd.Stderr = c.root, &messages
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0", "GOGC=300")
-	if text, err := cmd.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("compiling for the browser: %w\n%s", err, bytes.TrimSpace(text))
+	output, err := cmd.Output()
+	if err != nil {
+		return nil, fmt.Errorf("compiling for the browser: %w\n%s", err,
+			bytes.TrimSpace(messages.Bytes()))
 	}
-	return os.ReadFile(out)
+	return output, nil
 }

@@ -7,11 +7,16 @@ import (
 	"io"
 	"math/bits"
 	"runtime"
+	"runtime/debug"
 	"slices"
+	"sync"
 
 	"github.com/andybalholm/brotli"
 	"github.com/klauspost/compress/gzip"
 	"golang.org/x/sync/errgroup"
+
+	"highwater/publish/cache"
+	"highwater/viz/paint/soft"
 )
 
 // effort holds the compression level of each content coding.
@@ -25,7 +30,7 @@ var (
 )
 
 // pack renders the previews and compresses all other files, on all processors.
-func (s site) pack(e effort, cache *buildCache, report *progress) error {
+func (s site) pack(e effort, kept *cache.Cache, report *progress) error {
 	names := sorted(s)
 	// Largest first, so that no processor is left alone with a large file at the end.
 	slices.SortStableFunc(names, func(a, b string) int {
@@ -37,7 +42,7 @@ func (s site) pack(e effort, cache *buildCache, report *progress) error {
 	for _, name := range names {
 		group.Go(func() error {
 			defer report.advance()
-			if err := s[name].pack(name, e, cache); err != nil {
+			if err := s[name].pack(e, kept); err != nil {
 				return fmt.Errorf("%s: %w", name, err)
 			}
 			return nil
@@ -46,25 +51,48 @@ func (s site) pack(e effort, cache *buildCache, report *progress) error {
 	return group.Wait()
 }
 
-func (f *file) pack(name string, e effort, cache *buildCache) (err error) {
-	if f.frame != nil { // a PNG, which is compressed already
-		f.body, err = cache.preview(name, f.frame)
+func (f *file) pack(e effort, kept *cache.Cache) error {
+	if err := f.drawPreview(); err != nil {
 		return err
 	}
-	if e == uncompressed || f.render != nil || f.part != nil {
+	if e == uncompressed || f.render != nil || f.part != nil || f.mime == typeOf(".png") {
 		return nil
 	}
 	f.packed = map[string][]byte{}
-	content := digest(f.body)
 	for coding, level := range map[string]int{"br": e.brotli, "gzip": e.gzip} {
-		packed, err := cache.get(name+suffixes[coding], fmt.Sprint(content, "-", level),
-			func() ([]byte, error) { return compress(f.body, coding, level) })
+		packed, err := compressOnce(kept, f.body, coding, level)
 		if err != nil {
 			return err
 		}
 		f.keep(coding, packed)
 	}
 	return nil
+}
+
+// drawPreview turns the frame of a link preview into its PNG file.
+func (f *file) drawPreview() (err error) {
+	if f.frame != nil {
+		f.body, err = encodePNG(soft.Image(f.frame, 1))
+		f.frame = nil
+	}
+	return err
+}
+
+// libraries names the version of Go and of each module in this program.
+var libraries = sync.OnceValue(func() string {
+	info, _ := debug.ReadBuildInfo() // every build of a Go module has it
+	list := info.GoVersion
+	for _, module := range info.Deps {
+		list += " " + module.Path + "@" + module.Version
+	}
+	return cache.Digest(list)
+})
+
+// compressOnce is compress with the cache. With -max-compression, a module takes minutes, so the
+// result outlives a change of the program.
+func compressOnce(kept *cache.Cache, body []byte, coding string, level int) ([]byte, error) {
+	return cache.GetShared(kept, []any{libraries(), cache.Digest(body), coding, level, window},
+		func() ([]byte, error) { return compress(body, coding, level) })
 }
 
 // window is the largest distance, in bits, over which brotli may refer back; every browser has it.

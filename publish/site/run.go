@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"highwater/publish/cache"
 	"highwater/publish/launch"
 )
 
@@ -46,7 +47,9 @@ func Run(o Options) error {
 	defer debug.SetGCPercent(debug.SetGCPercent(300)) // a build allocates a lot and keeps little
 	const heapWanted = 1800 << 20                     // past that, it collects more often
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(min(debug.SetMemoryLimit(-1), heapWanted)))
-	b, err := newBuilder(o)
+	kept := cache.Open(o.Log)
+	defer kept.Trim()
+	b, err := newBuilder(o, kept)
 	switch {
 	case err != nil:
 		return err
@@ -62,8 +65,8 @@ func Run(o Options) error {
 	return b.export(o.Out)
 }
 
-func newBuilder(o Options) (b builder, err error) {
-	b = builder{content: o.Content, address: o.URL, watched: o.Watch, log: o.Log}
+func newBuilder(o Options, kept *cache.Cache) (b builder, err error) {
+	b = builder{content: o.Content, address: o.URL, watched: o.Watch, cache: kept, log: o.Log}
 	b.source, err = parseRepository(o.Source)
 	if err != nil {
 		return b, err
@@ -72,7 +75,10 @@ func newBuilder(o Options) (b builder, err error) {
 	if b.bundled {
 		b.origin, err = openBundle(o.Bundle)
 	} else {
-		b.origin, err = findCheckout()
+		var c checkout
+		c, err = findCheckout()
+		c.cache = kept
+		b.origin = c
 	}
 	return b, err
 }
@@ -132,7 +138,7 @@ func (b builder) serve(addr string) error {
 			if err := b.compilePlayer(newProgress(io.Discard)); err != nil {
 				return err
 			}
-			again, err := b.build(emptyCache(), newProgress(io.Discard))
+			again, err := b.build(newProgress(io.Discard))
 			if err == nil {
 				v.current.Store(&again)
 			}
@@ -142,14 +148,16 @@ func (b builder) serve(addr string) error {
 	return serveUntilInterrupt(&http.Server{Handler: v, ReadHeaderTimeout: 10 * time.Second}, l)
 }
 
-// compilePlayer compiles the module that most browsers ask for. The others share its packages.
+// compilePlayer compiles the module that a browser asks for first. The others share its packages.
 func (b builder) compilePlayer(report *progress) error {
 	store, err := b.origin.modules()
 	if err != nil || store.compile == nil {
 		return err
 	}
-	err = report.stage("compiling the simulator (slow the first time)", func() error {
-		_, err := store.get(program)
+	const title = "the chapters can be read; compiling the simulator for tries and the sandbox " +
+		"(slow the first time)"
+	err = report.stage(title, func() error {
+		_, err := store.get(svgProgram)
 		return err
 	})
 	if err == nil {

@@ -20,6 +20,8 @@ type scenePage struct {
 type libraryLesson struct {
 	Title  string         `json:"title"`
 	Scenes []libraryScene `json:"scenes"`
+	// IsRecorded is set if its folder has recordedScenesFile.
+	IsRecorded bool `json:"isRecorded"`
 }
 
 // libraryScene has a heading and an address if the book draws it.
@@ -33,6 +35,7 @@ type libraryScene struct {
 func scenePageOf(lang string) string { return path.Join(lang, lessonsearch.ScenePage) + "/" }
 
 func (s site) addScenePage(t *template.Template, base sheet) error {
+	p := scenePage{frontPage: sidePage(base, lessonsearch.ScenePage)}
 	library := map[string]libraryLesson{}
 	for _, l := range base.guide.parsed {
 		if !base.hasLesson(l.ID) || !base.isInLibrary(l.ID) {
@@ -42,7 +45,13 @@ func (s site) addScenePage(t *template.Template, base sheet) error {
 		if err != nil {
 			return err
 		}
-		entry := libraryLesson{Title: plain(l.Title.In(base.Lang))}
+		entry := libraryLesson{Title: plain(l.Title.In(base.Lang)),
+			IsRecorded: len(base.lessons.scenes[base.Lang][l.ID]) > 0}
+		if entry.IsRecorded {
+			if err := s.addRecordedScenes(p.sheet, l.ID); err != nil {
+				return err
+			}
+		}
 		for _, scene := range scenes {
 			listed := libraryScene{Name: scene.Name, Stops: scene.Stops}
 			if section := scene.Section; section != nil && base.hasStills(base.Lang) {
@@ -57,7 +66,7 @@ func (s site) addScenePage(t *template.Template, base sheet) error {
 	if err != nil {
 		return err
 	}
-	p := scenePage{frontPage: sidePage(base, lessonsearch.ScenePage), Library: string(table)}
+	p.Library = string(table)
 	return s.render(t, p, scenePageOf(base.Lang)+"index.html")
 }
 

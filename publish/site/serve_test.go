@@ -21,7 +21,7 @@ func testServer(t *testing.T) (*server, string) {
 	s.page("index.html", []byte("<p>hello"))
 	s.page("ru/lesson/index.html", []byte("<p>привет"))
 	name := s.asset("highwater.wasm", bytes.Repeat([]byte("wasm "), 2000))
-	require.NoError(t, s.pack(light, emptyCache(), newProgress(io.Discard)))
+	require.NoError(t, s.pack(light, nil, newProgress(io.Discard)))
 	v := new(server)
 	v.current.Store(&s)
 	return v, "/a/" + name

@@ -41,6 +41,7 @@ var mimes = map[string]string{
 	".js":     "text/javascript; charset=utf-8",
 	".wasm":   "application/wasm",
 	".svg":    "image/svg+xml",
+	".png":    "image/png",
 	".ttf":    "font/ttf",
 	".txt":    "text/plain; charset=utf-8",
 	".lesson": "text/plain; charset=utf-8",

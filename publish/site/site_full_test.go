@@ -65,7 +65,7 @@ func TestPreview(t *testing.T) {
 	assert.Contains(t, page,
 		`<meta property="og:image" content="`+testAddress+folder+`preview.png">`)
 	assert.Contains(t, page, "url=../#at=pass", "a reader goes on to the lesson")
-	require.NoError(t, s[folder+"preview.png"].pack("preview.png", light, emptyCache()))
+	require.NoError(t, s[folder+"preview.png"].drawPreview())
 	picture, err := png.DecodeConfig(bytes.NewReader(s[folder+"preview.png"].body))
 	require.NoError(t, err)
 	assert.Equal(t, []int{1200, 630}, []int{picture.Width, picture.Height})

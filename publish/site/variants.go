@@ -50,11 +50,10 @@ func (s site) addStills(draw *studio, p still, a *account) error {
 	if err != nil {
 		return err
 	}
-	a.runs, a.Places = runs, map[lessonsearch.Place]bool{}
+	a.Stops = map[string][]string{}
 	for _, entry := range entries {
 		for _, variant := range entry.Variant {
-			place := lessonsearch.Place{Lesson: p.lesson, Variant: variant, Stop: entry.Stop[0]}
-			a.Places[place] = true
+			a.Stops[variant] = append(a.Stops[variant], entry.Stop[0])
 		}
 	}
 	index := stillIndex{Title: plain(a.Title), Stills: []stillEntry{},
@@ -64,7 +63,7 @@ func (s site) addStills(draw *studio, p still, a *account) error {
 		draw.addFormerNames(p.lesson, entries)
 		index.Stills = entries
 		err := errors.Join(s.addEntries(draw, p, entries), s.addMovedStills(draw, p, entries),
-			s.addSceneStills(draw, p, a.runs))
+			s.addSceneStills(draw, p, runs, a))
 		if err != nil {
 			return err
 		}
@@ -190,8 +189,7 @@ func (p sheet) summarize(lessons []account, place lessonsearch.Place) (summary, 
 	}
 	out := summary{Title: place.Heading(p.texts, lang, a.Title),
 		Caption: cmp.Or(plain(place.Summary.In(lang)), a.Claim), Href: page.String()}
-	stop := lessonsearch.Place{Lesson: place.Lesson, Variant: place.Variant, Stop: place.Stop}
-	if place.Stop != "" && !a.Places[stop] {
+	if place.Stop != "" && !slices.Contains(a.Stops[place.Variant], place.Stop) {
 		return out, fmt.Errorf("lesson %s has no stop %q in variant %q", a.ID, place.Stop,
 			cmp.Or(place.Variant, "default"))
 	}

@@ -2,6 +2,7 @@ package site
 
 import (
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -10,6 +11,13 @@ import (
 
 // suffixes are how hosts name a file's compressed form beside it.
 var suffixes = map[string]string{"br": ".br", "gzip": ".gz"}
+
+// save writes the site to its folder.
+func (s site) save(out *folder.Folder, log io.Writer) error {
+	s.page("_headers", hostHeaders())
+	s.putInto(out)
+	return folder.Write(log, out)
+}
 
 // putInto gives a folder the site's files, for any host that serves files. The assets come first,
 // so that a run which is killed leaves no page without them.

@@ -18,7 +18,7 @@ func small(t *testing.T, words string) site {
 	s := site{}
 	s.page("index.html", []byte(words))
 	s.asset("x.js", []byte("/* "+words+" */"))
-	require.NoError(t, s.pack(light, emptyCache(), newProgress(io.Discard)))
+	require.NoError(t, s.pack(light, nil, newProgress(io.Discard)))
 	return s
 }
 
@@ -28,7 +28,7 @@ func (s site) write(dir string) error {
 	if err != nil {
 		return err
 	}
-	return openCache(dir, "").save(s, out, io.Discard)
+	return s.save(out, io.Discard)
 }
 
 func writtenNames(t *testing.T, dir string) []string {

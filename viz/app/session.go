@@ -167,6 +167,9 @@ func (s *Session) Tick(elapsed time.Duration) {
 	}
 }
 
+// Beat is Status.Beat, without the cost of a status.
+func (s *Session) Beat() float64 { return float64(s.playhead.Beat) }
+
 // Idle reports that no call of Tick will change the picture until a line arrives.
 func (s *Session) Idle() bool { return s.idle() }
 
