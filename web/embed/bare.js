@@ -94,9 +94,9 @@ export class Bare extends View {
       move: (move) => this.#move(move),
       picture: () => this.#engine?.svg ?? null,
       goToFirstMove: () => this.#rules.goToFirstMove(),
-      choose: (line) => this.#rules.choose(line),
+      choose: (line) => this.#withValue(line).choose(line),
       slide: (share) => this.#slide(share),
-      preview: (line) => this.#rules.preview(line),
+      preview: (line) => this.#withValue(line).preview(line),
       leave: () => this.#beginDetour(),
       approach: () => this.prepare(),
       type: (text) => this.#rules.type(text),
@@ -125,9 +125,18 @@ export class Bare extends View {
     this.#endDetour();
   }
 
+  /**
+   * The rules, for a press that needs a value. If the recording lacks that, the press waits for the simulator.
+   * @param {string} line the value's command
+   */
+  #withValue(line) {
+    if (this.#engine instanceof Recorded && this.#engine.lacks(line)) this.#askSimulator();
+    return this.#rules;
+  }
+
   /** @param {import("./engine.js").Move} move */
   #move(move) {
-    this.#rules.move(move);
+    this.#withValue(move.choice ?? "").move(move);
     this.#progress.notePress(move.line);
     if (!this.#isMachine || this.#hasMoved) return;
     this.#hasMoved = true;
@@ -159,11 +168,14 @@ export class Bare extends View {
   /** It stands in a chapter; see web/chapter.html. */
   get #isInBook() { return !!this.element.closest("[data-route] [data-scene]"); }
 
+  /** A scene's page has the chapter's own recording, but is where a detour leads. */
+  get #isInChapter() { return this.#isInBook && !!this.element.closest("article"); }
+
   #beginDetour() {
     const { exercise } = this;
     const { memory } = this.#rules;
     const figure = this.element.getAttribute("recording");
-    const isKept = memory && figure && this.#isInBook && (this.#edited || !this.#isMachine);
+    const isKept = memory && figure && this.#isInChapter && (this.#edited || !this.#isMachine);
     if (!isKept) return;
     storeDetour({ figure, address: this.#href, memory, heading: this.#heading,
       edited: this.#edited && !this.#returnsToRecording,
@@ -171,7 +183,7 @@ export class Bare extends View {
   }
 
   #endDetour() {
-    const detour = this.#isInBook && loadDetour();
+    const detour = this.#isInChapter && loadDetour();
     if (!detour || detour.figure !== this.element.getAttribute("recording")) return;
     storeDetour(null);
     this.#rules.recall(detour.memory);
@@ -383,7 +395,8 @@ export class Bare extends View {
 
   /** Its lesson and language, if it is known to need no others. A route has several lessons. */
   get #needs() {
-    if (!this.still.folder || this.#commanded || this.keys.has("route")) return undefined;
+    const isKnown = this.still.folder || this.element.hasAttribute("data-one-lesson");
+    if (!isKnown || this.#commanded || this.keys.has("route")) return undefined;
     return { lesson: this.file ? "" : this.keys.get("lesson") ?? "", language: this.language };
   }
 

@@ -9,7 +9,7 @@ import { closeLine, openLine } from "./step-trail.js";
 
 /**
  * @typedef {import("./engine.js").Look} Look
- * @typedef {import("./engine.js").Position & {file: string}} RecordedPosition
+ * @typedef {import("./engine.js").Position & {file: string, isUnrecorded?: boolean}} RecordedPosition
  * @typedef {import("./engine.js").Try & {faultsAt: Record<string, import("./engine.js").Change[]>}} Panel
  * @typedef {object} Motion
  * @property {number} version
@@ -122,7 +122,7 @@ export class Recorded {
     if (this.#closed || !covers(first.attributes ?? {})) return;
     this.#control = first.control;
     const positions = first.control?.positions ?? [];
-    const at = positions.findIndex((p) => resume?.choice ? p.line === resume.choice : !p.file);
+    const at = positions.findIndex((p) => resume?.choice ? p.line === resume.choice : !p.file && !p.isUnrecorded);
     const take = await this.#load(positions[at]?.file ?? "");
     const row = take.steps ? resume?.steps.at(-1)?.match(rowLine) : null;
     const steps = row && await this.#load(take.steps ?? "");
@@ -163,6 +163,9 @@ export class Recorded {
 
   /** The take of the value that was chosen is on its way. */
   get awaitsValue() { return this.#chosen !== this.#shown; }
+
+  /** Whether only the simulator can show the value that a command sets. */
+  lacks(/** @type {string} */ line) { return !!this.#control?.positions.find((p) => p.line === line)?.isUnrecorded; }
 
   /** Whether the recording has what a command of the steps leads to. */
   hasStepsFor(/** @type {string} */ line) {

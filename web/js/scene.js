@@ -3,13 +3,14 @@ import { loadDetour } from "./detour.js";
 import { byID, text } from "./dom.js";
 import { currentLink, Link } from "./fragment.js";
 import { linkedPost, postKey } from "./post.js";
+import { findRecording } from "./scene-recordings.js";
 import { keepFitted } from "./scene-size.js";
 import { sceneKeys } from "./way.js";
 
 /**
  * What publish/site/scene_page.go lists.
  * @typedef {{name: string, stops: string[], heading?: string, address?: string}} Scene
- * @typedef {{title: string, scenes: Scene[]}} Lesson
+ * @typedef {{title: string, scenes: Scene[], isRecorded: boolean}} Lesson
  * @typedef {import("../embed/element.js").Figure} Figure
  */
 
@@ -26,6 +27,8 @@ const addressPause = 400;
  * @type {{heading: string, post: import("./post.js").Post | null, isStepBack: boolean}}
  */
 let origin = history.state?.origin ?? originOfVisit();
+/** @type {Link | null} the last one that the page was asked to show */
+let wanted = null;
 let addressTimer = 0;
 let stopFitting = () => {};
 
@@ -37,14 +40,23 @@ function originOfVisit() {
 }
 
 /**
+ * The scene that a link names or stops in.
+ * @param {Link} link
+ */
+function sceneOf(link) {
+  const { scenes = [] } = lessons.get(link.get("lesson") ?? "") ?? {};
+  const stop = link.get("from") ?? link.get("at") ?? link.get("to") ?? "";
+  return scenes.find(({ name }) => name === link.get("scene")) ?? scenes.find(({ stops }) => stops.includes(stop));
+}
+
+/**
  * Names the scene, and leads to the text that tells it, or else on to its lesson's next scene.
  * @param {Link} link
  */
 function showPlace(link) {
   const lesson = lessons.get(link.get("lesson") ?? "");
   const { scenes = [] } = lesson ?? {};
-  const stop = link.get("from") ?? link.get("at") ?? link.get("to") ?? "";
-  const scene = scenes.find(({ name }) => name === link.get("scene")) ?? scenes.find(({ stops }) => stops.includes(stop));
+  const scene = sceneOf(link);
   const heading = origin.heading || scene?.heading || lesson?.title || "";
   text(byID("title"), heading || "Highwater");
   document.title = [heading, "Highwater"].filter(Boolean).join(" · ");
@@ -72,15 +84,29 @@ function followFigure(opened, reported) {
 }
 
 /**
+ * A recording opens with its own value, and would play from its start.
+ * @param {Figure} figure
+ * @param {{stop: string, value: string, firstStop: string}} place
+ */
+function goToLink({ view }, { stop, value, firstStop }) {
+  if (view && "returnTo" in view && (value || stop !== firstStop)) view.returnTo({ stop, value, tried: "", step: -1 });
+}
+
+/**
  * A link to a later stop waits there. Any other plays the scene from its start.
  * @param {Figure} figure
  * @param {Link} link
+ * @param {string} value the command of the link's value, if the figure opens with another
  */
-function listenTo(figure, link) {
+function listenTo(figure, link, value) {
   let firstStop = "", hasOpened = false;
   figure.addEventListener("highwater", (event) => {
     const { type, stops, stop, link: reported, text: reason, fatal } = /** @type {CustomEvent} */ (event).detail;
     if (type === "ready") firstStop = stops[0];
+    if (type === "ready" && !hasOpened && figure.hasAttribute("recording")) {
+      hasOpened = true;
+      goToLink(figure, { stop: link.get("at") ?? firstStop, value, firstStop });
+    }
     if (type === "ready" || fatal) byID("wait").hidden = true;
     if (fatal && !hasOpened) recover(link, reason);
     if (type !== "moment") return;
@@ -115,7 +141,27 @@ function recover(link, reason) {
 }
 
 /** @param {Link} link */
-function showFigure(link) {
+async function recordingOf(link) {
+  const id = link.get("lesson") ?? "", lesson = lessons.get(id);
+  if (!lesson?.isRecorded || (link.get("lang") ?? lang) !== lang) return null;
+  const scene = link.get("scene") || (link.has("at") || link.has("from") ? sceneOf(link) : lesson.scenes[0])?.name;
+  return scene ? findRecording(`${root}${lang}/${id}/scenes.json`, link.with({ scene })) : null;
+}
+
+/**
+ * A chapter's figure may wait for the answer to a question, which this page does not ask.
+ * @param {Element} recorded
+ * @param {Link} link
+ */
+function recordedFigure(recorded, link) {
+  const figure = /** @type {Figure} */ (document.importNode(recorded, true));
+  for (const name of ["id", "hold"]) figure.removeAttribute(name);
+  figure.setAttribute("link", String(link.filter((key) => ["theme", "motion"].includes(key)).on("")));
+  return figure;
+}
+
+/** @param {Link} link */
+function simulatedFigure(link) {
   const figure = /** @type {Figure} */ (document.createElement("highwater-figure"));
   const keys = link.without(postKey).with({ ui: "bare", lang: link.get("lang") ?? lang ?? "en" });
   figure.setAttribute("link", String(keys.on("")));
@@ -123,9 +169,22 @@ function showFigure(link) {
   // The site has a still of each stop, but none of a scene as a whole.
   const isStop = lessons.get(link.get("lesson") ?? "")?.scenes.some(({ stops }) => stops.includes(link.get("at") ?? ""));
   figure.toggleAttribute("data-no-still", !isStop || (stillsLang || lang) !== keys.get("lang"));
-  listenTo(figure, link);
-  stopFitting();
+  // A name that the lesson has dropped may lead into another one.
+  figure.toggleAttribute("data-one-lesson", !!sceneOf(link));
+  return figure;
+}
+
+/** @param {Link} link */
+async function showFigure(link) {
+  wanted = link;
   byID("wait").hidden = false;
+  byID("scene").replaceChildren();
+  // A figure reads its attributes when it is connected, so its script must have run.
+  const [recording] = await Promise.all([recordingOf(link), customElements.whenDefined("highwater-figure")]);
+  if (wanted !== link) return;
+  const figure = recording ? recordedFigure(recording.figure, link) : simulatedFigure(link);
+  listenTo(figure, link, recording?.value ?? "");
+  stopFitting();
   byID("scene").toggleAttribute("data-scene", !link.has("at")); // as in a chapter, it then keeps its result back
   byID("scene").replaceChildren(figure);
   stopFitting = keepFitted(byID("scene"), figure);
@@ -163,5 +222,4 @@ addEventListener("hashchange", () => {
   origin = history.state?.origin ?? { heading: "", post: origin.isStepBack ? null : origin.post, isStepBack: false };
   openAddress();
 });
-// A figure reads its attributes when it is connected, so its script must have run.
-customElements.whenDefined("highwater-figure").then(openAddress);
+openAddress();
