@@ -3,7 +3,6 @@
 package main
 
 import (
-	"reflect"
 	"strings"
 	"syscall/js"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"highwater/book/lessonfile"
 	"highwater/explain/sweep"
 	"highwater/viz/app"
+	"highwater/viz/app/statusjson"
 	"highwater/viz/draw"
 	"highwater/viz/paint/vector"
 )
@@ -29,6 +29,10 @@ type bridge struct {
 	idle    *time.Timer   // for the next piece of work that can wait
 	studies bool          // the trying of other settings has a timer
 	ahead   *ahead        // nil unless a long history is being played
+
+	sources   []app.Source          // the lessons that the page has downloaded
+	isPartial bool                  // those are one lesson, and the texts are in one language
+	opened    map[string]app.Source // the reader's lesson files, by their ids
 
 	sent     int       // version of the last status sent
 	sentAt   time.Time // and when
@@ -59,7 +63,8 @@ const (
 
 func newBridge(host js.Value, s *app.Session) *bridge {
 	return &bridge{host: host, session: s, view: viewport{W: 640, H: 400, Scale: 1},
-		wake: make(chan struct{}, 1), repaint: func() {}, sent: -1}
+		wake: make(chan struct{}, 1), repaint: func() {}, sent: -1,
+		opened: map[string]app.Source{}}
 }
 
 // connect gives the page the functions it may call and opens the link it came with.
@@ -77,6 +82,9 @@ func (b *bridge) connect() {
 		"status":  js.FuncOf(b.currentStatus),
 		"cost":    js.FuncOf(b.cost),
 
+		"pressAt":        js.FuncOf(b.pressAt),
+		"complete":       js.FuncOf(b.complete),
+		"stillImage":     js.FuncOf(b.stillImage),
 		"openLesson":     js.FuncOf(b.openLesson),
 		"edit":           js.FuncOf(b.edit),
 		"incidentReport": js.FuncOf(b.incidentReport),
@@ -102,7 +110,13 @@ func (b *bridge) connect() {
 }
 
 func (b *bridge) say(_ js.Value, args []js.Value) any {
-	line := args[0].String()
+	return b.sayLine(args[0].String())
+}
+
+func (b *bridge) sayLine(line string) bool {
+	if b.awaitsContent(line, func() { b.sayLine(line) }) {
+		return true
+	}
 	if file := b.session.HistoryOpenedBy(line); file.Text != "" {
 		b.playAhead(file, func() { b.do(line) })
 		return true
@@ -126,6 +140,9 @@ func (b *bridge) open(_ js.Value, args []js.Value) any {
 // openLink goes to the moment or the nearest sensible one; what could not be read is an alert in
 // the status.
 func (b *bridge) openLink(link string) {
+	if b.awaitsContent(link, func() { b.openLink(link) }) {
+		return
+	}
 	b.playAhead(b.session.HistoryOpenedBy(link), func() {
 		if err := b.session.OpenLink(link); err != nil {
 			b.host.Call("linkError", err.Error())
@@ -141,9 +158,13 @@ func (b *bridge) openLesson(_ js.Value, args []js.Value) any {
 		return b.refusal(file, err)
 	}
 	b.stir()
-	return map[string]any{"id": b.session.History().Lesson.ID,
-		"cleanText": lesson.Normalize([]byte(file.Text)),
-		"isHistory": lessonfile.IsHistory(file.Name, []byte(file.Text))}
+	id := b.session.History().Lesson.ID
+	isHistory := lessonfile.IsHistory(file.Name, []byte(file.Text))
+	if !isHistory { // a history's link has its lines
+		b.opened[id] = file
+	}
+	return map[string]any{"id": id, "cleanText": lesson.Normalize([]byte(file.Text)),
+		"isHistory": isHistory}
 }
 
 func lessonFile(name, bytes js.Value) app.Source {
@@ -190,6 +211,16 @@ func (b *bridge) pointer(_ js.Value, args []js.Value) any {
 	b.answers = b.answers || line != ""
 	b.stir()
 	return line
+}
+
+// pressAt takes a point and the size of a recorded picture, in which the reader has pressed there.
+func (b *bridge) pressAt(_ js.Value, args []js.Value) any {
+	b.session.Frame(number(args[2]), number(args[3]))
+	for _, kind := range []app.PointerKind{app.PointerDown, app.PointerUp, app.PointerLeave} {
+		b.session.Pointer(number(args[0]), number(args[1]), kind)
+	}
+	b.stir()
+	return nil
 }
 
 // wheel tells the page whether the session used the turn; if not, the document scrolls.
@@ -340,7 +371,7 @@ func (b *bridge) rest() {
 
 // currentStatus returns the status at once; report may be a tenth of a second behind.
 func (b *bridge) currentStatus(js.Value, []js.Value) any {
-	return string(appendJSON(nil, reflect.ValueOf(b.session.Status())))
+	return string(statusjson.Append(nil, b.session.Status()))
 }
 
 // report sends the status if it changed, at most ten times a second. Writing it into the page takes
@@ -359,7 +390,7 @@ func (b *bridge) report(now time.Time) {
 	status := b.session.Status()
 	b.sent, b.sentAt = b.session.Version(), now
 	b.coasting = status.Incident != nil && !b.session.Idle()
-	b.buf = appendJSON(b.buf[:0], reflect.ValueOf(status))
+	b.buf = statusjson.Append(b.buf[:0], status)
 	b.host.Call("status", string(b.buf))
 }
 

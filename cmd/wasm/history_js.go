@@ -106,14 +106,16 @@ func (b *bridge) playPiece(a *ahead, length time.Duration) {
 }
 
 // inNextTask uses the browser's timer, because one of Go may fire before the page has had a turn.
-func inNextTask(work func()) {
-	var once js.Func
-	once = js.FuncOf(func(js.Value, []js.Value) any {
-		once.Release()
+func inNextTask(work func()) { js.Global().Call("setTimeout", once(work)) }
+
+// once is a function for the page to call one time.
+func once(work func()) (f js.Func) {
+	f = js.FuncOf(func(js.Value, []js.Value) any {
+		f.Release()
 		work()
 		return nil
 	})
-	js.Global().Call("setTimeout", once)
+	return f
 }
 
 // stopAhead returns the text that was being played, if any.

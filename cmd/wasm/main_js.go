@@ -33,10 +33,10 @@ func postponeGC() (restore func()) {
 	}
 }
 
-func newSession(ask js.Value) (*app.Session, error) {
+func newSession(ask js.Value, sources []app.Source) (*app.Session, error) {
 	text := func(name string) string { return ask.Get(name).String() }
 	return app.New(app.Options{
-		Lessons: lessons(ask.Get("lessons")), Texts: assets.Texts, Chrome: app.Canvas,
+		Lessons: sources, Texts: assets.Texts, Chrome: app.Canvas,
 		Start: text("lesson"), DeferParsing: true, // the site's builder has checked them
 		Lang: text("lang"), Theme: text("theme"), Motion: text("motion"), UI: text("ui"),
 		Sandbox:        true,
@@ -52,11 +52,13 @@ func run(host js.Value) error {
 		serveFigures(host)
 	}
 	restoreGC := postponeGC()
-	session, err := newSession(ask)
+	sources := lessons(ask.Get("lessons"))
+	session, err := newSession(ask, sources)
 	if err != nil {
 		return err
 	}
 	b := newBridge(host, session)
+	b.sources, b.isPartial = sources, ask.Get("partial").Truthy()
 	session.DeferSlider(true)
 	b.started = func() {
 		restoreGC()

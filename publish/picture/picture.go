@@ -39,8 +39,6 @@ type Options struct {
 	Comparison *Comparison
 	// OnlyWatched leaves out what a machine asks of a player.
 	OnlyWatched bool
-	// HasSteps, if set, says whether a history's image has its steps. By default it has open ones.
-	HasSteps *bool
 	// Opaque paints the ground of a bare figure. A GIF always has it.
 	Opaque bool
 	// SystemFonts leaves the outlines of letters out of an SVG, which are most of its size.
@@ -62,9 +60,7 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 	if o.Caption != nil {
 		s.ReplaceCaption(*o.Caption)
 	}
-	for !s.History().Lesson.ClockRuns && s.Study(1) { // the thresholds of a slider
-	}
-	s.HideStepButtons()
+	s.PrepareImage()
 	fitted := o.Height == 0
 	if fitted {
 		o.Height = s.FigureHeight(o.Width)
@@ -88,14 +84,9 @@ func Write(w io.Writer, s *app.Session, o Options) error {
 }
 
 // WriteHistory exports the session's history as one PNG or SVG that stands alone, and returns its
-// height. Of the options it takes only the format, the width, the scale and HasSteps.
+// height. Of the options it takes only the format, the width and the scale.
 func WriteHistory(w io.Writer, s *app.Session, o Options) (height float32, err error) {
-	var f *draw.Frame
-	if o.HasSteps != nil {
-		f = s.ChosenHistoryImage(o.Width, *o.HasSteps)
-	} else {
-		f = s.HistoryImage(o.Width)
-	}
+	f := s.HistoryImage(o.Width)
 	switch {
 	case f == nil:
 		return 0, errors.New("only a history has an image of its picture, its table and its lines")
@@ -128,17 +119,16 @@ func writePNG(w io.Writer, s *app.Session, o Options) error {
 }
 
 func (o Options) frame(s *app.Session) *draw.Frame {
-	f := *s.Frame(o.Width, o.Height)
-	f.Transparent = f.Transparent && !o.Opaque && o.Format != "gif"
-	if o.Format != "svg" && s.FigureHeight(o.Width) > 0 { // only an SVG is a live figure's still
-		f.Ops = slices.DeleteFunc(slices.Clone(f.Ops),
-			func(op draw.Op) bool { return f.Groups[op.Group].Role == draw.RoleHandle })
+	f := s.ImageFrame(o.Width, o.Height)
+	if o.Format == "svg" { // it is a live figure's still, and so has the handle
+		f = new(*s.Frame(o.Width, o.Height))
 	}
+	f.Transparent = f.Transparent && !o.Opaque && o.Format != "gif"
 	if o.OnlyWatched {
 		f.Ops = slices.DeleteFunc(slices.Clone(f.Ops),
 			func(op draw.Op) bool { return f.Groups[op.Group].Invites })
 	}
-	return &f
+	return f
 }
 
 func (o Options) checkSize(limit float32) error {

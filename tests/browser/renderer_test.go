@@ -38,6 +38,7 @@ func TestALessonStartsWithThePlayerThatTheReaderHas(t *testing.T) {
 	assert.Equal(t, "svg", p.rendererAt(page+"?renderer=auto&saving"))
 	assertValue(p, false, "fetchedCanvas", "with Save-Data")
 
+	p.do("localStorage.clear()") // on a first visit, the smaller one comes first
 	assert.Equal(t, "svg", p.rendererAt(page))
 	p.await("the player for the next page", "!!"+hasCanvas)
 	assert.Equal(t, "canvas", p.rendererAt(page))

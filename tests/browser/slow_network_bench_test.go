@@ -68,7 +68,7 @@ const timeStop = `{
 // timePreview notes when a linked history's lines and the simulator's progress have been painted.
 const timePreview = `{
 	const timer = setInterval(() => {
-		if (!["preview-lines", "wait-bar"].every((id) => document.getElementById(id)
+		if (!["history-editor", "wait-bar"].every((id) => document.getElementById(id)
 			?.checkVisibility({ visibilityProperty: true }))) return;
 		clearInterval(timer);
 		requestAnimationFrame(() => setTimeout(() => { window.timed = performance.now(); }));

@@ -1,4 +1,4 @@
-// Renders images and checks layouts in a worker, which is downloaded on first use.
+// Renders GIF files and checks layouts in a worker, which is downloaded on first use.
 import { explainWorkerFailure } from "./late-failure.js";
 import { openedFiles } from "./lesson-file.js";
 import { language, t } from "./say.js";

@@ -1,8 +1,8 @@
-// Downloads the lessons and texts of a bare figure; see publish/site/figure_content.go.
+// Downloads the lessons and texts of a bare figure or of the sandbox; see publish/site/figure_content.go.
 import { loadJSON } from "./load.js";
 
 /**
- * @typedef {{lessons: {Name: string, Text: string}[], texts: string}} Content
+ * @typedef {{lessons: {Name: string, Text: string}[], texts: string, isPartial?: boolean}} Content
  * @typedef {{lesson: string, language: string}} Needs the lesson is empty if the figure has its own file
  */
 
@@ -33,5 +33,5 @@ export async function contentFor(downloads, needs) {
   const { texts, files } = await once(url);
   const id = needs.lesson || Object.keys(files)[0]; // a session needs a lesson to start
   if (!Object.hasOwn(files, id)) return contentFor(downloads); // its error lists the other lessons
-  return { texts, lessons: [await once(new URL(files[id], url).href)] };
+  return { texts, lessons: [await once(new URL(files[id], url).href)], isPartial: true };
 }

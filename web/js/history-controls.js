@@ -1,13 +1,15 @@
 // What the reader can do with the lines of a history: edit, replace, run and stop them.
 import { around, byID, text as setText } from "./dom.js";
+import { recordedExamples } from "./example-recording.js";
 import { historyFile } from "./file-drop.js";
+import { currentLink } from "./fragment.js";
 import { hasUnstoredDraft, leaveEntry } from "./history-drafts.js";
 import { editor, followOtherTabs, isEdited, isRefused, keepEdits, keepPresses, otherDrafts, restoreLines,
-  showDraft, showLines, unfold } from "./history.js";
+  showDraft, showLines, showsHistory, unfold } from "./history.js";
 import { needHistory, openOwnLesson } from "./lesson-file.js";
 import { wireLineHelp } from "./line-help.js";
 import { nameNow } from "./link.js";
-import { program, say } from "./program.js";
+import { keepPress, program, say } from "./program.js";
 import { t } from "./say.js";
 import { ownKeys } from "./share-parts.js";
 
@@ -23,6 +25,7 @@ function stop() {
 
 /** @param {string} text @param {() => void} [then] */
 function run(text, then) {
+  if (!program()) return keepPress("run", () => run(text, then));
   unfold(false);
   setText(byID("history-result"), "");
   openOwnLesson(historyFile(text), then);
@@ -35,6 +38,7 @@ function run(text, then) {
  */
 function runOther(other, then) {
   if (!other) return;
+  if (!program()) return keepPress("open", () => runOther(other, then));
   keepPresses();
   nameNow();
   leaveEntry();
@@ -52,6 +56,7 @@ function openScenario(line) {
 
 /** Plays the lines as the reader has left them, and leaves the editor as it is. */
 function playEdits() {
+  if (!program()) return keepPress("play the edits", playEdits, null);
   if (isEdited() && !isRefused() && editor.input.value.trim()) openOwnLesson(historyFile(editor.input.value));
 }
 
@@ -118,7 +123,8 @@ export function wireHistory() {
   editor.input.addEventListener("blur", playOnLeaving);
   for (const type of ["storage", "pageshow"]) addEventListener(type, followOtherTabs);
   addEventListener("beforeunload", (event) => {
-    if (hasUnstoredDraft()) event.preventDefault(); // the browser asks before it leaves
+    const hasEarlyEdits = showsHistory() && !program() && isEdited();
+    if (hasUnstoredDraft() || hasEarlyEdits) event.preventDefault(); // the browser asks before it leaves
   });
   wireLineHelp(editor, keepEdits);
   ownKeys(byID("history-words"));
@@ -133,10 +139,12 @@ export function wireHistory() {
     unfold(byID("history-toggle").getAttribute("aria-expanded") !== "true"));
   const examples = /** @type {HTMLSelectElement} */ (byID("history-examples"));
   examples.addEventListener("change", () => {
-    const { value, dataset } = examples.selectedOptions[0];
+    const { value, dataset, index } = examples.selectedOptions[0];
+    const [recorded] = value && !program() && !isEdited() && recordedExamples[index - 1] || [];
     examples.value = "";
     if (dataset.draft) runOther(otherDrafts().find(({ id }) => id === dataset.draft));
     else if (dataset.line) openScenario(dataset.line);
+    else if (recorded) location.hash = currentLink().without("history", "v", "at").with({ example: recorded }).fragment;
     else if (value) runOther({ text: value });
   });
   byID("line").addEventListener("paste", openPasted);

@@ -101,10 +101,17 @@ const heldDraft = () => drafts().find(({ id }) => id === heldID(shown?.text ?? "
 /** Saves the editor's lines as the reader's, unless there is nothing of theirs in them. */
 export function keepEdits() {
   if (!shown) return;
+  if (!program()) return draw(); // only the simulator can remove its secrets
   const isOwn = !editorHas("") && !shown.examples.some(({ text }) => editorHas(text));
   saveDraft(isOwn ? program().withoutSecrets(editor.input.value) : "", shown.text);
   setText(byID("history-result"), "");
   draw();
+}
+
+/** Puts back what the reader has typed before the simulator arrived. @param {string} text */
+export function restoreEdits(text) {
+  if (!editorHas(text)) editor.replace(0, editor.input.value.length, text);
+  keepEdits();
 }
 
 /** Saves what presses have written, before other lines take its place. */

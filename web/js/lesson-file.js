@@ -6,7 +6,6 @@
 import { historyFile, onDrop, readLesson, storeLesson, storedLesson, typedName } from "./file-drop.js";
 import { currentLink } from "./fragment.js";
 import { reportFailure, requestFile } from "./frame.js";
-import { previewLinkedHistory } from "./history-preview.js";
 import { showDraft, showOpened, showsHistory } from "./history.js";
 import { historyID, useFilePage } from "./link.js";
 import { program } from "./program.js";
@@ -57,17 +56,20 @@ export function openOwnLesson(file, then) {
   open(file, "?from=tab", then);
 }
 
+/** Reports whether the page opens the history of its address, and no file. */
+export const opensLinkedHistory = () =>
+  !data.lesson && !query.has("src") && !query.has("from") && linkedLesson() === historyID;
+
+/** @param {string} reason why the linked history cannot be read, or empty if it can */
+export function showLinkRefusal(reason) {
+  showErrors(reason);
+  byID("lesson-file").hidden = !reason;
+}
+
 /** Fetches the file that the address names, if any. */
 export async function loadLessonFile() {
-  if (data.lesson && !data.draft) return;
+  if (data.lesson && !data.draft || opensLinkedHistory()) return;
   if (!data.lesson) data.awaitingFile = "";
-  if (!query.has("src") && !query.has("from") && linkedLesson() === historyID) {
-    previewLinkedHistory((reason) => {
-      showErrors(reason);
-      byID("lesson-file").hidden = !reason;
-    });
-    return;
-  }
   const src = query.get("src");
   const stored = query.get("from") === "tab" && storedLesson();
   if (src) {

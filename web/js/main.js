@@ -2,23 +2,27 @@
 // says in words what is going on until the first picture is there, or why there is none.
 import { $, el, rich, text } from "./dom.js";
 import { downloadSuffix } from "./download.js";
+import { leaveEarlySandbox, showSandboxEarly } from "./early-sandbox.js";
 import {
   adopt, dismiss, gate, guard, measure, painter, rest, resting, spare, turn, turns,
 } from "./engine.js";
 import { setExportContent } from "./export.js";
+import { contentFor } from "./figure-content.js";
 import { showFigureMaker } from "./figure-maker.js";
 import { currentLink, Link } from "./fragment.js";
 import * as frame from "./frame.js";
-import { showProgress } from "./history.js";
+import { restoreEdits, showProgress } from "./history.js";
 import { keys } from "./keys.js";
 import { showLayoutDialog } from "./layout.js";
-import { awaitingFile, loadLessonFile, noteLinkedHistory, openPendingFile, wireLessonFiles } from "./lesson-file.js";
+import {
+  awaitingFile, loadLessonFile, noteLinkedHistory, openPendingFile, opensLinkedHistory, wireLessonFiles,
+} from "./lesson-file.js";
 import { nameNow } from "./link.js";
-import { checkWebAssembly, load, loadFonts, loadJSON, Failure } from "./load.js";
+import { checkWebAssembly, load, loadFonts, Failure } from "./load.js";
 import { keep } from "./offline.js";
 import * as page from "./page.js";
 import { showLinkedStill } from "./poster.js";
-import { connect, disconnect, program, say } from "./program.js";
+import { connect, disconnect, forgetPresses, program, say } from "./program.js";
 import { search } from "./quest.js";
 import { choosePlayer, noteDownloaded, prefetchCanvas } from "./renderer.js";
 import { showWayBack } from "./route.js";
@@ -35,12 +39,15 @@ const html = document.documentElement;
 let picture = "";
 let lessons = [];
 let texts = "";
+// The sandbox starts with its own lesson in one language.
+let partial = false;
+let downloads = null;
 let fonts = new Map();
 let measureStage = () => {};
 const shapes = new Shapes();
 
 const host = {
-  options: () => ({ ...wanted(), webgl: picture === "canvas", lessons,
+  options: () => ({ ...wanted(), webgl: picture === "canvas", lessons, partial,
     lesson: html.dataset.lesson }),
   address,
   texts: () => texts,
@@ -59,8 +66,10 @@ const host = {
     const s = JSON.parse(json);
     noteLinkedHistory(s);
     if (awaitingFile()) return;
+    const early = window.highwater.last ? null : leaveEarlySandbox();
     window.highwater.last = s;
     page.show(s);
+    if (early) takeOver(early);
     showFigureMaker(s);
     showLayoutDialog(s);
     frame.report(s);
@@ -72,6 +81,7 @@ const host = {
   cursor: (name) => { $("stage").dataset.cursor = name; },
   over: page.over,
   progress: showProgress,
+  completeContent,
   turn,
   show: (changes) => still(changes),
   fallback: (why) => {
@@ -81,6 +91,32 @@ const host = {
   linkError: (message) => awaitingFile() || frame.reportLinkError(message),
   fail: (code, detail) => fail(new Failure(code, detail)),
 };
+
+// takeOver does what the reader has done while the program was on its way. The program is in the
+// middle of its first report, so that waits for the end of its turn.
+function takeOver({ edits, lines }) {
+  queueMicrotask(() => {
+    lines.forEach(say);
+    if (edits !== null) restoreEdits(edits);
+    for (const action of forgetPresses()) action();
+  });
+}
+
+// completeContent gives the program all lessons in both languages, and lets it go on.
+async function completeContent(again) {
+  try {
+    ({ lessons, texts } = await contentFor(downloads));
+    const problem = partial && program()?.complete(lessons, texts);
+    if (problem) throw new Failure("program", problem);
+    partial = false;
+    setExportContent({ lessons, texts, fonts });
+    $("failure").hidden = true;
+    $("figure").classList.remove("failed");
+    again();
+  } catch (e) {
+    fail(e);
+  }
+}
 
 // address is the link of the page; a page of one lesson opens that lesson unless the link names
 // another, so "#at=pass" is enough.
@@ -262,21 +298,33 @@ function choices() {
 // How long the program's download leaves the network to the first picture, in milliseconds.
 const headStart = 4000;
 
+const modules = { canvas: html.dataset.program, svg: html.dataset.svgProgram };
+
+// needsOfPage is undefined unless the page is known to start with one lesson.
+function needsOfPage() {
+  const link = currentLink();
+  const isSandbox = opensLinkedHistory() && !link.has("of") || html.dataset.lesson === "sandbox" && !html.dataset.draft &&
+    (link.get("lesson") ?? "sandbox") === "sandbox";
+  return isSandbox && html.dataset.textsEn ? { lesson: "sandbox", language: wanted().lang } : undefined;
+}
+
 // download fetches the program that suits this browser, and everything that it needs to start.
-async function download(firstPicture, progress) {
+async function download(ability, choice, firstPicture, progress) {
   const data = html.dataset;
-  const ability = painter();
-  const modules = { canvas: data.program, svg: data.svgProgram };
-  const { player, isStandIn } = await choosePlayer(ability, modules);
+  const { player, isStandIn } = await choice;
   picture = player === "svg" && ability !== "svg" ? "soft" : player; // a choice needs no notice
   const [url, size] = [modules[player], player === "canvas" ? data.size : data.svgSize];
   const file = loadLessonFile();
   const [suffix] = await Promise.all([downloadSuffix(url), checkWebAssembly(),
     Promise.race([firstPicture, new Promise((resolve) => setTimeout(resolve, headStart))])]);
+  const absolute = (address) => new URL(address, location.href).href;
+  downloads = { lessons: data.lessons + suffix, texts: { en: absolute(data.textsEn), ru: absolute(data.textsRu) } };
+  const needs = needsOfPage();
   let loaded;
-  [loaded, { lessons, texts }, fonts] = await Promise.all([
-    load(url + suffix, new URL(data.loader, location.href).href, Number(size), progress),
-    loadJSON(data.lessons + suffix), loadFonts(data.fonts.split(" ")), file]);
+  [loaded, { lessons, texts, isPartial: partial }, fonts] = await Promise.all([
+    load(url + suffix, absolute(data.loader), Number(size), progress),
+    contentFor(downloads, needs).catch((e) => needs ? contentFor(downloads) : Promise.reject(e)), // as kept offline
+    loadFonts(data.fonts.split(" ")), file]);
   setExportContent({ lessons, texts, fonts });
   keep(data.root, player, suffix);
   noteDownloaded(player, url);
@@ -299,13 +347,15 @@ async function start() {
   wire();
   const keys = new Link(address());
   showWayBack({ lesson: keys.get("lesson") ?? "", variant: keys.get("variant") ?? "", stop: keys.get("at") ?? "" });
-  const firstPicture = showLinkedStill();
+  const ability = painter();
+  const choice = choosePlayer(ability, modules);
+  const firstPicture = opensLinkedHistory() ? showSandboxEarly(choice.then(({ isAtHand }) => isAtHand)) : showLinkedStill();
   if (html.dataset.watch) {
     new EventSource(html.dataset.watch).addEventListener("built", () => location.reload());
   }
   const wait = waiting();
   try {
-    const { go, instance } = await download(firstPicture, wait.progress);
+    const { go, instance } = await download(ability, choice, firstPicture, wait.progress);
     wait.started();
     await go.run(instance);
     throw new Failure("ended");

@@ -63,7 +63,13 @@ export function wire() {
   }
 }
 
+// show also writes the moment into the address. A recording leaves that as the reader has opened it.
 export function show(s) {
+  showRecorded(s);
+  name(s);
+}
+
+export function showRecorded(s) {
   const html = document.documentElement;
   const focused = document.activeElement;
   html.dataset.theme = s.themeName;
@@ -80,7 +86,6 @@ export function show(s) {
   side(s);
   showIncident(s);
   text($("alert"), s.alert);
-  name(s);
   showActionBar(s.actionBar);
   showMenu(s.menu);
   showSteps(s);

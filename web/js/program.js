@@ -1,12 +1,13 @@
 // The program behind the page. There is one while it runs; lines said before it is there wait.
 
 let functions = null;
-const waiting = [];
+// What the reader has pressed meanwhile, in order. A press that is repeated at once counts once.
+let waiting = [];
+let pressed = null;
+const listeners = [];
 
 export function connect(f) {
   functions = f;
-  // The program opens the address next, which would undo them.
-  queueMicrotask(() => waiting.splice(0).forEach(say));
 }
 
 export function disconnect() {
@@ -19,5 +20,30 @@ export const program = () => functions;
 export function say(line) {
   if (!line) return;
   if (functions) functions.say(line);
-  else waiting.push(line);
+  else keepPress(line, () => say(line));
+}
+
+addEventListener("click", ({ target }) => {
+  pressed = target.closest?.("button");
+  setTimeout(() => { pressed = null; });
+}, true);
+
+// keepPress puts off an action until the program shows its first moment, and marks its control as busy.
+export function keepPress(name, action, control = pressed) {
+  if (waiting.at(-1)?.name === name) waiting.pop();
+  waiting.push({ name, action, control });
+  control?.setAttribute("aria-busy", "true");
+  for (const listener of listeners) listener();
+}
+
+export function onKeptPress(listener) {
+  listeners.push(listener);
+}
+
+// forgetPresses returns their actions.
+export function forgetPresses() {
+  const kept = waiting;
+  waiting = [];
+  for (const { control } of kept) control?.removeAttribute("aria-busy");
+  return kept.map(({ action }) => action);
 }

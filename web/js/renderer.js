@@ -1,4 +1,4 @@
-// Chooses which of the two players a lesson page starts, so that nobody who has one waits for the other.
+// Chooses which of the two players a lesson page starts: one that the browser has, or else the smaller.
 
 /** @typedef {"canvas" | "svg"} Player */
 
@@ -50,14 +50,17 @@ function askedRenderer() {
 /**
  * @param {string} ability of the browser, as `painter` in engine.js names it
  * @param {Record<Player, string>} modules their addresses
- * @returns {Promise<{player: Player, isStandIn: boolean}>} a stand-in draws until the canvas has arrived
+ * @returns {Promise<{player: Player, isStandIn: boolean, isAtHand: boolean}>} a stand-in draws until
+ *   the canvas has arrived. One that is at hand needs no download
  */
 export async function choosePlayer(ability, modules) {
   const asked = askedRenderer();
-  if (asked === "canvas" && ability !== "svg") return { player: "canvas", isStandIn: false };
-  if (asked === "svg" || ability !== "canvas") return { player: "svg", isStandIn: false };
-  const isStandIn = await presence("svg", modules.svg) > await presence("canvas", modules.canvas);
-  return { player: isStandIn ? "svg" : "canvas", isStandIn };
+  const has = { svg: await presence("svg", modules.svg), canvas: await presence("canvas", modules.canvas) };
+  const isChosen = asked === "svg" || asked === "canvas" || ability !== "canvas";
+  const isStandIn = !isChosen && (has.canvas === absent || has.svg > has.canvas);
+  const isCanvas = asked === "canvas" ? ability !== "svg" : !isChosen && !isStandIn;
+  const player = isCanvas ? "canvas" : "svg";
+  return { player, isStandIn, isAtHand: has[player] !== absent };
 }
 
 /**

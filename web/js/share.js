@@ -3,10 +3,11 @@ import { el } from "./dom.js";
 import { hasExporter, runExport, saveFile } from "./export.js";
 import { openFigureMaker } from "./figure-maker.js";
 import { Link } from "./fragment.js";
-import { program } from "./program.js";
+import { keepPress, program } from "./program.js";
 import { t } from "./say.js";
 import { formats, markdown, pageAddress } from "./share-formats.js";
 import { button, copyable, heading, ownKeys, pauseAtMoment, refusesToShare } from "./share-parts.js";
+import { stillImage } from "./still-image.js";
 
 /**
  * @typedef {import("./share-formats.js").Moment} Moment
@@ -35,10 +36,11 @@ const tabs = {
     return iframe ? [copyable(iframe), el("p", {}, t("share-iframe"))]
       : [el("p", {}, t("share-local-file"))];
   },
-  ...hasExporter && { image: imageTab },
+  image: imageTab,
 };
 
 export function openShareDialog() {
+  if (!program()) return keepPress("share", openShareDialog);
   const moment = pauseAtMoment();
   if (!moment || refusesToShare()) return;
   let shown = new AbortController();
@@ -78,13 +80,13 @@ export function openShareDialog() {
 /** @type {Tab} */
 function imageTab(moment, signal) {
   const atStop = new Link(moment.link).get("at") === moment.stop;
-  const earlier = moment.turn ? [] : moment.stops.slice(0, moment.stopIndex + (atStop ? 0 : 1));
+  const earlier = moment.turn || !hasExporter ? [] : moment.stops.slice(0, moment.stopIndex + (atStop ? 0 : 1));
   /** @type {HTMLSelectElement} */
   const choice = el("select", { "aria-label": t("share-tab-image") },
     moment.history ? el("option", { value: "diagram:" }, t("share-answer")) : null,
     moment.history ? el("option", { value: "steps:" }, t("share-answer-steps")) : null,
     el("option", { value: "png:" }, t("share-png")),
-    el("option", { value: "gif:" }, moment.turn ? t("share-gif-steps") : t("share-gif")),
+    hasExporter ? el("option", { value: "gif:" }, moment.turn ? t("share-gif-steps") : t("share-gif")) : null,
     earlier.map(({ id }, i) =>
       el("option", { value: `gif:${id}` }, t("share-gif-from", { n: i + 1 }))));
   const result = el("div", { class: "rows" });
@@ -115,8 +117,9 @@ async function renderImage(result, moment, kind, signal) {
     const isAnswer = ["diagram", "steps"].includes(kind.format);
     const type = isAnswer ? "png" : kind.format;
     const image = { ...kind, link: String(new Link(moment.link).with({ theme })) };
-    const bytes = await runExport({ image },
-      { signal, progress: (fraction) => { bar.value = fraction; } });
+    const bytes = await (type === "png" ? stillImage(image)
+      : runExport({ image }, { signal, progress: (fraction) => { bar.value = fraction; } }));
+    signal.throwIfAborted();
     const src = URL.createObjectURL(new Blob([bytes], { type: `image/${type}` }));
     signal.addEventListener("abort", () => URL.revokeObjectURL(src));
     const { alt, link } = formats(moment);

@@ -1,7 +1,7 @@
 //go:build js && wasm
 
-// Command exporter is the web worker that renders images and checks layouts. It runs the one task
-// that web/js/export.js gives it, in a session of its own.
+// Command exporter is the web worker that renders GIF files and checks layouts. It runs the one
+// task that web/js/export.js gives it, in a session of its own.
 package main
 
 import (
@@ -98,31 +98,14 @@ func openSession(task js.Value) (*app.Session, error) {
 	return s, err
 }
 
-// renderHistory draws the history of a link, with or without its steps.
-func renderHistory(s *app.Session, link string, withSteps bool) ([]byte, error) {
-	if err := s.OpenLink(link); err != nil {
-		return nil, err
-	}
-	var out bytes.Buffer
-	_, err := picture.WriteHistory(&out, s,
-		picture.Options{Format: "png", Width: 720, Scale: 2, HasSteps: &withSteps})
-	return out.Bytes(), err
-}
-
 func render(s *app.Session, image js.Value) ([]byte, error) {
-	if format := text(image, "format"); format == "diagram" || format == "steps" {
-		return renderHistory(s, text(image, "link"), format == "steps")
-	}
 	if err := s.OpenLink(text(image, "link")); err != nil {
 		return nil, err
 	}
-	options := picture.Options{Format: text(image, "format"), From: text(image, "from"),
+	options := picture.Options{Format: "gif", From: text(image, "from"),
 		Width: 760, Height: 460, Scale: 1}
 	if s.Status().Figure != nil {
 		options.Width, options.Height, options.From = 720, 0, ""
-	}
-	if options.Format == "png" {
-		options.Scale = 2
 	}
 	options.Progress = func(done, total int) error {
 		post("progress", float64(done)/float64(total))

@@ -1,0 +1,92 @@
+// What the sandbox shows while the simulator is on its way: an example plays from its recording, and
+// any other history has its lines in the editor. Nothing is saved or linked meanwhile, because only
+// the simulator can remove the passwords from a text.
+import { byID, text } from "./dom.js";
+import { exampleOf, ExamplePlayer, loadExample } from "./example-recording.js";
+import { currentLink } from "./fragment.js";
+import { headingOf, unpack } from "./history-link.js";
+import { editor, isEdited, showHistory, unfold } from "./history.js";
+import { showLinkRefusal } from "./lesson-file.js";
+import { historyID } from "./link.js";
+import * as page from "./page.js";
+import { forgetPresses, keepPress, onKeptPress, program } from "./program.js";
+import { showSandbox } from "./sandbox.js";
+import { t } from "./say.js";
+
+const html = document.documentElement;
+
+/** @type {ExamplePlayer | null} */
+let example = null;
+/** Counts the addresses, so that an earlier one's download is not shown. */
+let visits = 0;
+
+/** @param {string} lines */
+function showLinkedLines(lines) {
+  const { title, remarks } = headingOf(lines);
+  if (title) document.title = `${title} · Highwater`;
+  text(byID("title"), title);
+  showSandbox({ verdict: "", text: "", news: "", tone: "", offers: [], tools: [], bar: [], buttons: [], scenarios: [] });
+  showHistory({ canUndo: false,
+    history: { text: lines, remarks, credit: t("history-preview"), line: 0, notes: [], examples: [] } });
+  unfold(true);
+}
+
+/** @param {Promise<boolean>} isSimulatorAtHand a recording would then only flash by */
+async function showAddress(isSimulatorAtHand) {
+  const link = currentLink(), visit = ++visits;
+  if (program() || link.get("lesson") !== historyID) return;
+  const named = exampleOf(link), packed = link.get("history");
+  const recording = named && !await isSimulatorAtHand ? await loadExample(named.name) : null;
+  const { lines, reason } = recording || packed === null ? { lines: "", reason: "" }
+    : await unpack(packed).then((lines) => ({ lines, reason: "" }), (error) => ({ lines: "", reason: error.message }));
+  if (visit !== visits || program()) return;
+  example?.stop();
+  example = null;
+  if (html.dataset.early) forgetPresses(); // they were meant for the history before
+  showHistory({ canUndo: false });
+  showLinkRefusal(reason);
+  delete html.dataset.early;
+  if (recording) html.dataset.early = "example";
+  else if (lines) html.dataset.early = "lines";
+  if (recording) example = new ExamplePlayer(recording, !!named?.atEnd, page.showRecorded);
+  else if (lines) showLinkedLines(lines);
+}
+
+/**
+ * Only the last press in the picture counts, since the picture has not answered those before.
+ * @param {MouseEvent} event
+ */
+function keepPressInPicture(event) {
+  if (!example || program()) return;
+  const place = example.placeOf(event), mark = byID("kept-press");
+  const { left, top } = byID("stage").getBoundingClientRect();
+  Object.assign(mark.style, { left: `${event.clientX - left}px`, top: `${event.clientY - top}px` });
+  keepPress("the picture", () => program()?.pressAt(...place), mark);
+}
+
+/**
+ * @param {Promise<boolean>} isSimulatorAtHand
+ * @returns {Promise<void>} resolves when the first picture needs the network no more
+ */
+export function showSandboxEarly(isSimulatorAtHand) {
+  html.dataset.awaitingFile = "";
+  addEventListener("hashchange", () => showAddress(isSimulatorAtHand));
+  byID("stage").addEventListener("click", keepPressInPicture);
+  onKeptPress(() => example?.stop()); // the press belongs to the moment on screen
+  return showAddress(isSimulatorAtHand);
+}
+
+/**
+ * Call it before the simulator's first status is shown.
+ * @returns {{edits: string | null, lines: string[]}} the editor's text, if the reader has changed it,
+ *   and the commands that bring the simulator to the moment of the recording
+ */
+export function leaveEarlySandbox() {
+  const { early } = html.dataset, edits = early && isEdited() ? editor.input.value : null;
+  const lines = example?.playsFromStart ? [`seek beat=${example.beat.toFixed(3)}`, "play"] : [];
+  example?.stop();
+  example = null;
+  delete html.dataset.early;
+  if (early === "lines" && edits === null && document.activeElement !== editor.input) unfold(false);
+  return { edits, lines };
+}

@@ -1,0 +1,27 @@
+// Makes a PNG with the simulator that is already running. It draws an SVG, and the browser the pixels.
+import { program } from "./program.js";
+import { t } from "./say.js";
+
+const pixelsPerPoint = 2;
+/** The dialog is painted first, in milliseconds. A resting page gets no animation frames to wait for. */
+const paintTime = 30;
+
+/**
+ * @param {{link: string, format: string}} image the formats are those of cmd/wasm/image_js.go
+ * @returns {Promise<Uint8Array<ArrayBuffer>>}
+ */
+export async function stillImage({ link, format }) {
+  await new Promise((resolve) => setTimeout(resolve, paintTime));
+  const { svg, width, height, error } = program().stillImage(link, format);
+  if (error) throw new Error(error);
+  const src = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
+  const image = Object.assign(new Image(), { src });
+  await image.decode().finally(() => URL.revokeObjectURL(src));
+  const canvas = Object.assign(document.createElement("canvas"),
+    { width: Math.ceil(width * pixelsPerPoint), height: Math.ceil(height * pixelsPerPoint) });
+  canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  /** @type {Blob | null} */
+  const png = await new Promise((resolve) => canvas.toBlob(resolve));
+  if (!png) throw new Error(t("export-failed"));
+  return new Uint8Array(await png.arrayBuffer());
+}
