@@ -147,9 +147,13 @@ func TestEveryExampleShowsItsAnswerWithoutTheSimulator(t *testing.T) {
 	p := firstVisitTab(t, setup{w: 390, h: 664, media: reducedMotion()})
 	p.visit(siteURL + "ru/sandbox/")
 	examples := lessonfile.Examples("ru")
+	var pictures []string
 	for i, example := range examples {
 		p.awaitText("#title", example.Title)
-		p.await("its picture", `/[Бб]рокер|Кластер/.test(`+recordedText+`)`)
+		picture := eval[string](p, recordedText)
+		assert.Regexp(t, "[а-я]", picture, example.Title)
+		assert.NotContains(t, pictures, picture, example.Title)
+		pictures = append(pictures, picture)
 		assert.NotEmpty(t, p.text("#harm")+p.text("#caption"), example.Title)
 		p.chooseLines(fmt.Sprintf("option:nth-child(%d)", (i+1)%len(examples)+2))
 	}

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"io/fs"
 	"slices"
 	"testing"
 
@@ -12,11 +11,7 @@ import (
 )
 
 func sandboxAlone(t *testing.T) (s *Session, all []Source) {
-	for _, name := range assets.LessonNames() {
-		text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
-		require.NoError(t, err)
-		all = append(all, Source{Name: name + ".lesson", Text: string(text)})
-	}
+	all = sources(t)
 	own := slices.IndexFunc(all, func(src Source) bool { return src.Name == "sandbox.lesson" })
 	s, err := New(Options{Lessons: all[own : own+1], Texts: assets.Texts, Sandbox: true})
 	require.NoError(t, err)
