@@ -4,8 +4,10 @@ package main
 
 import (
 	"errors"
+	"iter"
 	"strings"
 	"syscall/js"
+	"time"
 
 	"highwater/assets"
 	"highwater/viz/app"
@@ -19,11 +21,37 @@ const (
 	columnWidth             = 720
 )
 
-// stillImage takes a link and a kind: "png" for its moment, or "diagram" or "steps" for its whole
-// history. It returns an SVG that needs no fonts, which the browser turns into pixels.
+// stillImage takes a link, a kind, an AbortSignal and a function. The kind is "png" for the link's
+// moment, or "diagram" or "steps" for its whole history. The function gets an SVG that needs no
+// fonts, which the browser turns into pixels. A long history is played in pieces first.
 func (b *bridge) stillImage(_ js.Value, args []js.Value) any {
+	link, kind, signal, done := args[0].String(), args[1].String(), args[2], args[3]
+	s, err := b.imageSession()
+	if err != nil {
+		done.Invoke(imageReply(nil, err))
+		return nil
+	}
+	next, stop := iter.Pull(s.PlayAhead(s.HistoryOpenedBy(link)))
+	var piece func()
+	piece = func() {
+		for end := time.Now().Add(laterPiece); time.Now().Before(end); {
+			if signal.Get("aborted").Bool() {
+				stop()
+				return
+			}
+			if _, goesOn := next(); !goesOn {
+				done.Invoke(imageReply(imageFrame(s, link, kind)))
+				return
+			}
+		}
+		inNextTask(piece)
+	}
+	inNextTask(piece)
+	return nil
+}
+
+func imageReply(frame *draw.Frame, err error) map[string]any {
 	var out strings.Builder
-	frame, err := b.imageFrame(args[0].String(), args[1].String())
 	if err == nil {
 		err = svg.Write(&out, frame, svg.Options{Glyphs: true})
 	}
@@ -33,16 +61,18 @@ func (b *bridge) stillImage(_ js.Value, args []js.Value) any {
 	return map[string]any{"svg": out.String(), "width": frame.W, "height": frame.H}
 }
 
-func (b *bridge) imageFrame(link, kind string) (*draw.Frame, error) {
+// imageSession leaves the one on screen alone.
+func (b *bridge) imageSession() (*app.Session, error) {
 	s, err := app.New(app.Options{Lessons: b.sources, Texts: assets.Texts, Chrome: app.Plate,
 		Lang: b.session.Status().Lang, Sandbox: true, DeferParsing: true})
 	if file, isOpened := b.opened[b.session.History().Lesson.ID]; isOpened && err == nil {
 		err = s.OpenLesson(file)
 	}
-	if err == nil {
-		err = s.OpenLink(link)
-	}
-	if err != nil {
+	return s, err
+}
+
+func imageFrame(s *app.Session, link, kind string) (*draw.Frame, error) {
+	if err := s.OpenLink(link); err != nil {
 		return nil, err
 	}
 	if kind != "png" {

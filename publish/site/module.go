@@ -3,6 +3,7 @@ package site
 import (
 	"bytes"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -81,13 +82,33 @@ func (c checkout) modules() (*moduleStore, error) {
 // module compiles a program for the browser. Go keeps the compiled packages but links them every
 // time, so the result is cached by their build ids.
 func (c checkout) module(name string) ([]byte, error) {
-	ids, err := c.runGo(builds[name].tags, "list", "-deps", "-export", "-f={{.BuildID}}",
-		builds[name].command)
+	buildIDs := func() ([]byte, error) {
+		return c.runGo(builds[name].tags, "list", "-deps", "-export", "-f={{.BuildID}}",
+			builds[name].command)
+	}
+	before, err := buildIDs()
 	if err != nil {
 		return nil, err
 	}
-	return cache.Get(c.cache, []any{name, ids}, func() ([]byte, error) { return c.stripped(name) })
+	body, err := cache.Get(c.cache, []any{name, before}, func() ([]byte, error) {
+		body, err := c.stripped(name)
+		if err != nil {
+			return nil, err
+		}
+		after, err := buildIDs()
+		if err == nil && !bytes.Equal(before, after) {
+			err = errEdited
+		}
+		return body, err
+	})
+	if errors.Is(err, errEdited) {
+		return c.module(name)
+	}
+	return body, err
 }
+
+// errEdited keeps a module out of the cache if its sources have changed while it was compiled.
+var errEdited = errors.New("the sources have changed")
 
 func (c checkout) stripped(name string) ([]byte, error) {
 	linked, err := c.compile(builds[name].tags, builds[name].command)

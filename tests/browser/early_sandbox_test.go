@@ -106,13 +106,42 @@ func TestEditsBeforeTheSimulatorAreRunAndOnlyThenSaved(t *testing.T) {
 	p.writeLines(edited)
 	p.click("#history-run")
 	assertValue(p, "true", `document.getElementById("history-run").ariaBusy`)
+	p.click("#history textarea")
+	p.do("{ const { value } = document.activeElement; " +
+		"document.activeElement.setSelectionRange(value.length, value.length) }")
+	p.typeText("topic later")
 	assertValue(p, before, keptTexts)
 
 	p.do("letStart()")
-	p.await("the edits", `highwater.last?.history.text.includes("topic refunds")`)
+	p.await("all edits", `/topic refunds[^]*topic later/.test(highwater.last?.history.text)`)
 	p.await("their draft", keptTexts+`.includes("topic refunds")`)
 	assert.NotContains(t, eval[string](p, keptTexts), "hunter2")
 	assertValue(p, 0, `document.querySelectorAll("[aria-busy]").length`)
+}
+
+func TestACutDownloadIsTriedAgainAndKeepsTheEdits(t *testing.T) {
+	const cutsOnce = `{
+		const plainFetch = fetch;
+		window.fetch = (url, options) => /\.wasm/.test(url) && !window.isMended
+			? Promise.reject(new TypeError("cut")) : plainFetch(url, options);
+	}`
+	p := newTab(t, setup{before: cutsOnce})
+	p.visit(siteURL + "en/sandbox/#lesson=lines&history=" + packed.Pack("# Mine\ncluster\n"))
+	p.await("the failure", visibility("#retry"))
+	p.writeLines("# Mine\ncluster\ntopic refunds\n")
+	p.do("window.isMended = true")
+	p.click("#retry")
+	p.await("the edits", `highwater.last?.history.text.includes("topic refunds")`)
+	p.assertHidden("#failure")
+}
+
+func TestALinkThatTheSimulatorRefusesKeepsItsAddress(t *testing.T) {
+	address := siteURL + "en/sandbox/#lesson=lines&history=" + packed.Pack("cluster\nwiat 1s\n")
+	p := newTab(t, setup{})
+	p.visit(address)
+	p.awaitText("#file-errors", "wiat")
+	p.afterTimers(time.Second)
+	assertValue(p, address, "location.href")
 }
 
 // firstVisitTab has no simulator yet, though an earlier test may have downloaded it.

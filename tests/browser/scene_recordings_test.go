@@ -26,7 +26,7 @@ func TestASceneOpensFromItsRecordingAtTheLinksValueAndStop(t *testing.T) {
 
 func TestASceneThatNoChapterDrawsKeepsAPressForTheSimulator(t *testing.T) {
 	p := newTab(t, setup{before: savingData + figureProbes, media: reducedMotion()})
-	p.visit(siteURL + "en/scene/#lesson=high-watermark&scene=min-isr")
+	p.visit(siteURL + "en/scene/#lesson=high-watermark&scene=min-isr&theme=dark")
 	p.awaitScenePage()
 	p.assertNoSimulator()
 	assertValue(p, true, "!!f.getAttribute('recording')")

@@ -729,8 +729,10 @@ export class Bare extends View {
 
   /** Whether the element still has the attributes that were recorded. */
   #covers(/** @type {Record<string, string>} */ attributes) {
+    const given = (/** @type {string} */ name) => this.element.getAttribute(name) ?? "";
+    const isOnlyLook = !new Link(given("link")).without("theme", "motion").size;
     const same = Object.entries(attributes).every(([name, value]) =>
-      (this.element.getAttribute(name) ?? "") === value || name === "at" && this.#rules.played);
+      given(name) === value || name === "link" && !value && isOnlyLook || name === "at" && this.#rules.played);
     if (!same) this.#leaveRecording();
     return same;
   }

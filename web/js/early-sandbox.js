@@ -4,12 +4,13 @@
 import { byID, text } from "./dom.js";
 import { exampleOf, ExamplePlayer, loadExample } from "./example-recording.js";
 import { currentLink } from "./fragment.js";
+import { release, saveDraft } from "./history-drafts.js";
 import { headingOf, unpack } from "./history-link.js";
-import { editor, isEdited, showHistory, unfold } from "./history.js";
+import { editor, restoreEdits, showHistory, unfold } from "./history.js";
 import { showLinkRefusal } from "./lesson-file.js";
 import { historyID } from "./link.js";
 import * as page from "./page.js";
-import { forgetPresses, keepPress, onKeptPress, program } from "./program.js";
+import { forgetPresses, keepPress, onKeptPress, program, say } from "./program.js";
 import { showSandbox } from "./sandbox.js";
 import { t } from "./say.js";
 
@@ -19,6 +20,10 @@ const html = document.documentElement;
 let example = null;
 /** Counts the addresses, so that an earlier one's download is not shown. */
 let visits = 0;
+/** The address whose lines are in the editor. */
+let shownAddress = "";
+/** @type {Map<string, string>} the editor's text by address, where the reader has changed it */
+const edits = new Map();
 
 /** @param {string} lines */
 function showLinkedLines(lines) {
@@ -50,6 +55,8 @@ async function showAddress(isSimulatorAtHand) {
   else if (lines) html.dataset.early = "lines";
   if (recording) example = new ExamplePlayer(recording, !!named?.atEnd, page.showRecorded);
   else if (lines) showLinkedLines(lines);
+  shownAddress = link.fragment;
+  if (edits.has(shownAddress)) restoreEdits(edits.get(shownAddress) ?? "");
 }
 
 /**
@@ -72,21 +79,31 @@ export function showSandboxEarly(isSimulatorAtHand) {
   html.dataset.awaitingFile = "";
   addEventListener("hashchange", () => showAddress(isSimulatorAtHand));
   byID("stage").addEventListener("click", keepPressInPicture);
+  editor.input.addEventListener("input", () => html.dataset.early && edits.set(shownAddress, editor.input.value));
+  addEventListener("beforeunload", (event) => edits.size > 0 && event.preventDefault()); // the browser asks first
   onKeptPress(() => example?.stop()); // the press belongs to the moment on screen
   return showAddress(isSimulatorAtHand);
 }
 
 /**
  * Call it before the simulator's first status is shown.
- * @returns {{edits: string | null, lines: string[]}} the editor's text, if the reader has changed it,
- *   and the commands that bring the simulator to the moment of the recording
+ * @returns {() => void} brings the simulator to the moment of the recording, and saves the reader's edits
  */
 export function leaveEarlySandbox() {
-  const { early } = html.dataset, edits = early && isEdited() ? editor.input.value : null;
+  const edited = edits.get(shownAddress), left = [...edits.values()].filter((text) => text !== edited);
   const lines = example?.playsFromStart ? [`seek beat=${example.beat.toFixed(3)}`, "play"] : [];
+  const staysOpen = edited !== undefined || document.activeElement === editor.input;
+  if (html.dataset.early === "lines" && !staysOpen) unfold(false);
   example?.stop();
   example = null;
+  edits.clear();
   delete html.dataset.early;
-  if (early === "lines" && edits === null && document.activeElement !== editor.input) unfold(false);
-  return { edits, lines };
+  return () => {
+    lines.forEach(say);
+    for (const text of left) {
+      release();
+      saveDraft(program().withoutSecrets(text), "");
+    }
+    if (edited !== undefined) restoreEdits(edited);
+  };
 }

@@ -5,7 +5,7 @@ import { historyFile } from "./file-drop.js";
 import { currentLink } from "./fragment.js";
 import { hasUnstoredDraft, leaveEntry } from "./history-drafts.js";
 import { editor, followOtherTabs, isEdited, isRefused, keepEdits, keepPresses, otherDrafts, restoreLines,
-  showDraft, showLines, showsHistory, unfold } from "./history.js";
+  showDraft, showLines, unfold } from "./history.js";
 import { needHistory, openOwnLesson } from "./lesson-file.js";
 import { wireLineHelp } from "./line-help.js";
 import { nameNow } from "./link.js";
@@ -25,7 +25,7 @@ function stop() {
 
 /** @param {string} text @param {() => void} [then] */
 function run(text, then) {
-  if (!program()) return keepPress("run", () => run(text, then));
+  if (!program()) return keepPress("run", () => run(editor.input.value, then));
   unfold(false);
   setText(byID("history-result"), "");
   openOwnLesson(historyFile(text), then);
@@ -123,8 +123,7 @@ export function wireHistory() {
   editor.input.addEventListener("blur", playOnLeaving);
   for (const type of ["storage", "pageshow"]) addEventListener(type, followOtherTabs);
   addEventListener("beforeunload", (event) => {
-    const hasEarlyEdits = showsHistory() && !program() && isEdited();
-    if (hasUnstoredDraft() || hasEarlyEdits) event.preventDefault(); // the browser asks before it leaves
+    if (hasUnstoredDraft()) event.preventDefault(); // the browser asks before it leaves
   });
   wireLineHelp(editor, keepEdits);
   ownKeys(byID("history-words"));
@@ -140,7 +139,7 @@ export function wireHistory() {
   const examples = /** @type {HTMLSelectElement} */ (byID("history-examples"));
   examples.addEventListener("change", () => {
     const { value, dataset, index } = examples.selectedOptions[0];
-    const [recorded] = value && !program() && !isEdited() && recordedExamples[index - 1] || [];
+    const [recorded] = value && !program() && recordedExamples[index - 1] || [];
     examples.value = "";
     if (dataset.draft) runOther(otherDrafts().find(({ id }) => id === dataset.draft));
     else if (dataset.line) openScenario(dataset.line);

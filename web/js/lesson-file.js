@@ -84,11 +84,12 @@ export async function loadLessonFile() {
   }
 }
 
-/** @param {{history?: object, alert: string}} status ends the wait if a link has brought a history */
-export function noteLinkedHistory({ history, alert }) {
+/** @param {{lesson: string, alert: string}} status ends the wait if a link has brought a history */
+export function noteLinkedHistory({ lesson, alert }) {
   if (!awaitingFile() || linkedLesson() !== historyID) return;
-  if (history) delete data.awaitingFile;
-  if (history || alert) showErrors(history ? "" : alert);
+  const isOpen = lesson === historyID; // until then, the session has its first lesson
+  if (isOpen) delete data.awaitingFile;
+  if (isOpen || alert) showErrors(isOpen ? "" : alert);
 }
 
 /** Passes a waiting file to the simulator, which has just started. */
@@ -137,7 +138,7 @@ function open(file, search, then) {
 
 /** Gives the console a history to stand beside, if there is no earlier picture to keep. */
 export function needHistory(search = "?from=tab") {
-  if (showsHistory()) return;
+  if (showsHistory() && !awaitingFile()) return;
   delete data.awaitingFile; // or the address would be opened again
   openPlayed({ ...historyFile("cluster"), name: "empty" }, search);
 }
@@ -156,7 +157,7 @@ function openPlayed(file, search) {
     if (awaitingFile() && isHistory && search !== "?from=tab") {
       history.replaceState(history.state, "", String(currentLink().without("history")));
     }
-    if (awaitingFile() && linkedLesson() === id) simulator.open(String(currentLink().on("")));
+    if (awaitingFile() && linkedLesson() === id && file.name !== typedName) simulator.open(String(currentLink().on("")));
     delete data.awaitingFile;
     data.lesson = id;
     useFilePage(id, isHistory && search === "?from=tab" ? "" : search);

@@ -11,7 +11,7 @@ import { contentFor } from "./figure-content.js";
 import { showFigureMaker } from "./figure-maker.js";
 import { currentLink, Link } from "./fragment.js";
 import * as frame from "./frame.js";
-import { restoreEdits, showProgress } from "./history.js";
+import { showProgress } from "./history.js";
 import { keys } from "./keys.js";
 import { showLayoutDialog } from "./layout.js";
 import {
@@ -41,6 +41,7 @@ let lessons = [];
 let texts = "";
 // The sandbox starts with its own lesson in one language.
 let partial = false;
+let hasStarted = false;
 let downloads = null;
 let fonts = new Map();
 let measureStage = () => {};
@@ -66,10 +67,10 @@ const host = {
     const s = JSON.parse(json);
     noteLinkedHistory(s);
     if (awaitingFile()) return;
-    const early = window.highwater.last ? null : leaveEarlySandbox();
+    const catchUp = window.highwater.last ? null : leaveEarlySandbox();
     window.highwater.last = s;
     page.show(s);
-    if (early) takeOver(early);
+    if (catchUp) takeOver(catchUp);
     showFigureMaker(s);
     showLayoutDialog(s);
     frame.report(s);
@@ -94,10 +95,9 @@ const host = {
 
 // takeOver does what the reader has done while the program was on its way. The program is in the
 // middle of its first report, so that waits for the end of its turn.
-function takeOver({ edits, lines }) {
+function takeOver(catchUp) {
   queueMicrotask(() => {
-    lines.forEach(say);
-    if (edits !== null) restoreEdits(edits);
+    catchUp();
     for (const action of forgetPresses()) action();
   });
 }
@@ -110,8 +110,7 @@ async function completeContent(again) {
     if (problem) throw new Failure("program", problem);
     partial = false;
     setExportContent({ lessons, texts, fonts });
-    $("failure").hidden = true;
-    $("figure").classList.remove("failed");
+    hideFailure();
     again();
   } catch (e) {
     fail(e);
@@ -190,6 +189,11 @@ function fail(e) {
   frame.reportFailure($("failure-text").textContent);
 }
 
+function hideFailure() {
+  $("failure").hidden = true;
+  $("figure").classList.remove("failed");
+}
+
 // lost is called when the GPU took the context away. The program itself is unharmed: it goes on
 // with documents, and the page is loaded again for a new context, at the same moment — but not
 // over and over, if contexts keep being lost.
@@ -255,7 +259,6 @@ function wire() {
     list.querySelector("summary").focus();
   }, true);
   for (const id of ["share", "menu-share", "history-share"]) $(id).addEventListener("click", openShareDialog);
-  $("retry").addEventListener("click", () => location.reload());
   // Another path with another hash is told by the one event only, another hash by both.
   for (const type of ["hashchange", "popstate"]) {
     window.addEventListener(type, () => program()?.open(address()));
@@ -353,9 +356,18 @@ async function start() {
   if (html.dataset.watch) {
     new EventSource(html.dataset.watch).addEventListener("built", () => location.reload());
   }
+  const run = () => runProgram((progress) => download(ability, choice, firstPicture, progress));
+  // A reload would lose what the reader has typed and pressed in a sandbox that has not started yet.
+  $("retry").addEventListener("click", () => html.dataset.early && !hasStarted ? run() : location.reload());
+  await run();
+}
+
+async function runProgram(downloadAll) {
+  hideFailure();
   const wait = waiting();
   try {
-    const { go, instance } = await download(ability, choice, firstPicture, wait.progress);
+    const { go, instance } = await downloadAll(wait.progress);
+    hasStarted = true;
     wait.started();
     await go.run(instance);
     throw new Failure("ended");

@@ -1,7 +1,7 @@
 // The program behind the page. There is one while it runs; lines said before it is there wait.
 
 let functions = null;
-// What the reader has pressed meanwhile, in order. A press that is repeated at once counts once.
+// What the reader has pressed meanwhile, in order.
 let waiting = [];
 let pressed = null;
 const listeners = [];
@@ -20,7 +20,7 @@ export const program = () => functions;
 export function say(line) {
   if (!line) return;
   if (functions) functions.say(line);
-  else keepPress(line, () => say(line));
+  else keepPress(pressed ? line : "", () => say(line));
 }
 
 addEventListener("click", ({ target }) => {
@@ -29,8 +29,9 @@ addEventListener("click", ({ target }) => {
 }, true);
 
 // keepPress puts off an action until the program shows its first moment, and marks its control as busy.
+// One with a name replaces its own repeat: the reader has pressed again because nothing happened.
 export function keepPress(name, action, control = pressed) {
-  if (waiting.at(-1)?.name === name) waiting.pop();
+  if (name && waiting.at(-1)?.name === name) waiting.pop().control?.removeAttribute("aria-busy");
   waiting.push({ name, action, control });
   control?.setAttribute("aria-busy", "true");
   for (const listener of listeners) listener();

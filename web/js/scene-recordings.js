@@ -7,6 +7,9 @@ import { postKey } from "./post.js";
  * @typedef {{figure: Element, value: string}} Recording value is the command that sets its control, or empty
  */
 
+/** On a network that hangs, the simulator may be kept on the device. In milliseconds. */
+const patience = 8000;
+
 /** These keys choose a moment or a look, and not what is played. */
 const otherKeys = ["at", "ui", "lines", "lang", "theme", "motion", "route", postKey];
 
@@ -20,7 +23,8 @@ const playedBy = (link) => JSON.stringify([...link.without(...otherKeys)].sort()
  */
 export async function findRecording(url, link) {
   /** @type {RecordedScene[]} */
-  const list = await fetch(url).then((response) => response.ok ? response.json() : []).catch(() => []);
+  const list = await fetch(url, { signal: AbortSignal.timeout(patience) })
+    .then((response) => response.ok ? response.json() : []).catch(() => []);
   for (const { markup, values } of list) {
     const shown = Object.keys(values).find((keys) => playedBy(new Link(keys)) === playedBy(link));
     const template = Object.assign(document.createElement("template"), { innerHTML: markup });

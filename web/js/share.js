@@ -117,7 +117,7 @@ async function renderImage(result, moment, kind, signal) {
     const isAnswer = ["diagram", "steps"].includes(kind.format);
     const type = isAnswer ? "png" : kind.format;
     const image = { ...kind, link: String(new Link(moment.link).with({ theme })) };
-    const bytes = await (type === "png" ? stillImage(image)
+    const bytes = await (type === "png" ? stillImage(image, signal)
       : runExport({ image }, { signal, progress: (fraction) => { bar.value = fraction; } }));
     signal.throwIfAborted();
     const src = URL.createObjectURL(new Blob([bytes], { type: `image/${type}` }));

@@ -3,16 +3,17 @@ import { program } from "./program.js";
 import { t } from "./say.js";
 
 const pixelsPerPoint = 2;
-/** The dialog is painted first, in milliseconds. A resting page gets no animation frames to wait for. */
-const paintTime = 30;
 
 /**
  * @param {{link: string, format: string}} image the formats are those of cmd/wasm/image_js.go
+ * @param {AbortSignal} signal
  * @returns {Promise<Uint8Array<ArrayBuffer>>}
  */
-export async function stillImage({ link, format }) {
-  await new Promise((resolve) => setTimeout(resolve, paintTime));
-  const { svg, width, height, error } = program().stillImage(link, format);
+export async function stillImage({ link, format }, signal) {
+  const { svg, width, height, error } = await new Promise((resolve, reject) => {
+    signal.addEventListener("abort", () => reject(signal.reason));
+    program().stillImage(link, format, signal, resolve);
+  });
   if (error) throw new Error(error);
   const src = URL.createObjectURL(new Blob([svg], { type: "image/svg+xml" }));
   const image = Object.assign(new Image(), { src });
