@@ -393,14 +393,12 @@ const loaded = `!!window.highwater?.last && ` +
 
 func (p *tab) visit(url string) {
 	p.t.Helper()
-	navigate := func(address string) {
-		_, err := try(p, chromedp.Navigate(address))
-		require.NoError(p.t, err, "going to %s", address)
-	}
-	navigate("about:blank")
-	// Navigate returns early if the page that is being left rewrites its address just then.
-	p.await("an empty tab", `location.href === "about:blank"`)
-	navigate(url)
+	// chromedp.Navigate waits for the events of a load, and about:blank has no request by which to
+	// tell its own from those of the page that is being left. So this waits for the state.
+	call(p, page.Navigate, page.NavigateParams{URL: "about:blank"})
+	p.await("an empty tab", `location.href === "about:blank" && document.readyState === "complete"`)
+	_, err := try(p, chromedp.Navigate(url))
+	require.NoError(p.t, err, "going to %s", url)
 }
 
 // eval evaluates JavaScript in the page.
