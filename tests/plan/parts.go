@@ -76,7 +76,7 @@ var smallParts = map[string][]selection{
 		{dir: "publish/site", files: "manual"},
 		{dir: "tests", files: "docs|manual"},
 	},
-	"tutorial": {{dir: browserTests, files: "tutorial|readme|film|markdown"}},
+	"tutorial": {{dir: browserTests, files: "tutorial|guides|readme|film|markdown"}},
 	"player": {
 		{dir: "web"},
 		{dir: browserTests, files: "article|box|chapter|cues|embed|figure|front|hand|hosting|" +
