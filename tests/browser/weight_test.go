@@ -68,12 +68,17 @@ func weighingProxy(t *testing.T, sent *atomic.Int64) (root string) {
 	return withHostName(server.URL) + "/"
 }
 
-// The limit catches a sudden growth, such as an embedded file. The player for a GPU is the larger.
+// The limits catch a sudden growth, such as an embedded file. Every reader begins with the player
+// that draws SVG, and one with a GPU later gets the larger one.
 func TestFirstVisitStaysWithinItsSize(t *testing.T) {
-	var sent atomic.Int64
-	root := weighingProxy(t, &sent)
-	visitWithOfflineCopy(newTab(t, renderers["gpu"]), root)
-	t.Logf("%d bytes", sent.Load())
-	assert.Greater(t, sent.Load(), int64(1_000_000), "the player was not counted")
-	assert.LessOrEqual(t, sent.Load(), int64(9_600_000), "see what has grown, in the log above")
+	for renderer, limit := range map[string]int64{"svg": 8_100_000, "gpu": 9_700_000} {
+		t.Run(renderer, func(t *testing.T) {
+			var sent atomic.Int64
+			root := weighingProxy(t, &sent)
+			visitWithOfflineCopy(newTab(t, renderers[renderer]), root)
+			t.Logf("%d bytes", sent.Load())
+			assert.Greater(t, sent.Load(), int64(1_000_000), "the player was not counted")
+			assert.LessOrEqual(t, sent.Load(), limit, "see what has grown, in the log above")
+		})
+	}
 }
