@@ -84,12 +84,16 @@ function followFigure(opened, reported) {
 }
 
 /**
- * A recording opens with its own value, and would play from its start.
+ * A recording opens at its outcome with its own value, and then plays from its start if it may move.
  * @param {Figure} figure
- * @param {{stop: string, value: string, firstStop: string}} place
+ * @param {Link} link
+ * @param {{value: string, firstStop: string}} opening
  */
-function goToLink({ view }, { stop, value, firstStop }) {
-  if (view && "returnTo" in view && (value || stop !== firstStop)) view.returnTo({ stop, value, tried: "", step: -1 });
+function goToLink({ view }, link, { value, firstStop }) {
+  const stop = link.get("at") ?? firstStop, motion = link.get("motion");
+  const isStill = motion === "none" || motion !== "full" && matchMedia("(prefers-reduced-motion: reduce)").matches;
+  const isElsewhere = value || stop !== firstStop || isStill && link.has("at");
+  if (isElsewhere && view && "returnTo" in view) view.returnTo({ stop, value, tried: "", step: -1 });
 }
 
 /**
@@ -105,7 +109,7 @@ function listenTo(figure, link, value) {
     if (type === "ready") firstStop = stops[0];
     if (type === "ready" && !hasOpened && figure.hasAttribute("recording")) {
       hasOpened = true;
-      goToLink(figure, { stop: link.get("at") ?? firstStop, value, firstStop });
+      goToLink(figure, link, { value, firstStop });
     }
     if (type === "ready" || fatal) byID("wait").hidden = true;
     if (fatal && !hasOpened) recover(link, reason);
