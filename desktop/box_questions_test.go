@@ -68,7 +68,7 @@ func TestAQuestionOnAnotherSubjectIsToldSo(t *testing.T) {
 	}
 }
 
-// The limits are the figures of docs/reference/box.md.
+// The limits are the figures of docs/reference/measurements.md.
 func TestTheSearchSeldomMisjudgesASubject(t *testing.T) {
 	const answeredMax, refusedMax = 24, 4
 	data, err := os.ReadFile("testdata/subjects.txt")
