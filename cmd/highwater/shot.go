@@ -404,7 +404,10 @@ func findClash(s *app.Session, link string) error {
 	if err != nil {
 		return err
 	}
-	return list.Clash
+	if list.Clash != "" {
+		return errors.New(list.Clash)
+	}
+	return nil
 }
 
 // openLink leaves a level's attack for a GIF to play.

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"highwater/book/link"
-	"highwater/publish/inventory"
 	"highwater/text/brokerids"
 	"highwater/text/stems"
 	"highwater/viz/app"
@@ -62,12 +61,12 @@ func (d *Document) Alone(f *Figure) string {
 func listItems(value string) []string { return strings.Fields(strings.ReplaceAll(value, ",", " ")) }
 
 // checkWithNames is Figure.check, with the document's names.
-func (d *Document) checkWithNames(f *Figure, s *app.Session) (link.Link, error) {
+func (d *Document) checkWithNames(f *Figure, s *app.Session, o Options) (link.Link, error) {
 	own := f.check(s)
 	if len(f.problems) > 0 || d.names.value == "" || len(f.sharedNames) > 0 {
 		return own, nil
 	}
-	if err := d.shareNames(f, s, own); err != nil {
+	if err := d.shareNames(f, s, own, o); err != nil {
 		return link.Link{}, err
 	}
 	return f.check(s), nil
@@ -75,7 +74,7 @@ func (d *Document) checkWithNames(f *Figure, s *app.Session) (link.Link, error) 
 
 // shareNames adds to a figure's rename those of the document's names that it shows. Its own pairs
 // win, and brokers that already have other numbers keep them. The session is at the figure's link.
-func (d *Document) shareNames(f *Figure, s *app.Session, l link.Link) error {
+func (d *Document) shareNames(f *Figure, s *app.Session, l link.Link, o Options) error {
 	own := f.options["rename"]
 	isSettled := func(name string) bool {
 		if strings.HasPrefix(name, brokerids.Prefix) {
@@ -94,7 +93,7 @@ func (d *Document) shareNames(f *Figure, s *app.Session, l link.Link) error {
 	if len(among(s.History().Names())) == 0 {
 		return nil
 	}
-	list, err := inventory.Of(s, l.String())
+	list, err := f.inventoryOf(s, l, o)
 	if err != nil {
 		return err
 	}

@@ -60,7 +60,7 @@ func (f *Figure) drawingKey(o Options) any {
 			keys[key] = given.value
 		}
 	}
-	return []any{o.look(), cmp.Or(f.source.published, f.source.builtin.Text), keys,
+	return []any{o.look(), f.source.text(), keys,
 		f.paced(f.drawnLink()).String(), f.recordedAttributes(), f.Moments, f.ownMoments,
 		f.follows != nil}
 }

@@ -257,3 +257,20 @@ func TestAFailedRecordingLeavesNoTake(t *testing.T) {
 
 // stillsOfAFigure are two widths in two themes.
 const stillsOfAFigure = 4
+
+func TestACachedCheckSeesARename(t *testing.T) {
+	dir := t.TempDir()
+	const term = "[The shop](#object=shop).\n\n"
+	for text, isValid := range map[string]bool{
+		term + fenced("lesson: basics\nscene: log"):                    true,
+		term + fenced("lesson: basics\nscene: log\nrename: shop=till"): false,
+	} {
+		fresh, freshErr := play(t, "post.md", text, Options{})
+		assert.Equal(t, isValid, freshErr == nil, text)
+		for range 2 {
+			d, err := play(t, "post.md", text, Options{Cache: cache.At(dir, "", t.Output())})
+			assert.Equal(t, freshErr, err)
+			assert.Equal(t, fresh.Warnings(), d.Warnings())
+		}
+	}
+}

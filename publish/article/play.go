@@ -175,6 +175,8 @@ type lessonSource struct {
 	published string // the text of an own lesson
 }
 
+func (s lessonSource) text() string { return cmp.Or(s.published, s.builtin.Text) }
+
 func (f *Figure) isOwn() bool { return f.holder != nil || isLessonFile(f.value("lesson")) }
 
 // checkLesson checks the figures of one lesson in one session, which keeps their runs. It
@@ -223,7 +225,7 @@ func (d *Document) checkLesson(figures []*Figure, o Options) (*app.Session, erro
 
 // checkFigure gives the figure its link, unless its block has mistakes.
 func (d *Document) checkFigure(f *Figure, s *app.Session, o Options) error {
-	checked, err := d.checkWithNames(f, s)
+	checked, err := d.checkWithNames(f, s, o)
 	if err != nil {
 		return err
 	}

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/book/link"
 	"highwater/explain/subject"
+	"highwater/publish/cache"
 	"highwater/publish/inventory"
 	"highwater/text/cast"
 	"highwater/viz/app"
@@ -132,11 +134,11 @@ func (d *Document) takeInventory(f *Figure, s *app.Session, o Options) (err erro
 		f.list, err = inventory.Glance(s, f.link.String(), f.lang)
 		return err
 	}
-	f.list, err = inventory.Of(s, f.link.String())
+	f.list, err = f.inventoryOf(s, f.link, o)
 	if err != nil {
 		return err
 	}
-	if f.list.Clash != nil {
+	if f.list.Clash != "" {
 		f.problems.add(cmp.Or(f.options["rename"].line, f.line), "%v", f.list.Clash)
 		return nil
 	}
@@ -183,3 +185,14 @@ func (f *Figure) objectsLike(term string) string {
 }
 
 func listed(names []string) string { return cmp.Or(strings.Join(names, ", "), "none") }
+
+// inventoryOf is inventory.Of with the cache. Listing a figure is most of the time of its check.
+func (f *Figure) inventoryOf(s *app.Session, l link.Link, o Options) (*inventory.List, error) {
+	before := s.FigureReport()
+	list, err := cache.Get(o.Cache, []string{cache.Digest(o.Texts), f.source.text(), l.String()},
+		func() (*inventory.List, error) { return inventory.Of(s, l.String()) })
+	if err != nil {
+		return nil, err
+	}
+	return list, s.OpenLink(l.With("lang", before.Lang).With("theme", before.Theme).String())
+}

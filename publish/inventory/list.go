@@ -22,12 +22,13 @@ type List struct {
 	Suggested, SuggestedOn string
 	IsMachine              bool
 	// Clash is the mistake of a rename that takes the name of something else in the figure.
-	Clash error
+	Clash string
 	// Partial is set by Glance.
 	Partial bool
 
-	drawn   map[string]Object // by Object.Name
-	brokers brokerids.Shown
+	// Drawn and Brokers are for Find and Term. They are exported so that a cache can keep a list.
+	Drawn   map[string]Object // by Object.Name
+	Brokers brokerids.Shown
 }
 
 // Of lists the bare figure that a link opens, and leaves the session at that link.
@@ -47,7 +48,7 @@ func take(s *app.Session, address, lang string, partial bool) (*List, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, before := &List{drawn: map[string]Object{}, Partial: partial}, s.FigureReport()
+	l, before := &List{Drawn: map[string]Object{}, Partial: partial}, s.FigureReport()
 	shown := newWording()
 	t := tour{Session: s, link: figure.With("theme", "light").With("lang", lang).String(),
 		width: wide, keepsValue: partial}
@@ -103,7 +104,7 @@ func (l *List) readLesson(s *app.Session) {
 		}
 	}
 	for _, setting := range run.Set {
-		l.brokers = l.brokers.After(setting.Value)
+		l.Brokers = l.Brokers.After(setting.Value)
 	}
-	l.SuggestedOn = l.Term(l.drawn[l.SuggestedOn])
+	l.SuggestedOn = l.Term(l.Drawn[l.SuggestedOn])
 }

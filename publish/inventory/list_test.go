@@ -218,7 +218,7 @@ func TestOnlyAShownNameClashes(t *testing.T) {
 	s := session(t)
 	list, err := Of(s, bare+"lost-response&scene=one-attempt&rename=payments=order_events,bob=alice")
 	require.NoError(t, err)
-	assert.NoError(t, list.Clash)
+	assert.Empty(t, list.Clash)
 	assert.Contains(t, list.Objects, "key:alice")
 
 	names := s.History().Names()
@@ -227,7 +227,7 @@ func TestOnlyAShownNameClashes(t *testing.T) {
 
 	list, err = Of(s, bare+"beyond-idempotence&scene=half-transfer&rename=bob=alice")
 	require.NoError(t, err)
-	assert.ErrorContains(t, list.Clash, "already shows alice")
+	assert.Contains(t, list.Clash, "already shows alice")
 }
 
 func TestAMachineListsBothWorldsAndRepeatedMoves(t *testing.T) {

@@ -64,14 +64,14 @@ func (l *List) listNames(w wording, names []string) {
 }
 
 // clashIn reports the first displaced name that a figure shows.
-func clashIn(visible texts, displaced []lesson.Setting) error {
+func clashIn(visible texts, displaced []lesson.Setting) string {
 	for _, name := range displaced {
 		if len(visible.among([]string{name.Value})) > 0 {
-			return fmt.Errorf("rename: this figure already shows %s; choose another name, or add "+
-				"%[1]s=NEW", name.Name)
+			return fmt.Sprintf("rename: this figure already shows %s; choose another name, or "+
+				"add %[1]s=NEW", name.Name)
 		}
 	}
-	return nil
+	return ""
 }
 
 // lacking returns the names that among does not.

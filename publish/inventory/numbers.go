@@ -11,7 +11,7 @@ import (
 // such terms, as in "0–3, 7". Both are empty if there is none.
 func (l *List) Numbers(prefix string) (first, all string) {
 	var numbers []int64
-	for name := range l.drawn {
+	for name := range l.Drawn {
 		digits, found := strings.CutPrefix(name, prefix)
 		if number, err := strconv.ParseInt(digits, 10, 64); found && err == nil {
 			numbers = append(numbers, number)

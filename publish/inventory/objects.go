@@ -31,8 +31,9 @@ type Object struct {
 	// Colour is the index of a key's colour in the theme, if HasColour is set.
 	Colour    int
 	HasColour bool
+	// Listed is set if it is worth offering to an author.
+	Listed bool
 
-	listed bool
 	// onWide and onPhone tell where it is drawn with the figure's own value.
 	onWide, onPhone bool
 	phoneStops      []string
@@ -43,12 +44,12 @@ type Object struct {
 // Find returns the object of a term. A renamed broker also answers to its former number, unless
 // another broker has taken that.
 func (l *List) Find(term string) (Object, bool) {
-	for name, object := range l.drawn {
+	for name, object := range l.Drawn {
 		if name != term && l.Term(object) == term {
 			return object, true
 		}
 	}
-	object, found := l.drawn[term]
+	object, found := l.Drawn[term]
 	return object, found
 }
 
@@ -56,21 +57,21 @@ func (l *List) Find(term string) (Object, bool) {
 // another object has that.
 func (l *List) Term(object Object) string {
 	topic, isLog := strings.CutPrefix(object.Name, subject.LogPrefix)
-	if isLog && !l.drawn[topic].listed {
+	if isLog && !l.Drawn[topic].Listed {
 		return topic
 	}
-	return l.brokers.Node(object.Name)
+	return l.Brokers.Node(object.Name)
 }
 
 func (l *List) listObjects(still string, visible texts) {
-	for name, object := range l.drawn {
+	for name, object := range l.Drawn {
 		object.Stop = object.chooseStop(still)
-		if _, isDrawn := l.drawn[object.StandIn]; !isDrawn || !l.IsMachine {
+		if _, isDrawn := l.Drawn[object.StandIn]; !isDrawn || !l.IsMachine {
 			object.StandIn = ""
 		}
-		l.drawn[name] = object
+		l.Drawn[name] = object
 		topic, isLog := strings.CutPrefix(name, subject.LogPrefix)
-		if !object.listed || isLog && !l.Partial && len(visible.among([]string{topic})) == 0 {
+		if !object.Listed || isLog && !l.Partial && len(visible.among([]string{topic})) == 0 {
 			continue
 		}
 		l.Objects = append(l.Objects, l.Term(object))
@@ -99,21 +100,21 @@ func (o *Object) chooseStop(still string) string {
 }
 
 func (l *List) noteObjects(at sight) {
-	isFirst := len(l.drawn) == 0
+	isFirst := len(l.Drawn) == 0
 	for _, shape := range vector.AppendNames(nil, at.Frame) {
 		names := strings.Fields(shape.Names)
 		for _, name := range names {
-			object, known := l.drawn[name]
+			object, known := l.Drawn[name]
 			if !known {
 				object = Object{Name: name, AtOnce: isFirst, Move: at.move, Passing: at.passing,
 					StandIn: standIn(name, names, at.move)}
 			}
 			object.noteSight(at, !slices.Contains(names, subject.NameStopped))
-			object.listed = object.listed || at.W == wide && isListed(name, names)
+			object.Listed = object.Listed || at.W == wide && isListed(name, names)
 			if strings.HasPrefix(name, subject.KeyPrefix) && !object.HasColour {
 				object.Colour, object.HasColour = colourOf(at.Frame, name)
 			}
-			l.drawn[name] = object
+			l.Drawn[name] = object
 		}
 	}
 	for i := range at.Groups {

@@ -13,13 +13,13 @@ import (
 // in English.
 func (l *List) readParts(t tour, frame *draw.Frame) error {
 	var read []string
-	for name, object := range l.drawn {
+	for name, object := range l.Drawn {
 		if object.Words != nil || !strings.HasPrefix(name, subject.PartPrefix) {
 			continue
 		}
 		if words := wordsIn(frame, name); words != "" {
 			object.Words = map[string]string{"ru": words}
-			l.drawn[name] = object
+			l.Drawn[name] = object
 			read = append(read, name)
 		}
 	}
@@ -31,7 +31,7 @@ func (l *List) readParts(t tour, frame *draw.Frame) error {
 	}
 	frame = t.picture()
 	for _, name := range read {
-		l.drawn[name].Words["en"] = wordsIn(frame, name)
+		l.Drawn[name].Words["en"] = wordsIn(frame, name)
 	}
 	return t.Do("lang ru")
 }
