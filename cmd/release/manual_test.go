@@ -36,7 +36,7 @@ func TestTheArchiveHasNoDeadLinks(t *testing.T) {
 		}
 	}
 	assert.Greater(t, links, 100)
-	assert.Contains(t, pages["docs/README.md"], "[Changelog](../CHANGELOG.md)")
+	assert.Contains(t, pages["docs/README.md"], "[changelog](../CHANGELOG.md)")
 	assert.Contains(t, pages["README.md"], "[fonts](fonts)")
 	assert.Contains(t, pages["README.md"], "(`tests/testdata/cases/README.md` in the repository)")
 }
