@@ -44,6 +44,22 @@ func TestWholeRunsAgreeWithKafka(t *testing.T) {
 	}
 }
 
+// On Kafka 4.2.0, a classic consumer waited 140 s for a pending offset without an exception, while
+// poll threw every minute in a KIP-848 consumer beside it.
+func TestOnlyAKIP848ConsumerWouldGiveUpOnAPendingOffset(t *testing.T) {
+	for protocol, wouldThrow := range map[string]bool{"classic": false, "consumer": true} {
+		tl := playRun(t, []string{"cluster brokers=1", "topic in", "producer src",
+			"produce src in records=(a=1)",
+			"producer job transactional.id=job transaction.timeout.ms=135000", "txn job init",
+			"consumer worker in group.id=worker auto.offset.reset=earliest " +
+				"enable.auto.commit=false group.protocol=" + protocol,
+			"wait 5s", "txn job begin", "txn job offsets of=worker", "crash job",
+			"close worker", "restart worker", "wait 160s"})
+		shortcuts := fate.Read(tl, 1, tl.Len(), nil).Shortcuts
+		assert.Equal(t, wouldThrow, slices.Contains(shortcuts, "patient-poll"), protocol)
+	}
+}
+
 // playRun plays commands, or the line "whatif LESSON SCENE BRANCH".
 func playRun(t *testing.T, lines []string) *trace.Timeline {
 	if words := strings.Fields(lines[0]); words[0] == "whatif" {

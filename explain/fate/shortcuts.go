@@ -34,7 +34,8 @@ const (
 // partitions.
 const realJoin = 3 * api.Second
 
-// apiTimeout is the default of a real consumer's default.api.timeout.ms.
+// apiTimeout is the default of a real consumer's default.api.timeout.ms. Only under KIP-848 does it
+// end poll's wait for a committed offset.
 const apiTimeout = api.Minute
 
 func (t *Table) take(s Shortcut) {
@@ -94,7 +95,9 @@ func (t *Table) closeShortcuts(end *world.World) {
 		case reason == "unclean-due":
 			t.take(WholeInterval)
 		case reason == "unstable-offset" && api.Span(wait.To-wait.From) >= apiTimeout:
-			t.take(patientPoll)
+			if m := end.Member(wait.Client); m != nil && !m.Config.Classic {
+				t.take(patientPoll)
+			}
 		case reason == "no-broker" && !wait.Reads, reason == "dropped-metadata":
 			brokers := len(end.Clusters[clusterOfProducer(end, wait.Client)].Brokers)
 			if t.wasDark && brokers >= brokersOfSlowRebootstrap &&
