@@ -166,6 +166,19 @@ func TestAMissedTombstoneIsLostOnceItsSourceHasRemovedIt(t *testing.T) {
 	}
 }
 
+func TestReadCommittedHidesAnAbortedRecordEvenIfTheCleanerHasRemovedIt(t *testing.T) {
+	const aborted = "cluster; topic t cleanup.policy=compact segment.ms=1000 " +
+		"min.cleanable.dirty.ratio=0.01; producer p transactional.id=p; producer q; txn p init; " +
+		"txn p begin; produce p t records=(a=1); txn p abort; wait 2s; " +
+		"produce q t records=(b=1); wait 1m; consume c t isolation.level="
+	for level, want := range map[string]fate.Bar{
+		"read_committed": fate.HiddenAborted, "read_uncommitted": fate.WasRemoved} {
+		_, table := play(t, aborted+level)
+		section := table.Sections(nil)[0]
+		assert.Equal(t, want, section.Missed(&section.Readers[0], table.Find("@0", nil)).Bar, level)
+	}
+}
+
 func TestAMirrorMakerThatExitsByItselfIsAnError(t *testing.T) {
 	const started = "cluster; cluster; topic t; outage begin on=2; mirrormaker m from=1 on=2; "
 	_, table := play(t, started+"wait 61s")

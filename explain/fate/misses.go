@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/why"
 	"highwater/sim/world"
 )
 
@@ -132,6 +133,8 @@ func (s *Section) Missed(r *Reader, row *Row) Miss {
 	switch {
 	case log == nil:
 		return Miss{Bar: NotInCluster}
+	case r.ReadsCommitted && bar == WasRemoved && c.Removal.Why == why.RecordAborted:
+		return Miss{Bar: HiddenAborted}
 	case !isMember && bar != "": // an abort after its read did not decide that read
 		return Miss{Bar: bar}
 	case r.ReadsCommitted && (c.State == Aborted || c.AbortedBy != ""):
