@@ -110,6 +110,7 @@ func pageThrough(p *tab, page string) {
 	asAMac := func() { p.do(scrollsAsAMac) }
 	for third, pageDown := range []func(){p.pageDown, asAMac, asAMac} {
 		p.do(fmt.Sprintf(`scrollTo({ top: %d * innerHeight / 3, behavior: "instant" })`, third))
+		p.afterFrames(2) // the page hears of a scroll only with the next frame
 		for {
 			p.await("the figure to follow", "hasSettled()")
 			if !eval[bool](p, "pause()") {

@@ -52,28 +52,37 @@ function spend({ style }, property, pixels) {
   if (pixels >= 1) style.setProperty(property, `${(parseFloat(style.getPropertyValue(property)) || 0) + pixels}px`);
 }
 
-/**
- * A passage's last moment holds for longer than any PageDown, so a short step could end in it twice.
- * Once the reader has stopped there, it gives up that room, all of which lies below the window.
- * @param {HTMLElement} passage
- */
-function shortenEnd(passage) {
+/** @returns {{ passage: HTMLElement, last: HTMLElement, isReached: boolean }[]} each passage with its last moment */
+const ends = () => [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".passage"))].flatMap((passage) => {
   const last = /** @type {HTMLElement | undefined} */ ([...passage.querySelectorAll(".moment")].at(-1));
-  if (!last?.firstElementChild || !besideText.matches) return;
-  const { top, bottom } = last.getBoundingClientRect();
-  if (top > innerHeight / 2) {
+  return last ? [{ passage, last, isReached: last.getBoundingClientRect().top <= innerHeight / 2 }] : [];
+});
+
+/** Gives its room back to each last moment that is ahead of the reader again. */
+function restoreEnds() {
+  for (const { passage, last } of ends().filter(({ isReached }) => !isReached)) {
     last.style.removeProperty("--spent");
     passage.style.removeProperty("--spent-end");
-    return;
   }
-  const excess = passage.getBoundingClientRect().bottom + nextLines - innerHeight - shortestPage();
-  const spare = bottom - last.firstElementChild.getBoundingClientRect().bottom;
-  spend(last, "--spent", Math.min(excess, spare));
-  spend(passage, "--spent-end", excess - spare);
 }
 
-const shortenEnds = () =>
-  /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(".passage")).forEach(shortenEnd);
+/**
+ * A passage's last moment holds for longer than any PageDown, so a short step could end in it twice.
+ * Before a step from there, it gives up that room, all of which lies below the window. A reader who
+ * scrolls needs the room, which keeps the picture whole until the text has gone.
+ * @param {KeyboardEvent} event
+ */
+function shortenEnds({ key, shiftKey, defaultPrevented }) {
+  if (!["PageDown", " "].includes(key) || shiftKey || defaultPrevented || !besideText.matches) return;
+  restoreEnds();
+  for (const { passage, last, isReached } of ends()) {
+    if (!isReached || !last.firstElementChild) continue;
+    const excess = passage.getBoundingClientRect().bottom + nextLines - innerHeight - shortestPage();
+    const spare = last.getBoundingClientRect().bottom - last.firstElementChild.getBoundingClientRect().bottom;
+    spend(last, "--spent", Math.min(excess, spare));
+    spend(passage, "--spent-end", excess - spare);
+  }
+}
 
 /** @param {HTMLElement} scene which need not be in a passage */
 export function wirePinning(scene) {
@@ -83,5 +92,6 @@ export function wirePinning(scene) {
   fit(figure);
   sizes.observe(figure);
   addEventListener("resize", fitAll);
-  addEventListener("scrollend", shortenEnds);
+  addEventListener("keydown", shortenEnds);
+  addEventListener("scrollend", restoreEnds);
 }
