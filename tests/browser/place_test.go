@@ -68,6 +68,18 @@ func TestEveryWayBackLeadsToTheParagraph(t *testing.T) {
 	}
 }
 
+func TestBackFindsAnAsideOpenThatWasLeftOpen(t *testing.T) {
+	const asides = `[...document.querySelectorAll("details.highwater-aside")]`
+	p := openPlace(t, laptop())
+	p.do(asides + `.at(-1).open = true;
+		scrollBy({ top: paragraph().getBoundingClientRect().top - innerHeight / 4,
+			behavior: "instant" })`)
+	p.goAwayAndBack(waysBack["Back"])
+	p.await("the paragraph", "isInView(paragraph())")
+	assertValue(p, true, asides+`.every((aside, i, all) => aside.open === (i === all.length - 1))`)
+	p.do("localStorage.clear()")
+}
+
 // goToThirdStep does so beside the scene's last paragraph, which has another value of its control.
 func (p *tab) goToThirdStep() (value string) {
 	p.do(`scrollBy({ top: paragraph().getBoundingClientRect().top - innerHeight / 4,

@@ -112,16 +112,20 @@ export function keysOfPlace(/** @type {Element} */ text) {
   return place ? linkTo(place).fragment : "";
 }
 
-/** Notes the place in the browser's history, for a reader who may leave or reload. */
+const asidesOf = (/** @type {Element} */ text) => [...text.querySelectorAll("details.highwater-aside")];
+
+/** Notes the place and the open asides in the browser's history, for a reader who may leave or reload. */
 function noteLeaving(/** @type {Element} */ text) {
   const place = placeOf(text), block = place && blockAt(text, place);
-  history.replaceState(place && block && { left: { keys: linkTo(place).fragment, top: topAtRest(block) } }, "");
+  const open = asidesOf(text).map((aside) => aside.hasAttribute("open"));
+  history.replaceState(place && block && { left: { keys: linkTo(place).fragment, top: topAtRest(block), open } }, "");
 }
 
 /** @param {HTMLElement} text */
 export function keepPlace(text) {
   const left = history.state?.left, place = left?.keys && placeIn(new Link(left.keys));
   history.replaceState(null, "");
+  for (const aside of asidesOf(text).filter((_, i) => left?.open?.[i])) aside.setAttribute("open", "");
   if (place) holdPlace(text, place, left.top);
   else followAddress(text);
   addEventListener("hashchange", () => followAddress(text));
