@@ -224,14 +224,14 @@ func (f *flow) copyPlace(l *shownLog, from, to draw.Box, progress float32) draw.
 
 // flyCopy draws a record that a Fetch response brings.
 func (f *flow) flyCopy(l *shownLog, c logview.Cell, from, to draw.Box, progress float32) {
-	const appearsBy = 0.1
+	if progress == 0 { // its Fetch has yet to reach the leader
+		return
+	}
 	at := f.copyPlace(l, from, to, progress)
 	if at.H < to.H/2+detourHeight/2 && c.Value != "" { // its colour tells the key
 		c.Say = c.Words()
 		c.Relabel(c.Value)
 		c.Value = ""
 	}
-	nodeview.InFlight(f.Kit, func() {
-		f.Faded(theme.Phase(progress, 0, appearsBy), func() { c.Draw(f.Kit, at) })
-	})
+	nodeview.InFlight(f.Kit, func() { c.Draw(f.Kit, at) })
 }
