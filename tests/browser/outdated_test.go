@@ -59,7 +59,7 @@ func TestASearchOfAnOutdatedPageOffersAReload(t *testing.T) {
 	p.takeReloadOffer()
 }
 
-func TestAnImageOfAnOutdatedPageOffersAReloadThatKeepsTheLines(t *testing.T) {
+func TestAGIFOfAnOutdatedPageOffersAReloadThatKeepsTheLines(t *testing.T) {
 	const history = "# Mine\ncluster\ntopic t"
 	p := openEditor(t, setup{})
 	p.runHistory(history)
@@ -67,6 +67,8 @@ func TestAnImageOfAnOutdatedPageOffersAReloadThatKeepsTheLines(t *testing.T) {
 	p.failingWorkers("")
 	p.outliveSite()
 	p.share("image")
+	p.do(`window.format = document.querySelector("#share-dialog select");
+		format.value = "gif:"; format.dispatchEvent(new Event("change"))`)
 	p.takeReloadOffer()
 	p.awaitLines(history)
 }
