@@ -139,6 +139,7 @@ func (p *tab) pageDown() {
 func (r *remote) pageThrough() {
 	_, err := r.run("resize", map[string]any{"width": 1366, "height": 768})
 	require.NoError(r.t, err)
+	r.visit("about:blank") // WebKit would take the same address for a reload, and keep the place
 	r.visit(siteURL + "en/articles/basics/")
 	r.await("two columns", "innerWidth >= 1100 && "+allFigures)
 	r.ask(cueProbes)
