@@ -75,6 +75,16 @@ const timePreview = `{
 	}, 20);
 }`
 
+// timeExample notes when the sandbox shows an example's recorded picture and its caption.
+const timeExample = `{
+	const timer = setInterval(() => {
+		if (!document.querySelector("#poster svg text") ||
+			!document.getElementById("caption").checkVisibility()) return;
+		window.timed = performance.now();
+		clearInterval(timer);
+	}, 20);
+}`
+
 // BenchmarkSlow4G opens links on a phone with an empty cache. It needs two like hosts that
 // compress, with sites that are already built.
 func BenchmarkSlow4G(b *testing.B) {
@@ -86,8 +96,11 @@ func BenchmarkSlow4G(b *testing.B) {
 		timeLink(b, "stop/variant", site+"ru/deleted-comes-back/#at=back&variant=coordinated",
 			timeStop)
 	})
-	timeLink(b, "history", siteURL+"ru/open/#lesson=lines&history="+packed.Pack(slowConsumer),
-		timePreview)
+	const sandbox = "ru/sandbox/#lesson=lines"
+	timeLink(b, "sandbox", siteURL+sandbox, timeExample)
+	timeLink(b, "example", siteURL+sandbox+"&example=mirror", timeExample)
+	timeLink(b, "scene", siteURL+"ru/scene/#lesson=leader-change&scene=early-ok", timeStop)
+	timeLink(b, "history", siteURL+sandbox+"&history="+packed.Pack(slowConsumer), timePreview)
 	for _, chapter := range []string{"storage", "producer", "compaction-bug", "mirroring"} {
 		timeLink(b, "aside/"+chapter, siteURL+"ru/articles/"+chapter+"/", timeAside)
 	}
