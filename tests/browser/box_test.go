@@ -126,7 +126,7 @@ func TestAComplaintListsCausesWithRecordedScenes(t *testing.T) {
 	p.click(".diagnosis-fold")
 	p.awaitAnswer("Abort a hanging transaction")
 	p.axeInBothThemes("a cause")
-	p.do("history.back()")
+	p.leave("history.back()")
 	p.await("the list again", `!!document.querySelector(".suggestion-list a")`)
 	p.click(".suggestions .diagnosis-fold")
 	p.see("nothing-read/hanging-transaction")

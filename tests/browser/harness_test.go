@@ -416,6 +416,22 @@ func (p *tab) do(script string) {
 	require.NoError(p.t, err, script)
 }
 
+// leave is do for a script that leads to another page. If that page comes before the script's
+// answer, Chromium drops the answer. The caller waits for the new page in either case.
+func (p *tab) leave(script string) {
+	p.t.Helper()
+	_, err := try(p, chromedp.Evaluate[chromedp.Void](script))
+	if err != nil {
+		require.ErrorContains(p.t, err, "Inspected target navigated", script)
+	}
+}
+
+// leaveFor goes to an address as a link does. Unlike visit, it does not wait for the page to load.
+func (p *tab) leaveFor(address string) {
+	p.t.Helper()
+	p.leave(fmt.Sprintf("location.href = %q", address))
+}
+
 // status reads a field of the program's last status.
 func status[T any](p *tab, field string) T {
 	p.t.Helper()

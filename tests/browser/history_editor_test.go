@@ -55,7 +55,7 @@ func (p *tab) chooseLines(option string) {
 }
 
 func (p *tab) reloadEditor() {
-	p.do("window.highwater = undefined; location.reload()")
+	p.leave("window.highwater = undefined; location.reload()")
 	p.await("the page", loaded)
 }
 
@@ -195,7 +195,7 @@ func TestADraftSurvivesAReloadAnExampleBackAndALink(t *testing.T) {
 	p.chooseLines("option:nth-child(3)")
 	p.await("the example", "highwater.last.history.text === "+strconv.Quote(example))
 	p.awaitText("#history-back", "My question")
-	p.do("history.back()")
+	p.leave("history.back()")
 	p.awaitLines(refusedDraft)
 
 	p.chooseLines("option:nth-child(3)")

@@ -95,7 +95,7 @@ func openStalled(p *tab, site, blog *staticHost, figure string) chan struct{} {
 	site.stalled.Store(&gate)
 	post := blog.post(`<script src="` + site.root + `embed.js"></script>` + figure)
 	p.visit("about:blank")
-	p.do(fmt.Sprintf("location.href = %q", post)) // visit would wait for the frame
+	p.leaveFor(post) // visit would wait for the frame
 	p.await("the element", firstFigure+`.frame`)
 	return gate
 }

@@ -244,7 +244,7 @@ func TestAnotherLessonHasItsOwnAddress(t *testing.T) {
 	p.atRest()
 	p.say("lesson tiers")
 	p.await("its address", `location.pathname === "/ru/tiers/"`)
-	p.do("history.back()")
+	p.leave("history.back()")
 	p.await("the lesson before", `highwater.last.lesson === "compaction"`)
 	p.atRest()
 	assertValue(p, "/ru/compaction/", "location.pathname")

@@ -181,7 +181,7 @@ func TestASharedLinkOpensItsOwnMachineOrSaysWhyNot(t *testing.T) {
 		{link: strings.Replace(link, "acks~2", "gone", 1), figure: "first", cause: "machine-gone"},
 		{link: link[:strings.Index(link, "machine-acks~2")], figure: "first", cause: "incomplete"},
 	} {
-		p.do(fmt.Sprintf("location.href = %q", damaged.link))
+		p.leaveFor(damaged.link)
 		p.awaitError(damaged.figure, damaged.cause)
 		assert.Contains(t, eval[string](p, fmt.Sprintf(`part(%q, ".refusal").innerText`,
 			damaged.figure)), damaged.cause)

@@ -162,7 +162,7 @@ func TestAChapterInABlogOpensWithItsAsideWhenTheHostRefusesOrHangs(t *testing.T)
 
 	p.visit("about:blank")
 	isSilent.Store(true)
-	p.do(fmt.Sprintf("location.href = %q", chapter)) // a still without a copy may delay "load"
+	p.leaveFor(chapter) // a still without a copy may delay "load"
 	p.await("the figure", firstFigure+"?.ready")
 	p.do(aside + `.open = true; ` + aside + `.scrollIntoView({ behavior: "instant" })`)
 	p.await("the aside's still", aside+`.querySelector("img")?.naturalWidth`)

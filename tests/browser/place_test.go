@@ -40,11 +40,11 @@ var waysBack = map[string]func(p *tab){
 	},
 	"Back": func(p *tab) {
 		p.do(`addEventListener("unload", () => {}); window.isLeft = true`) // so it is loaded anew
-		p.do(`document.querySelector("footer a").click()`)
+		p.leave(`document.querySelector("footer a").click()`)
 		p.await("another page", "!window.isLeft && document.readyState === 'complete'")
-		p.do("history.back()")
+		p.leave("history.back()")
 	},
-	"a reload": func(p *tab) { p.do("location.reload()") },
+	"a reload": func(p *tab) { p.leave("location.reload()") },
 }
 
 func (p *tab) goAwayAndBack(way func(*tab)) {

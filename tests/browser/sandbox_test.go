@@ -36,7 +36,7 @@ func visitSandbox(t *testing.T, size setup, lang string) visitor {
 func enterSandbox(t *testing.T, size setup) visitor {
 	v := visitor{newTab(t, size), mirror(t, "motion full")}
 	v.visit(siteURL + "en/")
-	v.do(`document.querySelector('header a[href$="/sandbox/"]').click()`)
+	v.leave(`document.querySelector('header a[href$="/sandbox/"]').click()`)
 	v.await("the running clock", loaded+" && highwater.last.playing")
 	return v
 }

@@ -23,7 +23,7 @@ func (p *tab) awaitScenePage() {
 func (p *tab) goTo(address string) {
 	p.t.Helper()
 	p.visit("about:blank")
-	p.do(fmt.Sprintf("location.href = %q", address))
+	p.leaveFor(address)
 }
 
 func TestALessonsAddressLeadsIntoTheBookOrToItsScene(t *testing.T) {

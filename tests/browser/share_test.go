@@ -139,7 +139,7 @@ func TestMakeAFigure(t *testing.T) {
 
 	written := eval[string](p, text)
 	p.await("the draft's address", `location.search === "?from=tab"`)
-	p.do("window.stale = true; location.reload()")
+	p.leave("window.stale = true; location.reload()")
 	p.await("the text after a reload",
 		`!window.stale && document.querySelector("#figure-maker textarea")`)
 	assertValue(p, written, text)

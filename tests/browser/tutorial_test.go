@@ -125,7 +125,7 @@ func TestDroppedLessonIsTextAndSurvivesReload(t *testing.T) {
 	p.await("the lesson", `highwater.last.lesson === "my"`)
 	p.say("seek stop=b")
 	p.await("its address", `location.hash.includes("at=b")`)
-	p.do(`window.old = true; location.reload()`)
+	p.leave(`window.old = true; location.reload()`)
 	p.await("the reload", `!window.old && `+loaded)
 	assertValue(p, markup, `document.getElementById("caption").textContent`)
 	assertValue(p, false, `!!document.getElementById("injected")`)
