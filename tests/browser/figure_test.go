@@ -143,7 +143,7 @@ func TestBareFigureInAnArticle(t *testing.T) {
 func TestBareLinkOpensAFigure(t *testing.T) {
 	p := newTab(t, setup{before: heard, media: reducedMotion()})
 	p.visit("about:blank")
-	p.leaveFor(siteURL+"ru/deleted-comes-back/#at=hole&ui=bare")
+	p.leaveFor(siteURL + "ru/deleted-comes-back/#at=hole&ui=bare")
 	p.await("the figure", `heard.some((m) => m.stop === "hole" && m.link.includes("lang=ru"))`)
 }
 
@@ -154,7 +154,7 @@ func TestReleasedFiguresPlayTodaysScenes(t *testing.T) {
 	} {
 		p := newTab(t, setup{before: heard})
 		p.visit("about:blank")
-		p.leaveFor(siteURL+link+"&speed=4")
+		p.leaveFor(siteURL + link + "&speed=4")
 		for _, stop := range stops {
 			p.await(stop, fmt.Sprintf("heard.some((m) => m.stop === %q)", stop))
 			p.do("heard.length = 0") // a figure opens at its last stop, before it plays

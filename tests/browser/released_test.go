@@ -33,7 +33,7 @@ func TestReleasedLinksOpenInTheBrowser(t *testing.T) {
 		}
 		if isBare && link.File == "" { // its page is a figure, without a status
 			p.visit("about:blank")
-			p.leaveFor(siteURL+link.Link)
+			p.leaveFor(siteURL + link.Link)
 			p.await(link.Name, fmt.Sprintf("heard.some((m) => m.stop === %q)", todaysStop(link)))
 			assert.Empty(t, eval[[]string](p, failures), link.Name)
 			continue

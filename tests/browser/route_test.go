@@ -79,7 +79,7 @@ func TestFormerPagesAndAnchorsLeadToTheirNewPlaces(t *testing.T) {
 	for former, now := range map[string]string{"ru/routes/basics/": "/ru/articles/basics/",
 		"en/routes/tour/": "/en/", "ru/#term-isr": "/ru/glossary/", "en/#truth": "/en/accuracy/"} {
 		p.visit("about:blank")
-		p.leaveFor(siteURL+former)
+		p.leaveFor(siteURL + former)
 		p.await(former, fmt.Sprintf("location.pathname === %q", now))
 	}
 }
