@@ -167,7 +167,8 @@ func TestTheServerHasTheFilesOfACompleteBuild(t *testing.T) {
 	var unbuilt []string
 	for _, pages := range []bool{true, false} {
 		for _, name := range sorted(complete) {
-			isPage := path.Ext(name) == ".html" || name == keeper
+			isPage := path.Ext(name) == ".html" || name == keeper ||
+				path.Base(name) == recordedScenesFile // it names figures, as a page does
 			if isPage != pages || !sampled(name) || complete[name].frame != nil {
 				continue
 			}
