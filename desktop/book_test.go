@@ -101,7 +101,7 @@ func TestEveryChapterCanBePresentedWithPageDownAlone(t *testing.T) {
 		p := u.book.page
 		for _, u.size = range []draw.Pt{{X: 1920, Y: 1080}, {X: 1024, Y: 768}} {
 			u.press("Home", "F5")
-			before := ""
+			before, hasEnded := "", map[int]bool{}
 			for presses := 0; u.notice.text != u.say("desktop.talk-end"); presses++ {
 				require.Less(t, presses, pressesMax)
 				place := fmt.Sprint(u.size, " slide ", u.book.talk.at+1, ", press ", presses)
@@ -111,6 +111,9 @@ func TestEveryChapterCanBePresentedWithPageDownAlone(t *testing.T) {
 				if s.Kind != article.FigureBlock || u.player(s.Figure).Asks() {
 					assert.False(t, u.book.talk.scroller.Overflows(), place)
 				}
+				if s.Kind == article.FigureBlock && u.player(s.Figure).Share() == 1 {
+					hasEnded[s.Figure] = true // a cue may then lead back to an earlier stop
+				}
 				before = u.look().String()
 				u.press("PageDown")
 			}
@@ -119,7 +122,7 @@ func TestEveryChapterCanBePresentedWithPageDownAlone(t *testing.T) {
 					continue
 				}
 				assert.Empty(t, f.player.Refusal, "figure %d", i+1)
-				assert.True(t, f.player.IsMachine || f.player.Share() == 1, "figure %d", i+1)
+				assert.True(t, f.player.IsMachine || hasEnded[i], "figure %d", i+1)
 			}
 			clear(p.quizzes)
 			u.press("Escape")
