@@ -14,7 +14,7 @@ import (
 
 // The heights of the rows of a card's table, in points. On a narrow card, the price's value stands
 // under its label.
-const leadRow, tableRow, priceGap = 22, 16, 2
+const leadRow, tableRow, priceGap = 23, 16, 1
 
 // isTable reports whether the card has labels and values, and not a headline and a price.
 func (c *Card) isTable() bool { return len(c.Rows) > 2 || len(c.Rows) > 0 && c.Rows[0].Note != "" }
