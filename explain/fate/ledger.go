@@ -236,6 +236,7 @@ func (l *Ledger) Close(end *world.World) *Table {
 			}
 		}
 	}
+	l.markWiped(end)
 	l.markStranded(end)
 	l.findStaleValues(end)
 	l.closeAbortedInputs(end)

@@ -21,6 +21,8 @@ type Table struct {
 	EmptyCommits []Error
 	// Unheard are the sends with acks=0 that were rejected or lost on their way. Nobody is told.
 	Unheard []Error
+	// Wiped had their OK, and are on no disk. Their partitions have no leader.
+	Wiped []*Row
 	// TimedOut counts the transactions that a coordinator has aborted after their timeout.
 	TimedOut int
 	// Warnings are about the settings that the simulator has taken otherwise than Kafka would.

@@ -33,6 +33,10 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 		}
 		notes = append(notes, fateview.Note{Text: summary, Detail: cause, Tone: fateview.Bad})
 	}
+	if len(w.Wiped) > 0 {
+		notes = append(notes, fateview.Note{Tone: fateview.Bad,
+			Text: w.say("fate.wiped", "records", w.named(w.Wiped))})
+	}
 	notes = slices.Concat(notes, w.uncreated(), w.autoCreated(), w.suspendedTraffic(),
 		w.unheard(), w.gaps(), w.resends(), w.staleValues())
 	for i := range sections {
