@@ -33,6 +33,7 @@ func TestRollByClockWithoutTimestamps(t *testing.T) {
 	l := New("t-0", conf(t, "segment.ms", "100"), t0)
 	put(t, l, batch(kv("a", "1", record.NoTimestamp)), t0)
 	res := put(t, l, batch(kv("a", "1", record.NoTimestamp)), t0+101)
+	require.Len(t, res.Rolls, 1)
 	require.Equal(t, why.SegmentOldByClock, res.Rolls[0].Why)
 	require.EqualValues(t, 101, res.Rolls[0].A)
 }

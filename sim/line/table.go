@@ -217,8 +217,8 @@ func brokerVerbs() []Verb {
 		{Name: "start", Help: "Starts a stopped or killed broker. Waits until it can lead, " +
 			"unless async is given.",
 			Args: []Spec{place("broker", IsBroker), {Name: "async", Kind: IsFlag}}},
-		{Name: "wipe", Help: "Deletes a partition directory on a broker that is down. On " +
-			"startup, the broker replicates it from the leader.",
+		{Name: "wipe", Help: "Deletes a partition directory on a broker that is down, as a " +
+			"lost disk does. On startup, the broker replicates it from the leader.",
 			Args: []Spec{place("broker", IsBroker), place("topic", IsName), partition()}},
 		{
 			Name: "suspend",
