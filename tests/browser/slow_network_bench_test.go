@@ -97,7 +97,7 @@ func BenchmarkSlow4G(b *testing.B) {
 			timeStop)
 	})
 	const sandbox = "ru/sandbox/#lesson=lines"
-	timeLink(b, "sandbox", siteURL+sandbox, timeExample)
+	timeLink(b, "sandbox", siteURL+"ru/sandbox/", timeExample)
 	timeLink(b, "example", siteURL+sandbox+"&example=mirror", timeExample)
 	timeLink(b, "scene", siteURL+"ru/scene/#lesson=leader-change&scene=early-ok", timeStop)
 	timeLink(b, "history", siteURL+sandbox+"&history="+packed.Pack(slowConsumer), timePreview)
