@@ -138,12 +138,7 @@ func (e *explaining) explain(out io.Writer, finding *logscan.Finding) {
 		fmt.Fprintln(out, "  "+s.answer)
 	}
 	if f.Lesson != "" {
-		more := e.say("lesson", "lesson", f.Lesson, "stop", f.Stop)
-		if f.Variant != "" {
-			more = e.say("lesson-variant", "lesson", f.Lesson, "variant", f.Variant)
-		}
-		fmt.Fprintf(out, "\n%s.\n", more)
-		fmt.Fprintln(out, e.say("open", "url", localSite+e.lessonLink(f.Kind)))
+		fmt.Fprintf(out, "\n%s\n", e.say("open", "url", localSite+e.lessonLink(f.Kind)))
 	}
 	e.printProcedures(out, notes.Procedures())
 }

@@ -69,7 +69,7 @@ func TestExplain(t *testing.T) {
 	require.Equal(t, exitOK, status, text)
 	for _, want := range []string{"incoming sequence 9", "--topic my.topic --partition 3",
 		"> raw my.topic pid=7 epoch=0 seq=9", "OUT_OF_ORDER_SEQUENCE_NUMBER sequence-gap (7, 9)",
-		"lesson reorder, stop rejected"} {
+		"/en/reorder/#at=rejected"} {
 		require.Contains(t, text, want)
 	}
 

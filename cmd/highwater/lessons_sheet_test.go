@@ -22,7 +22,7 @@ func TestALessonsSheetHasBlocksThatBuild(t *testing.T) {
 	status, out, _ := runWith("lessons", "deleted-comes-back", "-lang", "ru")
 	require.Zero(t, status)
 	assert.Regexp(t, `outage +.*2d.* 2h\.\.90d`, out)
-	assert.Regexp(t, `\nСцена \S+: \p{Cyrillic}.*(\n  .*)+Параметр: outage`, out)
+	assert.Regexp(t, `\nСцена \S+: \p{Cyrillic}.*(\n  .*)+параметр: outage`, out)
 	blocks := sheetBlock.FindAllString(out, -1)
 	require.Len(t, blocks, 12, "a scene, its question and a task in each of four variants")
 	assert.Contains(t, blocks[6], "variant: article\n")
@@ -84,14 +84,14 @@ func TestLessonsInRussianAreRussianThroughout(t *testing.T) {
 func TestASheetListsWhatCanBeNamed(t *testing.T) {
 	const machines = "../../tests/testdata/machines/"
 	_, out, _ := runWith("lessons", machines+"plain-producer.lesson")
-	assert.Regexp(t, `Moves: lose-response.*\n +Suggested move: lose-response\n +Objects: .*`+
-		`request.*\n +As it runs: .*response(?s:.*)Names: .*alice`, out)
+	assert.Regexp(t, `Buttons: lose-response.*\n +Button suggested first: lose-response\n`+
+		` +Parts to highlight: .*request.*\n +Drawn as it runs: .*response(?s:.*)rename: .*alice`, out)
 	_, out, _ = runWith("lessons", "basics")
-	assert.Regexp(t, `Names: .*alice.*\n.*: orders`, out)
+	assert.Regexp(t, `Names to rename: .*alice.*\n.*: orders`, out)
 	_, out, _ = runWith("lessons", machines+"plain-compaction.lesson")
-	assert.Regexp(t, `Suggested move: off \(b3\)(?s:.*)After the move delete: .*tombstone`, out)
+	assert.Regexp(t, `first: off \(b3\)(?s:.*)after the button delete: .*tombstone`, out)
 	_, out, _ = runWith("lessons", "failback")
-	assert.Regexp(t, `Only at compared: .*part:match \[B knows`, out)
+	assert.Regexp(t, `Drawn only at compared: .*part:match \[B knows`, out)
 	_, out, _ = runWith("lessons", "idempotence")
-	assert.Regexp(t, `(?s)Control: number.*Objects: b0, [^\n]*key:#42`, out)
+	assert.Regexp(t, `(?s)parameter: number.*highlight: b0, [^\n]*key:#42`, out)
 }

@@ -49,9 +49,9 @@ Exit status: 0 all expectations passed, 1 one failed, 2 invalid flags, names or 
 const lessonsHelp = `
 Lists the lessons: id, number of stops, titles in Russian and English, and variants.
 
-With the NAME of a lesson, or a file, prints its contact sheet: the parameters with their ranges,
-the variants, the stops with their lines and sliders, and Markdown blocks to copy for its scenes,
-questions and tasks. The other lessons that match the name follow.
+With the NAME of a lesson, or a file, prints its parameters with their ranges, its variants, its
+stops with their lines and sliders, and Markdown blocks to copy for its scenes, questions and
+tasks. The other lessons that match the name follow.
 
 With a QUERY of up to 50 words, prints up to 10 matching lessons, best first, each with the stop
 that matches. Search by topic, symptom, config name, error code or Java exception, in English or

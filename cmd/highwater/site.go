@@ -39,8 +39,8 @@ highwater lessons or a .lesson file. Without LESSON or -article, the whole site 
   -article NAME    include a chapter's page and lessons: basics, replication, storage, producer,
                    compaction-bug, mirroring or design; can be repeated
   -url URL         the site's public URL; adds a link preview for every stop
-  -lean            leave out what a reader does not use: the previews of single stops,
-                   the contact sheets, and the recordings of the plans' figures
+  -lean            leave out what a reader does not use: the previews of single stops, each
+                   lesson's list of scenes (sheet.html), and the recordings of the plans' figures
   -source URL      the address of the repository on GitHub or GitLab; the pages then link to it, to
                    its scripts and to its releases
   -posts PATH      the path, from the site's root, of your own list of posts, such as posts/; the

@@ -15,7 +15,7 @@ func (s Sheet) Listing(texts *i18n.Texts, lang i18n.Lang) string {
 	if s.Claim != "" {
 		fmt.Fprintf(&b, "    %s\n", s.Claim)
 	}
-	fmt.Fprintf(&b, "\n%s\n", say("naming"))
+	fmt.Fprintf(&b, "\n%s\n\n%s\n", say("reading"), say("naming"))
 	if len(s.Contradicts) > 0 {
 		fmt.Fprintf(&b, "\n%s\n", say("contradicts"))
 	}
