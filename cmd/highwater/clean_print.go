@@ -208,6 +208,9 @@ func (p *printer) after(plan *cleaner.Plan) {
 	}
 	if len(plan.Groups) == 0 {
 		p.line("nothing to compact")
+		if p.l.ActiveSegment().Size > 0 {
+			p.line("to see what compaction would remove after the active segment rolls, add -roll")
+		}
 		return
 	}
 	if p.assumed && merges(plan) {

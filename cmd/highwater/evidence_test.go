@@ -116,7 +116,7 @@ func TestWhyAssumesDeleteForRecordsWithoutKeys(t *testing.T) {
 	text := prose(t, exitOK, why...)
 	require.Regexp(t, `cleanup.policy is assumed to be delete. The record at offset 0 has no key.*`+
 		`Segment 0 is retained`, text)
-	require.NotContains(t, text, "unblock")
+	require.NotContains(t, text, "To pass")
 	require.Regexp(t, `"unknown".*"removes": ?0.*"keyless": ?0`,
 		prose(t, exitOK, append(why, "-json")...))
 

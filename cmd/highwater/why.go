@@ -19,7 +19,7 @@ import (
 )
 
 const whyHelp = `
-Explains what blocks compaction of a partition, and the smallest change that would unblock it. If
+Checks what blocks compaction of a partition, and names the smallest change for each check. If
 cleanup.policy includes delete or is unknown, also shows what retention deletes next and why it
 keeps the rest. Reads checkpoint files from the parent directory. Never modifies files. An unknown
 policy is assumed to be compact, unless the newest segment has records without a key.

@@ -115,7 +115,11 @@ func (a *whyAnswer) rows(w io.Writer) {
 		}
 		red = red || c.Answer == cleaner.Red
 		for j := range c.Changes {
-			text += [...]string{". To unblock: ", "; or "}[min(j, 1)] + change(&c.Changes[j])
+			lead := [...]string{". To pass this check: ", "; or "}[min(j, 1)]
+			text += lead + change(&c.Changes[j])
+		}
+		if c.Question == cleaner.AskActive {
+			text += a.afterRoll()
 		}
 		head := fmt.Sprintf("  %-17s", c.Question)
 		for _, line := range inspect.Fold(strings.Repeat(" ", len(head)), text+".") {
@@ -126,6 +130,17 @@ func (a *whyAnswer) rows(w io.Writer) {
 	for _, line := range inspect.Fold("  ", "Checks passed: "+strings.Join(fine, "; ")+".") {
 		fmt.Fprintln(w, inspect.Visible(line))
 	}
+}
+
+// afterRoll names the check that a roll would leave failed, if any.
+func (a *whyAnswer) afterRoll() string {
+	ratio, isEnough := a.choice.RatioAfterRoll(a.l, a.now)
+	if isEnough {
+		return ""
+	}
+	return fmt.Sprintf(". A roll now would not be enough, because the dirty ratio would be %s "+
+		"and must exceed min.cleanable.dirty.ratio (%s)",
+		percent(ratio), percent(a.l.Config.MinCleanableDirtyPPM))
 }
 
 // due tells that deletions may go and wait for a pass that does not come.
@@ -241,7 +256,8 @@ func (a *whyAnswer) rest(c *cleaner.Check, red bool) string {
 		switch {
 		case red:
 			return fmt.Sprintf("%s tombstones or markers; the last expires in %s, and the "+
-				"first compaction after that removes it", batches(c.Want), since(c.Have))
+				"first compaction after that removes it, but expiry alone does not trigger one",
+				batches(c.Want), since(c.Have))
 		case c.Want == 0:
 			return "no delete horizon is pending"
 		case a.due(c):

@@ -30,7 +30,7 @@ func TestWhy(t *testing.T) {
 	require.Contains(t, text, "not eligible for compaction now.")
 	require.Contains(t, text, "Checks passed: cleanup.policy includes compact;")
 	require.Contains(t, strings.Join(strings.Fields(text), " "), "lag a rolled segment is "+
-		"only 15 min old, and min.compaction.lag.ms is 1 h. To unblock: wait 45 min; or set ")
+		"only 15 min old, and min.compaction.lag.ms is 1 h. To pass this check: wait 45 min; or ")
 	require.NotContains(t, text, "retention", "a topic that only compacts has none")
 	status, _ = highwater(append(at, "-config", described, "-set", "min.compaction.lag.ms=0")...)
 	require.Equal(t, exitOK, status, "a flag goes before the file")
@@ -41,6 +41,27 @@ func TestWhy(t *testing.T) {
 		require.Equal(t, exitUsage, status, "%v: %s", bad, text)
 		require.Equal(t, 1, strings.Count(text, "\n"), "one sentence: %s", text)
 	}
+}
+
+func TestWhySaysWhenARollWouldNotBeEnough(t *testing.T) {
+	history := put(t, t.TempDir(), "users.txt", []byte(`cluster
+topic users cleanup.policy=compact segment.ms=3600000
+producer app
+produce app users records=(ann=1, bob=1, ann=2, bob)
+wait 2h
+produce app users records=(cy=1)
+wait 8d`))
+	logs := t.TempDir()
+	prose(t, exitOK, "export", history, "-o", logs)
+	dir := filepath.Join(logs, "users-0")
+	why := []string{"why", dir, "-set", "cleanup.policy=compact"}
+	require.Contains(t, prose(t, exitFailed, why...),
+		"A roll now would not be enough, because the dirty ratio would be 44.65 %")
+	require.NotContains(t,
+		prose(t, exitFailed, append(why, "-set", "min.cleanable.dirty.ratio=0.4")...), "A roll now")
+
+	require.Contains(t, prose(t, exitOK, "clean", dir), "add -roll")
+	require.Contains(t, prose(t, exitOK, "clean", dir, "-roll"), "3 drop bob")
 }
 
 // TestCompare: two exports of one lesson, and what cannot be compared.

@@ -28,7 +28,7 @@ func TestLargeCompressedRecordBlocksCompaction(t *testing.T) {
 	const limit = "max.decompressed.message.bytes="
 	compressed, plain := writeLargeRecord(t, record.Zstd), writeLargeRecord(t, record.None)
 	for command, says := range map[string]string{
-		"why":   "To unblock: set " + limit + "1008.",
+		"why":   "To pass this check: set " + limit + "1008.",
 		"clean": "Invalid record size: 1008 exceeds the configured maximum record size of 1007.",
 	} {
 		for _, version := range []string{"4.4", "4.3.2", "4.2.2"} {

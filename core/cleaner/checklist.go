@@ -215,6 +215,16 @@ func checkActive(l *log.Log, x *Choice, now int64) Check {
 	return c
 }
 
+// RatioAfterRoll is the dirty ratio, in ppm, if the active segment, which holds all that is dirty,
+// rolled now. isEnough says whether the ratio or max.compaction.lag.ms would then call for a pass.
+func (c *Choice) RatioAfterRoll(l *log.Log, now int64) (ppm int64, isEnough bool) {
+	active := l.ActiveSegment()
+	rolled := Choice{CleanBytes: c.CleanBytes, CleanableBytes: int64(active.Size)}
+	first, _ := active.FirstTimestamp()
+	rolled.MustCleanNow = first > 0 && first < now-max(l.Config.MaxCompactionLagMs, 0)
+	return rolled.RatioPPM(), checkRatio(l, &rolled).Answer == Green
+}
+
 func checkTransaction(l *log.Log, k Known) Check {
 	stable := l.LastStableOffset()
 	c := Check{Question: AskTransaction, Have: stable, Want: l.HW}

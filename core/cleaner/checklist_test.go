@@ -83,6 +83,30 @@ func TestChecklist(t *testing.T) {
 	require.NotEmpty(t, reds(l, KnownOf(l, false), start+999))
 }
 
+func TestTheRatioAfterARollIsForeseen(t *testing.T) {
+	for name, c := range map[string]struct {
+		settings []string
+		isEnough bool
+	}{
+		"one batch in four is too little": {},
+		"a lower ratio":                   {[]string{"min.cleanable.dirty.ratio", "0.2"}, true},
+		"the longest lag has passed":      {[]string{"max.compaction.lag.ms", "999"}, true},
+		"the longest lag ends now":        {[]string{"max.compaction.lag.ms", "1000"}, false},
+	} {
+		const now = start + 1000
+		l := asked(t, c.settings...)
+		l.CleanerCheckpoint = 3
+		before := Select(l, Settings{}, now)
+		ppm, isEnough := before.RatioAfterRoll(l, now)
+		require.Equal(t, c.isEnough, isEnough, name)
+
+		l.Roll(now)
+		after := Select(l, Settings{}, now)
+		require.Equal(t, after.RatioPPM(), ppm, name)
+		require.Equal(t, after.Eligible, isEnough, name)
+	}
+}
+
 // TestChecklistOfATransaction: it holds back the segment in which it began, as do followers.
 func TestChecklistOfATransaction(t *testing.T) {
 	c, err := log.DefaultConfig().WithAll("cleanup.policy", "compact")
