@@ -202,8 +202,8 @@ func (e *exporting) write(w *world.World, b *broker.Broker, out io.Writer) error
 			return err
 		}
 		points.add(fmt.Sprintf("%s %d ", name, r.Part), l)
-		fmt.Fprintf(out, "%s: %d segments, %d bytes, offsets %d to %d\n", inspect.Visible(dir),
-			len(l.Segments), l.SizeInBytes(), l.LogStart, l.EndOffset)
+		fmt.Fprintf(out, "%s: %d segments, %d bytes, log start offset %d, log end offset %d\n",
+			inspect.Visible(dir), len(l.Segments), l.SizeInBytes(), l.LogStart, l.EndOffset)
 	}
 	files := points.files(e.now)
 	for _, f := range files {

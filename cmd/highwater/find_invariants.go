@@ -13,8 +13,9 @@ import (
 	"highwater/text/i18n"
 )
 
-// describeInvariants lists invariants with what each promises. Every line starts with the prefix.
-func describeInvariants(prefix string, names []string) (string, error) {
+// describeNames lists invariants or rules, each with its text in a family of texts. Every line
+// starts with the prefix.
+func describeNames(prefix, family string, names []string) (string, error) {
 	texts, err := i18n.Parse(assets.Texts)
 	if err != nil {
 		return "", err
@@ -22,25 +23,28 @@ func describeInvariants(prefix string, names []string) (string, error) {
 	var lines []string
 	for _, name := range names {
 		lines = append(lines, prefix+name)
-		lines = append(lines, inspect.Fold(prefix+"    ", texts.Say(i18n.EN, "invariant."+name))...)
+		lines = append(lines, inspect.Fold(prefix+"    ", texts.Say(i18n.EN, family+name))...)
 	}
 	return strings.Join(lines, "\n"), nil
 }
 
 func printFindHelp(out io.Writer) (int, error) {
-	invariants, err := describeInvariants("  ", check.Names())
+	invariants, err := describeNames("  ", "invariant.", check.Names())
 	if err != nil {
 		return exitUsage, err
 	}
-	fmt.Fprintf(out, "usage: highwater find INVARIANT... [flags]"+findHelp+"\n",
-		invariants, strings.Join(search.RuleNames(), "\n  "))
+	rules, err := describeNames("  ", "weakened.", search.RuleNames())
+	if err != nil {
+		return exitUsage, err
+	}
+	fmt.Fprintf(out, "usage: highwater find INVARIANT... [flags]"+findHelp+"\n", invariants, rules)
 	return exitOK, nil
 }
 
 // printSearched says what a search without a result has looked for, which may be less than the
 // name of an invariant suggests.
 func printSearched(out io.Writer, o search.Options) (int, error) {
-	invariants, err := describeInvariants("#   ", o.Invariants)
+	invariants, err := describeNames("#   ", "invariant.", o.Invariants)
 	if err != nil {
 		return exitUsage, err
 	}

@@ -32,4 +32,6 @@ func TestFindSaysWhatItsInvariantsCover(t *testing.T) {
 	require.Zero(t, run([]string{"help", "find"}, &help, &errs))
 	require.Contains(t, help.String(), promise)
 	require.NotContains(t, help.String(), "[invariant.", "each invariant has its sentence")
+	require.Regexp(t, `cluster-id\s+no cluster ID check`, &help)
+	require.NotContains(t, help.String(), "[weakened.", "each rule has its effect")
 }

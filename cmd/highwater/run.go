@@ -39,7 +39,7 @@ follows the file's name.
   -until STOP      end at this stop
   -lang L          caption language, ru or en (default en)
   -steps           print the messages and decisions of "Step by step" instead of the trace; with
-                   a link, those of its scene or accident. A history ends with its table of records
+                   a link, those that its page shows. A history ends with its table of records
   -follow RECORD   with -steps, tell what happened to KEY[=VALUE][@OFFSET]; KEY=null is a tombstone
   -json            print what became of each record as JSON, instead of the trace; with a link to
                    the sandbox, its outcome, its events and the changes of "Run again with…"
