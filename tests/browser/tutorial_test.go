@@ -39,7 +39,7 @@ func TestTutorial(t *testing.T) {
 	w.write("disks.lesson", lessons[2])
 	posts := regexp.MustCompile("(?s)````markdown\n(.*?)````").FindAllStringSubmatch(page, -1)
 	w.write("post.md", posts[0][1])
-	w.write("own.md", posts[1][1]+"\n"+posts[2][1])
+	w.write("own.md", posts[2][1]+"\n"+posts[3][1])
 
 	p := newTab(t, setup{before: heard + ";" + figureProbes})
 	for _, command := range regexp.MustCompile(`(?m)^    highwater.*`).FindAllString(page, -1) {
