@@ -156,8 +156,8 @@ func (a *asking) answer(l *log.Log, report *inspect.Report) *whyAnswer {
 	answer.evidence = a.evidence(report.Findings, slices.DeleteFunc(slices.Clone(report.Unchecked),
 		func(u inspect.Unchecked) bool { return !slices.Contains(affectsWhy, u.Key) })...)
 	answer.retention = retained(l, !known && l.CleanerCheckpoint < 0, a.now)
-	answer.checks = cleaner.Checklist(l, cleaner.Settings{Slots: a.slots},
-		survey.Known(report, &answer.choice, known, a.hw >= 0), a.now)
+	answer.known = survey.Known(report, &answer.choice, known, a.hw >= 0)
+	answer.checks = cleaner.Checklist(l, cleaner.Settings{Slots: a.slots}, answer.known, a.now)
 	if !l.Config.CleanerEnabled && a.resolved.Get("log.cleaner.enable").Value == "true" {
 		answer.checks[0].Changes[0] = cleaner.Change{Key: "log.cleaner.threads", Value: 1}
 	}
@@ -179,6 +179,7 @@ type whyAnswer struct {
 	evidence
 	now    int64
 	choice cleaner.Choice
+	known  cleaner.Known
 	checks []cleaner.Check
 	// retention is nil for a topic that only compacts, as far as somebody has told that.
 	retention *log.Retention

@@ -114,13 +114,7 @@ func (a *whyAnswer) rows(w io.Writer) {
 			continue // it follows from a line above, or may explain what is explained
 		}
 		red = red || c.Answer == cleaner.Red
-		for j := range c.Changes {
-			lead := [...]string{". To pass this check: ", "; or "}[min(j, 1)]
-			text += lead + change(&c.Changes[j])
-		}
-		if c.Question == cleaner.AskActive {
-			text += a.afterRoll()
-		}
+		text += changes(". To pass this check: ", c) + a.afterRoll(c)
 		head := fmt.Sprintf("  %-17s", c.Question)
 		for _, line := range inspect.Fold(strings.Repeat(" ", len(head)), text+".") {
 			fmt.Fprintln(w, inspect.Visible(head+line[len(head):]))
@@ -132,15 +126,27 @@ func (a *whyAnswer) rows(w io.Writer) {
 	}
 }
 
-// afterRoll names the check that a roll would leave failed, if any.
-func (a *whyAnswer) afterRoll() string {
-	ratio, isEnough := a.choice.RatioAfterRoll(a.l, a.now)
-	if isEnough {
+// changes lists a check's changes, of which one is enough.
+func changes(lead string, c *cleaner.Check) (text string) {
+	for i := range c.Changes {
+		text += lead + change(&c.Changes[i])
+		lead = "; or "
+	}
+	return text
+}
+
+// afterRoll names the check that would fail after the roll that a check advises, if any.
+func (a *whyAnswer) afterRoll(c *cleaner.Check) string {
+	if len(c.Changes) == 0 || c.Changes[0].Kind != cleaner.WriteRecord {
 		return ""
 	}
-	return fmt.Sprintf(". A roll now would not be enough, because the dirty ratio would be %s "+
-		"and must exceed min.cleanable.dirty.ratio (%s)",
-		percent(ratio), percent(a.l.Config.MinCleanableDirtyPPM))
+	at := a.now + c.Changes[0].Value
+	next, isBlocked := cleaner.BlockerAfterRoll(a.l, cleaner.Settings{}, a.known, at)
+	if !isBlocked {
+		return ""
+	}
+	return ". After a roll by age, another check would fail: " + a.sentence(&next) +
+		changes(". To pass that one: ", &next)
 }
 
 // due tells that deletions may go and wait for a pass that does not come.

@@ -55,13 +55,30 @@ wait 8d`))
 	prose(t, exitOK, "export", history, "-o", logs)
 	dir := filepath.Join(logs, "users-0")
 	why := []string{"why", dir, "-set", "cleanup.policy=compact"}
-	require.Contains(t, prose(t, exitFailed, why...),
-		"A roll now would not be enough, because the dirty ratio would be 44.65 %")
-	require.NotContains(t,
-		prose(t, exitFailed, append(why, "-set", "min.cleanable.dirty.ratio=0.4")...), "A roll now")
+	with := func(setting string) string {
+		return prose(t, exitFailed, append(why, "-set", setting)...)
+	}
+	require.Regexp(t, `another check would fail: the dirty ratio is 44.65 %.* To pass that one: `+
+		`set min.cleanable.dirty.ratio=0.44`, prose(t, exitFailed, why...))
+	require.Contains(t, with("min.compaction.lag.ms=2592000000"),
+		"another check would fail: a rolled segment is only 8 d old")
+	require.NotContains(t, with("min.cleanable.dirty.ratio=0.4"), "another check")
+	why = append(why, "-set", "segment.ms=2592000000")
+	require.NotContains(t, with("max.compaction.lag.ms=864000000"), "another check",
+		"the longest lag has passed by the time of the roll")
 
 	require.Contains(t, prose(t, exitOK, "clean", dir), "add -roll")
 	require.Contains(t, prose(t, exitOK, "clean", dir, "-roll"), "3 drop bob")
+}
+
+func TestWhySaysThatATransactionWouldOutlastARoll(t *testing.T) {
+	history := put(t, t.TempDir(), "open.txt", []byte("cluster\ntopic t cleanup.policy=compact\n"+
+		"producer p transactional.id=x\ntxn p init\ntxn p begin\nproduce p t records=(a=1)"))
+	logs := t.TempDir()
+	prose(t, exitOK, "export", history, "-o", logs)
+	require.Contains(t,
+		prose(t, exitFailed, "why", filepath.Join(logs, "t-0"), "-set", "cleanup.policy=compact"),
+		"another check would fail: an open transaction holds the last stable offset at 0")
 }
 
 // TestCompare: two exports of one lesson, and what cannot be compared.

@@ -1,6 +1,7 @@
 package cleaner
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -189,6 +190,21 @@ func Checklist(l *log.Log, s Settings, k Known, now int64) []Check {
 	return append(list, checkUncleanable(k), checkMap(s, k))
 }
 
+// BlockerAfterRoll is the first check that would keep the cleaner away if the active segment rolled
+// at a time. It assumes that no record is added before then, and that the followers catch up.
+func BlockerAfterRoll(l *log.Log, s Settings, k Known, at int64) (c Check, isBlocked bool) {
+	rolled := l.Clone()
+	rolled.HW = rolled.EndOffset // SetHW needs the producers, which a log's outline lacks
+	rolled.Roll(at)
+	x := Select(rolled, s, at)
+	checks := []Check{checkTransaction(rolled, k), checkLag(rolled, &x, at), checkRatio(rolled, &x)}
+	first := slices.IndexFunc(checks, func(c Check) bool { return c.Answer == Red })
+	if first < 0 {
+		return Check{}, false
+	}
+	return checks[first], true
+}
+
 func checkPolicy(l *log.Log, k Known) Check {
 	c := Check{Question: AskPolicy}
 	switch {
@@ -213,16 +229,6 @@ func checkActive(l *log.Log, x *Choice, now int64) Check {
 			Change{Kind: WriteBytes, Value: max(c.Want-c.Have+1, 0)})
 	}
 	return c
-}
-
-// RatioAfterRoll is the dirty ratio, in ppm, if the active segment, which holds all that is dirty,
-// rolled now. isEnough says whether the ratio or max.compaction.lag.ms would then call for a pass.
-func (c *Choice) RatioAfterRoll(l *log.Log, now int64) (ppm int64, isEnough bool) {
-	active := l.ActiveSegment()
-	rolled := Choice{CleanBytes: c.CleanBytes, CleanableBytes: int64(active.Size)}
-	first, _ := active.FirstTimestamp()
-	rolled.MustCleanNow = first > 0 && first < now-max(l.Config.MaxCompactionLagMs, 0)
-	return rolled.RatioPPM(), checkRatio(l, &rolled).Answer == Green
 }
 
 func checkTransaction(l *log.Log, k Known) Check {

@@ -83,27 +83,35 @@ func TestChecklist(t *testing.T) {
 	require.NotEmpty(t, reds(l, KnownOf(l, false), start+999))
 }
 
-func TestTheRatioAfterARollIsForeseen(t *testing.T) {
+func TestWhatStillBlocksTheCleanerAfterARoll(t *testing.T) {
+	const at, lowRatio = start + 1000, "min.cleanable.dirty.ratio"
 	for name, c := range map[string]struct {
 		settings []string
-		isEnough bool
+		isOpen   bool
+		want     string
 	}{
-		"one batch in four is too little": {},
-		"a lower ratio":                   {[]string{"min.cleanable.dirty.ratio", "0.2"}, true},
-		"the longest lag has passed":      {[]string{"max.compaction.lag.ms", "999"}, true},
-		"the longest lag ends now":        {[]string{"max.compaction.lag.ms", "1000"}, false},
+		"one batch in four is too little": {want: "ratio"},
+		"a lower ratio":                   {settings: []string{lowRatio, "0.2"}},
+		"the longest lag has passed":      {settings: []string{"max.compaction.lag.ms", "999"}},
+		"the longest lag ends now": {
+			settings: []string{"max.compaction.lag.ms", "1000"}, want: "ratio"},
+		"the records are too young": {
+			settings: []string{lowRatio, "0.2", "min.compaction.lag.ms", "1001"}, want: "lag"},
+		"a transaction is open": {
+			settings: []string{lowRatio, "0.2"}, isOpen: true, want: "open-transaction"},
 	} {
-		const now = start + 1000
 		l := asked(t, c.settings...)
 		l.CleanerCheckpoint = 3
-		before := Select(l, Settings{}, now)
-		ppm, isEnough := before.RatioAfterRoll(l, now)
-		require.Equal(t, c.isEnough, isEnough, name)
-
-		l.Roll(now)
-		after := Select(l, Settings{}, now)
-		require.Equal(t, after.RatioPPM(), ppm, name)
-		require.Equal(t, after.Eligible, isEnough, name)
+		if c.isOpen {
+			put(t, l, 7, start)
+		}
+		check, isBlocked := BlockerAfterRoll(l, Settings{}, KnownOf(l, false), at)
+		require.Len(t, l.Segments, 2, "the log itself has not rolled")
+		require.Equal(t, c.want != "", isBlocked, name)
+		if isBlocked {
+			require.Equal(t, c.want, check.Question.String(), name)
+			require.NotEmpty(t, check.Changes, name)
+		}
 	}
 }
 
