@@ -46,9 +46,6 @@ put at the end of its file. That takes only -steps, -states (default 200000), -m
 
 Invariants:
 %s
-Rules, each with what happens without it. The MTRO is the offset below which coordinated compaction
-may remove tombstones, and the MCCO is how far a replica has compacted. The LME is the last leader
-epoch that a mirror has copied, and the prototype is that of KIP-1279.
 %s
 
 Exit status: 0 a schedule was found, 1 none was found within the printed bounds, 2 invalid flags.

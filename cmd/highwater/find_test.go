@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/explain/search"
 )
 
 // TestFindStopsAtItsMemoryBudget even if the set-up alone fills it.
@@ -32,6 +34,7 @@ func TestFindSaysWhatItsInvariantsCover(t *testing.T) {
 	require.Zero(t, run([]string{"help", "find"}, &help, &errs))
 	require.Contains(t, help.String(), promise)
 	require.NotContains(t, help.String(), "[invariant.", "each invariant has its sentence")
-	require.Regexp(t, `cluster-id\s+no cluster ID check`, &help)
-	require.NotContains(t, help.String(), "[weakened.", "each rule has its effect")
+	for _, rule := range search.RuleNames() {
+		require.Regexp(t, `\n  `+rule+` +[A-Z].+\.\n`, &help, "each rule has its sentence")
+	}
 }
