@@ -170,6 +170,14 @@ func TestARequestCarriesExactlyOneBatch(t *testing.T) {
 	require.Equal(t, errcode.CorruptMessage, code)
 }
 
+func TestABatchThatOnlyEndsLikeAnEarlierOneIsNoDuplicate(t *testing.T) {
+	l, w := New("t-0", conf(t), t0), who{id: 1}
+	put(t, l, w.one(0, 3, t0), t0)
+	_, code := l.AppendLeader(w.one(1, 2, t0), 0, t0)
+	require.Equal(t, outOfOrder, code)
+	require.True(t, put(t, l, w.one(0, 3, t0), t0).Duplicate)
+}
+
 // The roll comes before the check of the producer, so a repeated batch can still roll.
 func TestDuplicateAndRefusedBatchesRoll(t *testing.T) {
 	l := small(t, "200")
