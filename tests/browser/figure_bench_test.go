@@ -95,22 +95,29 @@ func publishedChapter(b *testing.B, name string, sent *atomic.Int64) func(stills
 
 const figureAt = `document.querySelectorAll("highwater-figure")[%d]`
 
-// playAll scrolls to each figure and, unless it is a still, waits until it has played and
-// drags its slider from end to end.
+// playAll opens the asides and scrolls to each picture. Unless the page has only stills, it waits
+// until each figure has played, and drags its slider from end to end.
 func (p *tab) playAll(stills bool) {
+	p.do(`document.querySelectorAll("details:has(highwater-figure)")
+		.forEach((aside) => { aside.open = true; })`)
+	p.do(`window.pictures = [...document.images].filter((image) => image.checkVisibility())`)
+	for i := range eval[int](p, "pictures.length") {
+		picture := fmt.Sprintf("pictures[%d]", i)
+		p.do(picture + `.scrollIntoView({ block: "center" })`)
+		p.await("the still", picture+".naturalWidth || !"+picture+".checkVisibility()")
+	}
+	if stills {
+		return
+	}
 	for i := range eval[int](p, `document.querySelectorAll("highwater-figure").length`) {
 		figure := fmt.Sprintf(figureAt, i)
 		p.do(figure + `.scrollIntoView({ block: "center" })`)
-		p.await("the still", figure+`.querySelector("img").naturalWidth`)
-		if stills {
-			continue
-		}
 		p.await("the figure", figure+".ready")
 		time.Sleep(500 * time.Millisecond)
-		p.await("its end", "!"+figure+`.shadowRoot.querySelector("[data-state]")`)
 		if eval[bool](p, figure+`.hasAttribute("machine")`) {
-			continue // a press would ask for the simulator
+			continue // it has no end, and a press would ask for the simulator
 		}
+		p.await("its end", "!"+figure+`.shadowRoot.querySelector("[data-state]")`)
 		p.dragSlider(figure)
 		p.pressButtons(figure)
 	}
