@@ -24,6 +24,8 @@ import (
 const exportHelp = `
 Writes a simulated broker's log directory, with partitions and checkpoints, as after a clean
 shutdown. A real broker can load it if -topic-id matches the ID from kafka-topics.sh --describe.
+LESSON is a name from highwater lessons, a lesson file, or a file of commands. To compare two
+replicas, export both with the same -now.
 
   -at STOP         stop name or step number (default: the end)
   -variant V       lesson variant (default: the first)
@@ -202,8 +204,9 @@ func (e *exporting) write(w *world.World, b *broker.Broker, out io.Writer) error
 			return err
 		}
 		points.add(fmt.Sprintf("%s %d ", name, r.Part), l)
-		fmt.Fprintf(out, "%s: %d segments, %d bytes, log start offset %d, log end offset %d\n",
-			inspect.Visible(dir), len(l.Segments), l.SizeInBytes(), l.LogStart, l.EndOffset)
+		fmt.Fprintf(out, "%s: %s, %d bytes, log start offset %d, log end offset %d\n",
+			inspect.Visible(dir), segmentCount(int64(len(l.Segments))), l.SizeInBytes(),
+			l.LogStart, l.EndOffset)
 	}
 	files := points.files(e.now)
 	for _, f := range files {

@@ -297,7 +297,7 @@ func (s *Segment) cells() []string {
 	if result != "end" {
 		result = fmt.Sprintf("byte %d: %s", s.Stop, clip(result, 40))
 		if s.Beyond > 0 {
-			result += fmt.Sprintf("; %d intact batches follow", s.Beyond)
+			result += "; " + plural(s.Beyond, "intact batch follows", "intact batches follow")
 		}
 	}
 	name := strconv.FormatInt(s.Base, 10)
