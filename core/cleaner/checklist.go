@@ -194,8 +194,9 @@ func Checklist(l *log.Log, s Settings, k Known, now int64) []Check {
 // at a time. It assumes that no record is added before then, and that the followers catch up.
 func BlockerAfterRoll(l *log.Log, s Settings, k Known, at int64) (c Check, isBlocked bool) {
 	rolled := l.Clone()
-	rolled.HW = rolled.EndOffset // SetHW needs the producers, which a log's outline lacks
 	rolled.Roll(at)
+	// A roll asks the producers for the first unstable offset, and a log's outline has none.
+	rolled.HW, rolled.FirstUnstable = rolled.EndOffset, l.FirstUnstable
 	x := Select(rolled, s, at)
 	checks := []Check{checkTransaction(rolled, k), checkLag(rolled, &x, at), checkRatio(rolled, &x)}
 	first := slices.IndexFunc(checks, func(c Check) bool { return c.Answer == Red })
