@@ -151,14 +151,15 @@ func (p *tab) dragSlider(figure string) {
 	p.await("every value", figure+`.view.prepare().then(() => true)`)
 }
 
-// BenchmarkPost reads each chapter as a post on a phone: what it downloads, and its memory above
-// the same page with stills.
+// BenchmarkPost reads each chapter as a post on a phone that saves data, and so gets no simulator:
+// what it downloads, and its memory above the same page with stills.
 func BenchmarkPost(b *testing.B) {
 	for _, name := range []string{"compaction-bug", "storage", "producer", "mirroring"} {
 		b.Run(name, func(b *testing.B) {
 			var sent atomic.Int64
 			serve := publishedChapter(b, name, &sent)
-			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, pixels: true})
+			p := newTab(b, setup{w: 390, h: 844, scale: 2, touch: true, pixels: true,
+				before: savingData})
 			for b.Loop() {
 				memory := map[bool]float64{}
 				for _, stills := range []bool{true, false} {
