@@ -3,7 +3,9 @@
 package browser
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/chromedp/chromedp"
@@ -25,11 +27,23 @@ func (p *tab) await(what, expression string) {
 			return
 		}
 	}
+	frames, framesErr := try(p, chromedp.Evaluate[string](frameState, chromedp.EvalAwaitPromise))
+	arrived, arrivedErr := try(p, chromedp.Evaluate[[]string](
+		`performance.getEntries().map((entry) => entry.name)`))
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	require.Failf(p.t, "waited in vain", "for %s: %s; error: %v; console: %v",
-		what, expression, err, p.console)
+	const latest = 20
+	missing := slices.DeleteFunc(slices.Clone(p.requests[max(len(p.requests)-latest, 0):]),
+		func(url string) bool { return slices.Contains(arrived, url) })
+	require.Failf(p.t, "waited in vain",
+		"for %s: %s; error: %v; console: %v; frames: %s; requests that the page lacks: %.200q",
+		what, expression, errors.Join(err, framesErr, arrivedErr), p.console, frames, missing)
 }
+
+// frameState tells a page that is stuck from a browser that has stopped drawing it.
+const frameState = `Promise.race([afterFrames(2).then(() => "running"),
+	new Promise((done) => setTimeout(done, 5000, "stopped"))])
+	.then((state) => state + " and " + document.visibilityState)`
 
 // atRest waits until nothing moves any more and the address names the moment.
 func (p *tab) atRest() {
