@@ -24,11 +24,11 @@ func TestExplainConsumerGroupLines(t *testing.T) {
 	lines := strings.Split(strings.TrimSpace(string(text)), "\n")
 	want := []string{
 		`cannot commit or finish a rebalance, so their consumers stop.*group-blocked`,
-		`The group is rebalancing.*rebalance-started.*lesson consumer-groups`,
-		`session has probably expired.*classic-timed-out.*lesson consumer-groups`,
-		`poll c1 hang.*poll-interval-exceeded.*lesson consumer-groups`,
-		`no heartbeat response.*process stalled.*network partition.*lesson consumer-groups`,
-		`may not have been stored.*read again.*lesson consumer-groups`,
+		`The group is rebalancing.*rebalance-started.*/en/consumer-groups/`,
+		`session has probably expired.*classic-timed-out.*/en/consumer-groups/`,
+		`poll c1 hang.*poll-interval-exceeded.*/en/consumer-groups/`,
+		`no heartbeat response.*process stalled.*network partition.*/en/consumer-groups/`,
+		`may not have been stored.*read again.*/en/consumer-groups/`,
 		"`Set\\(2\\)` lists broker IDs.*ISR: 1\\.",
 	}
 	require.Len(t, lines, len(want))
@@ -57,9 +57,9 @@ func TestGroupSimulationsFailForTheReasonInTheLine(t *testing.T) {
 
 func TestACoordinatorsLessonFollowsTheClient(t *testing.T) {
 	const moved = "] failed: This is not the correct coordinator."
-	require.NotRegexp(t, "lesson|transaction", explained(t, "[Consumer groupId=g"+moved))
+	require.NotRegexp(t, "To learn more|transaction", explained(t, "[Consumer groupId=g"+moved))
 	require.Contains(t, explained(t, "[Producer transactionalId=group-1"+moved),
-		"lesson transactions")
+		"/en/transactions/")
 }
 
 func TestAFailureOnAnInternalTopicSaysWhatItStops(t *testing.T) {
