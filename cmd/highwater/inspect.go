@@ -143,23 +143,26 @@ func runInspect(args []string, out io.Writer) (int, error) {
 
 func known(name string) bool { return inspect.LooksLikePartitionFile(name) }
 
+// errUnlistedFindings explains an exit status for which JSON Lines of records have no place.
+var errUnlistedFindings = errors.New("the files have warnings or errors; " +
+	"run it without -records and -offset to list them")
+
 // printReport prints words, tables and batches.
 func printReport(w *bufio.Writer, dir logdir.Dir, f *inspectFlags,
 	settings *inspectSettings) (int, error) {
-	if f.json && (f.list.Records || f.list.Offset != inspect.NoOffset) {
-		p, err := dir.Open()
-		if err != nil {
-			return exitUsage, err
-		}
-		defer p.Close()
-		return printRecords(w, p, f.list)
-	}
 	checker := logdir.Checker{Options: settings.options}
 	p, report, err := checker.Check(dir)
 	if err != nil {
 		return exitUsage, err
 	}
 	defer p.Close()
+	if f.json && (f.list.Records || f.list.Offset != inspect.NoOffset) {
+		status, err := printRecords(w, p, f.list)
+		if err == nil && !report.Healthy() {
+			return exitFailed, errUnlistedFindings
+		}
+		return status, err
+	}
 	used := f.report(settings.of(dir), kafkaconfig.Indexing)
 	absent := f.absent(&checker, []logdir.Dir{dir})
 	if f.json {

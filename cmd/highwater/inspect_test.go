@@ -71,6 +71,23 @@ func TestInspectTells(t *testing.T) {
 	}
 }
 
+func TestRecordsAsJSONHaveTheStatusOfTheReport(t *testing.T) {
+	for path, want := range map[string]int{
+		"plain-0":                    exitOK,
+		"damaged/crc-middle-0":       exitFailed,
+		"damaged/offset-backwards-0": exitFailed,
+		"damaged/truncated-tail-0":   exitFailed,
+	} {
+		dir := filepath.Join(segmentSamples, path)
+		for _, selection := range []string{"-records", "-offset=1"} {
+			status, out, errs := runWith("inspect", "-json", selection, dir)
+			require.Equal(t, want, status, path)
+			require.Contains(t, out, `"offset":1,`, path)
+			require.Equal(t, want == exitFailed, strings.Contains(errs, "warnings or errors"), errs)
+		}
+	}
+}
+
 // TestInspectShowsARecord: by its offset, or with all others.
 func TestInspectShowsARecord(t *testing.T) {
 	dir := filepath.Join(segmentSamples, "multi-segment-0")
