@@ -22,7 +22,8 @@ const whyHelp = `
 Checks what blocks compaction of a partition, and names the smallest change for each check. If
 cleanup.policy includes delete or is unknown, also shows what retention deletes next and why it
 keeps the rest. Reads checkpoint files from the parent directory. Never modifies files. An unknown
-policy is assumed to be compact, unless the newest segment has records without a key.
+policy is assumed to be compact, unless the newest segment has a record without a key and the
+partition has no cleaner checkpoint.
 
 Without DIR, says what the given settings guarantee and what is typical: how long records stay, how
 large a partition gets, when deletes take effect, and how long a consumer or a broker can be away.

@@ -1,5 +1,5 @@
 /* Two producers send N batches each to one broker, one at a time, and everything that is on the way
- * may arrive in any order: the model that BenchmarkOrders of explain/search plays with real brokers.
+ * may arrive in any order: the model that BenchmarkOrders of package sim plays with real brokers.
  *
  *	spin -a -o1 -o2 -o3 -DN=8 orders.pml && gcc -O2 -DSAFETY -DNOREDUCE -o pan pan.c && ./pan -m1000000
  *
