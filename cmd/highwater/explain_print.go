@@ -154,7 +154,11 @@ func linkLines(notes *advice.Notes) (lines []string) {
 }
 
 // scene is what makes a simulated cluster say what a line says.
-type scene struct{ lines, answer string }
+type scene struct {
+	// source has the commands as the message's kind writes them, and lines one a line.
+	source, lines string
+	answer        string
+}
 
 // sceneOf plays the scene of a message with the numbers of the line. Where the simulation does not
 // take them, as a record of a gigabyte, it plays with its own. It is nil if there is no scene.
@@ -163,11 +167,12 @@ func sceneOf(f *pasted.Found) *scene {
 		return nil
 	}
 	for _, numbers := range []*pasted.Found{f, {Kind: f.Kind}} {
-		l, err := lesson.ParseLines(f.Key, []byte(numbers.Fill(f.Scene)))
+		source := numbers.Fill(f.Scene)
+		l, err := lesson.ParseLines(f.Key, []byte(source))
 		if err != nil {
 			continue
 		}
-		s := scene{lines: strings.Join(l.Lines(), "\n")}
+		s := scene{source: source, lines: strings.Join(l.Lines(), "\n")}
 		r, err := l.Play("", nil)
 		if err != nil {
 			continue
@@ -255,9 +260,12 @@ func (e *explaining) explained(c *logscan.Finding) jsonExplained {
 	words, notes := e.words(c)
 	x := jsonExplained{Kind: c.Key, Weight: c.Weight.String(), Count: c.Count, Line: c.Line,
 		Numbers: []jsonNumber{}, Says: words.Meaning(c), Look: nextCommand(c),
-		Lesson: c.Lesson, Stop: c.Stop, Scene: c.Fill(c.Scene),
+		Lesson: c.Lesson, Stop: c.Stop,
 		File: c.File, RootCause: c.RootCause, Link: e.lessonLink(c.Kind),
 		Operation: e.operation(c), Related: []string{}}
+	if s := sceneOf(&c.Found); s != nil {
+		x.Scene = s.source
+	}
 	for _, related := range c.Related {
 		x.Related = append(x.Related, words.OfKind(related, c))
 	}

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"encoding/json"
 	"os"
 	"slices"
 	"strings"
@@ -172,4 +173,16 @@ func TestExplainSaysWhatToDoUnlessTheMessageIsRoutine(t *testing.T) {
 	require.NotContains(t, explained(t, "Rolled new log segment at offset 5 in 1 ms"), "What to do")
 	_, text := highwater("explain", "-json", "NOT_ENOUGH_REPLICAS")
 	require.Contains(t, text, `"remedy": "Bring any missing`)
+}
+
+func TestTheSceneInJSONPlaysWhenTheLinesNumbersAreTooLarge(t *testing.T) {
+	status, text := highwater("explain", "-json", "RecordTooLargeException: The message is "+
+		"2000000000 bytes when serialized which is larger than 1048576, which is the value of "+
+		"the max.request.size configuration.")
+	require.Equal(t, exitOK, status, text)
+	var answer jsonExplain
+	require.NoError(t, json.Unmarshal([]byte(text), &answer))
+	status, text = highwater("run", put(t, t.TempDir(), "scene", []byte(answer.Kinds[0].Scene)))
+	require.Equal(t, exitOK, status, text)
+	require.Contains(t, text, "MESSAGE_TOO_LARGE")
 }
