@@ -159,7 +159,7 @@ func (s *scan) secretAfter(word span) span {
 	case name == "apiKey" && ofRequestHeader.MatchString(ahead):
 		return span{}
 	case name == "Bearer":
-		return s.tokenOfBearer(word)
+		return s.tokenAfter(word, bearer)
 	case strings.HasPrefix(name, "user_") && ofJAASUser.MatchString(ahead), isSecretName(name):
 		if !ofKafka.MatchString(name) && aboutRecords.MatchString(s.commandTo(word)) {
 			return span{}

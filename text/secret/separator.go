@@ -32,6 +32,7 @@ func (s *scan) valueOf(name span, ahead string) span {
 	word, before := s.text[name.from:name.to], s.lineTo(name)
 	v := value{text: s.text, isAlone: lineStart.MatchString(before),
 		isJAAS:    endsWith(word, "jaas.config"),
+		isInTag:   strings.LastIndexByte(before, '<') > strings.LastIndexByte(before, '>'),
 		isInQuery: strings.HasSuffix(before, "?") || strings.HasSuffix(before, "&")}
 	isConfig := ofKafka.MatchString(word)
 	isQualified := strings.ContainsAny(word, "._-")

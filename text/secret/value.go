@@ -22,6 +22,7 @@ type value struct {
 	isAlone bool
 	// isJAAS is set for a login module's text, which has spaces and ends with a semicolon.
 	isJAAS    bool
+	isInTag   bool
 	isInQuery bool
 }
 
@@ -41,7 +42,9 @@ func (v value) at(start int) span {
 	if end == len(rest) || rest[end] != rest[0] {
 		return span{from: start, to: start + end}
 	}
-	if after := rest[end+1:]; !endsValue(after) {
+	after := rest[end+1:]
+	endsTag := v.isInTag && strings.HasPrefix(strings.TrimPrefix(after, "/"), ">")
+	if !endsTag && !endsValue(after) {
 		return span{from: start, to: start + end + 1 + v.bareLength(after)}
 	}
 	return span{from: start + 1, to: start + end}
