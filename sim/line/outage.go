@@ -5,9 +5,9 @@ import "highwater/sim/world"
 // outageVerbs act on whole clusters, or on many links at once.
 func outageVerbs() []Verb {
 	return []Verb{
-		{Name: "add-mirror", Help: "Creates a second cluster, and mirror a-to-b for all topics " +
-			"and groups of the first. With mirrormaker, MirrorMaker 2 copies them instead. " +
-			"The settings are those of whichever copies.",
+		{Name: "add-mirror", Help: "Creates a second cluster, and mirror a-to-b for the first " +
+			"one's existing topics and all its groups. With mirrormaker, MirrorMaker 2 copies " +
+			"them instead. The settings are those of whichever copies.",
 			Args: []Spec{{Name: "mirrormaker", Kind: IsFlag}}, Settings: true},
 		{Name: "outage", Help: "Kills all brokers of a cluster (begin), or starts them (end).",
 			Args: []Spec{oneOf("change", "begin", "end"), on()}},

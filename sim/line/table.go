@@ -151,9 +151,10 @@ func mirrorVerbs() []Verb {
 		{Name: "mirror", Help: "Manages a cluster mirror, like kafka-cluster-mirrors in " +
 			"KIP-1279 (unreleased); requires mirror.version=1. create links the source cluster, " +
 			"from=, to the destination cluster, on=. start does that too if it is given both. " +
-			"connect changes the source, and the other actions apply to topics. topics= takes " +
-			"regular expressions; those given to create are matched every minute. groups= " +
-			"selects the offsets to sync. topics.exclude and groups.exclude list exceptions.",
+			"connect changes the source, delete removes the mirror, and the other actions apply " +
+			"to topics. topics= takes regular expressions; those given to create are matched " +
+			"every minute. groups= selects the offsets to sync. topics.exclude and " +
+			"groups.exclude list exceptions.",
 			Args: []Spec{place("mirror", IsName), oneOf("action", "create", "connect", "start",
 				"pause", "resume", "stop", "recover", "delete"), number("from", 1, ClustersMax),
 				on(), {Name: "topics", Kind: IsList}, {Name: "groups", Kind: IsList}},
@@ -214,8 +215,8 @@ func brokerVerbs() []Verb {
 			Args: []Spec{place("broker", IsBroker), number("losing", 0, RecordsMax),
 				choice("cleaning", "cleaned", "swap", "deleted"),
 				{Name: "torn", Kind: IsFlag}}},
-		{Name: "start", Help: "Starts a stopped or killed broker. Waits until it can lead, " +
-			"unless async is given.",
+		{Name: "start", Help: "Starts a stopped or killed broker. Unless async is given, waits " +
+			"until it can lead, for at most five round trips.",
 			Args: []Spec{place("broker", IsBroker), {Name: "async", Kind: IsFlag}}},
 		{Name: "wipe", Help: "Deletes a partition directory on a broker that is down, as a " +
 			"lost disk does. On startup, the broker replicates it from the leader.",
@@ -245,7 +246,8 @@ func brokerVerbs() []Verb {
 			Args: []Spec{{Name: "brief", Kind: IsFlag}, optional(place("time", IsSpan)),
 				choice("until", "quiet", "change")}},
 		{Name: "isr", Help: "Removes a follower from the ISR (out), lets it rejoin (in), or " +
-			"stops its fetches so that it drops out after replica.lag.time.max.ms (slow).",
+			"stops its fetches so that it drops out after lagging for replica.lag.time.max.ms " +
+			"(slow).",
 			Args: []Spec{place("broker", IsBroker), oneOf("change", "out", "in", "slow"),
 				optional(at(must("topic", IsName))), partition()}},
 		{Name: "acl", Help: "Denies or allows a client's access to a topic, like kafka-acls.",
@@ -285,9 +287,9 @@ func networkVerbs() []Verb {
 			Args: []Spec{place("from", IsName), place("to", IsName)}},
 		{Name: "heal", Help: "Restores a link that was cut.",
 			Args: []Spec{place("from", IsName), place("to", IsName)}},
-		{Name: "stall", Help: "Stalls a client's connection to a broker for a duration.",
+		{Name: "stall", Help: "Stalls a producer's connection to a broker for a duration.",
 			Args: []Spec{place("client", IsName), place("broker", IsBroker), must("for", IsSpan)}},
-		{Name: "disconnect", Help: "Closes a client's connection to a broker; the client can " +
+		{Name: "disconnect", Help: "Closes a producer's connection to a broker; it can " +
 			"reconnect.",
 			Args: []Spec{place("client", IsName), place("broker", IsBroker)}},
 		{Name: "flush", Help: "Sends a producer's buffered records without waiting for " +
