@@ -15,6 +15,7 @@ func TestALinkToALessonLeadsIntoTheBookOrToItsScene(t *testing.T) {
 	assert.Equal(t, "storage", u.book.page.chapter.ID)
 	for address, want := range map[string]string{
 		"en/take-a-rule-away/":                        "",
+		"en/scene/#lesson=basics":                     "",
 		"en/lost-response/retry/":                     "retry",
 		"en/scene/#lesson=idempotence&scene=&at=once": "once",
 		"#lesson=compaction&at=production":            "", // its figure leaves the advice out

@@ -90,7 +90,7 @@ func (a *App) openInBook(id string, l link.Link) (isOpened bool, err error) {
 	isBare := lessonsearch.IsBare(l) && !stopInPath.MatchString(l.Page)
 	section := builtinBook().Find(lessonsearch.Place{Lesson: id})
 	switch {
-	case isBare && section != nil:
+	case isBare && !isFigure && section != nil:
 		a.takeLanguage(l)
 		a.sectionOpener(section)()
 	case lessonsearch.HasScenes(known):
