@@ -30,9 +30,9 @@ var partsByScreen = []struct {
 		{"producer-epochs", "the producer epoch of each replica and batch. If the part is " +
 			"named, also that of each transactional producer, in its card, with a " +
 			"`transactional.id` that two instances share"},
-		{"watermarks", "† HW and LEO, even where they are equal"},
-		{"coordinator", "the card of the transaction coordinator"},
-		{"clients", "the cards of all clients"},
+		{"watermarks", "HW and LEO. Where they are equal, `replicas` draws only the HW"},
+		{"coordinator", "the card of the transaction coordinator; on `mirror` only if named"},
+		{"clients", "the cards of all clients; on `mirror` unless hidden"},
 		{"fetches", "fetch requests and responses in flight"},
 	}},
 	{[]string{"replicas"}, []part{
@@ -61,7 +61,7 @@ var partsByScreen = []struct {
 		{"positions", "consumers' pointers; in the steps, MirrorMaker 2's on a log that has no " +
 			"other"},
 		{"costs", "‡ what a failover has cost in lost records and downtime. If the lesson has " +
-			"both a mirror and MirrorMaker 2, a table compares them"},
+			"both a mirror and MirrorMaker 2, a table compares them, also in the full picture"},
 		{"translation", "‡ a line from a group's last synced commit to the offset that it has " +
 			"got in the copy"},
 		{"offset-syncs", "†‡ MirrorMaker 2's offset syncs, each as a line between an offset in " +
@@ -83,13 +83,13 @@ var partsByScreen = []struct {
 		{"weakened-rules", "the notice of rules that are off, unless hidden"},
 		{"mirror-metadata", "†‡ a diagram of topics, configs and ACLs"},
 		{"mirror-batches", "†‡ the codec and the size of a segment's data on its way from one " +
-			"site to the other"},
+			"site to the other. It needs both a mirror and MirrorMaker 2"},
 	}},
 	{[]string{"stage", "calendar", "checklist", "index", "settings", "start"}, []part{
 		{"file-names", "each segment's file name"},
 		{"sizes", "each segment's size"},
 		{"configs", "the topic's configs"},
-		{"ages", "the age of each segment's first record"},
+		{"ages", "the age of each segment's first record, unless the topic is compacted"},
 		{"horizon", "† the delete horizon"},
 		{"size-limit", "the line at `segment.bytes`. Where records are drawn as equal cells, a " +
 			"gauge shows how full the active segment is instead"},
@@ -99,9 +99,9 @@ var partsByScreen = []struct {
 	}},
 	{[]string{"stage", "calendar", "checklist", "settings"}, []part{
 		{"positions", "consumers' positions and committed offsets"},
-		{"dirty-ratio", "† the gauge of the dirty ratio. If the part is named, each rolled " +
+		{"dirty-ratio", "the gauge of the dirty ratio. If the part is named, each rolled " +
 			"segment says whether it is compacted, and all records are equally wide"},
-		{"byte-scale", "† the log to the scale of its bytes, so that a larger batch is wider. A " +
+		{"byte-scale", "the log to the scale of its bytes, so that a larger batch is wider. A " +
 			"compacted topic is drawn so only at a stop that names this part"},
 	}},
 	{[]string{"stage", "calendar", "settings"}, []part{
@@ -114,7 +114,7 @@ var partsByScreen = []struct {
 	{[]string{"calendar"}, []part{
 		{"time-axis", "the segments along an axis of their age. For a compacted topic, the time " +
 			"strip shows a tombstone's life instead"},
-		{"downtime", "how long a consumer was offline"},
+		{"downtime", "with `time-axis`, how long a compacted topic's consumer was offline"},
 	}},
 	{[]string{"checklist"}, []part{
 		{"checklist", "the usual obstacles to compaction, and any other that blocks it now. With " +
@@ -146,7 +146,7 @@ var partsByScreen = []struct {
 			"partitions that it would be drawn as on `cluster`"},
 		{"isr", "‡ the size of the ISR, beside the leader's name"},
 		{"outbox", "‡ the last two events in the outbox of the producer's application"},
-		{"round-trips", "†‡ in place of the usual diagram, the requests of the scene's first two " +
+		{"round-trips", "‡ in place of the usual diagram, the requests of the scene's first two " +
 			"producers on one time scale"},
 	}},
 	{[]string{"cluster"}, []part{
