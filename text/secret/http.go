@@ -5,23 +5,20 @@ import (
 	"strings"
 )
 
-// afterHeaderName leads from the name Authorization to its value in a request, in JSON and in code.
-const afterHeaderName = `\\?["'\]]*[ \t]*(?:=>?|[:,])[ \t]*\\?["'\[]*`
-
-// longToken is longer than any word.
-const longToken = `([\w.~+/-]{20,}=*)`
-
 var (
 	curl = regexp.MustCompile(`\bcurl(\.exe)?\s`)
 	// curlUser is the flag, also at the end of a bundle such as -sSu, and one word of a shell.
 	curlUser = regexp.MustCompile(`^(-[a-zA-Z]*[uU] +|-[uU]|--(?:proxy-)?user[ =]+)` +
 		`((?:"[^"\n]*"|'[^'\n]*'|[^\s"'\x60])+)`)
-	// header has a well-known scheme, and otherHeader another one or none.
-	header = regexp.MustCompile(`^(` + afterHeaderName +
-		`(?i:basic|bearer|token|api-?key) +)([\w.~+/-]+=*)`)
-	otherHeader = regexp.MustCompile(`^(` + afterHeaderName + `(?:[a-zA-Z]+ +)?)` + longToken)
-	// bearer follows that word where the header's name is missing.
-	bearer = regexp.MustCompile(`^( +)` + longToken)
+	// header follows the name Authorization in a request, in JSON and in code.
+	header = regexp.MustCompile(`^(\\?["'\]]*[ \t]*(?:=>?|[:,])[ \t]*\\?["'\[]*` +
+		`(?i:basic|bearer) +)([\w.~+/-]+=*)`)
+	// otherHeader has another scheme or none, so only its length tells a token from a word.
+	otherHeader = regexp.MustCompile(`^((?:\\?["']\]?[ \t]*(?:=>?|[:,])|:)[ \t]*\\?["'\[]*` +
+		`(?:[a-zA-Z][\w-]* +)?)([\w.~+/:-]{12,}=*)`)
+	headerName = regexp.MustCompile(`(?i)(^|-)authorization$`)
+	// bearer follows that word where the header's name is missing. No word is so long.
+	bearer = regexp.MustCompile(`^( +)([\w.~+/-]{20,}=*)`)
 	// inSentence is a word that another follows, or that ends a sentence.
 	inSentence = regexp.MustCompile(`^\pL{1,15}(,? \pL|\.(\s|$))`)
 )
@@ -42,14 +39,26 @@ func (s *scan) userOfCurl(flag span) span {
 // credentialOfHeader leaves the scheme, and a sentence such as "Authorization: Basic is enough".
 func (s *scan) credentialOfHeader(name span) span {
 	found := group(name.to, header.FindStringSubmatch(s.text[name.to:]))
-	// In lower case, the name may as well be a topic's or a record's key.
-	if found == (span{}) && strings.HasSuffix(s.text[:name.to], "Authorization") {
-		return s.tokenAfter(name, otherHeader)
+	if found == (span{}) {
+		found = s.tokenOfOtherHeader(name)
 	}
-	if inSentence.MatchString(s.ahead(found.from)) {
+	// A parameter such as token= is no credential, but introduces one.
+	value := s.text[found.from:found.to]
+	parameter := strings.TrimRight(value, "=:")
+	isParameter := parameter != value && isSecretName(parameter)
+	if isParameter || inSentence.MatchString(s.ahead(found.from)) {
 		return span{}
 	}
 	return found
+}
+
+// tokenOfOtherHeader leaves a record, and a topic or a key whose name only ends like the header's.
+func (s *scan) tokenOfOtherHeader(name span) span {
+	if !headerName.MatchString(s.text[name.from:name.to]) ||
+		aboutRecords.MatchString(s.commandTo(name)) {
+		return span{}
+	}
+	return s.tokenAfter(name, otherHeader)
 }
 
 // tokenAfter tells a token by its digits from a long name, such as that of a config.
