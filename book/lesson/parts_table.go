@@ -30,7 +30,8 @@ var partsByScreen = []struct {
 		{"producer-epochs", "the producer epoch of each replica and batch. If the part is " +
 			"named, also that of each transactional producer, in its card, with a " +
 			"`transactional.id` that two instances share"},
-		{"watermarks", "HW and LEO. Where they are equal, `replicas` draws only the HW"},
+		{"watermarks", "the HW. A LEO beyond it is drawn only in the full picture, or at a stop " +
+			"that names this part"},
 		{"coordinator", "the card of the transaction coordinator; on `mirror` only if named"},
 		{"clients", "the cards of all clients; on `mirror` unless hidden"},
 		{"fetches", "fetch requests and responses in flight"},
@@ -67,7 +68,8 @@ var partsByScreen = []struct {
 		{"offset-syncs", "†‡ MirrorMaker 2's offset syncs, each as a line between an offset in " +
 			"the source and one in the copy"},
 		{"mirror-components", "†‡ a diagram of the fetcher threads"},
-		{"state-graph", "‡ the state machine, whose arrows are buttons"},
+		{"state-graph", "‡ the state machine. In the player, an arrow is a button while its " +
+			"command is possible"},
 		{"life-cycle", "‡ all nine states of a mirror, with marks on the present one and on " +
 			"those that it has passed"},
 		{"stop-steps", "‡ the five things that a mirror does when it is stopped, each with its " +

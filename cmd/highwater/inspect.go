@@ -145,7 +145,7 @@ func known(name string) bool { return inspect.LooksLikePartitionFile(name) }
 
 // errUnlistedFindings explains an exit status for which JSON Lines of records have no place.
 var errUnlistedFindings = errors.New("the files have warnings or errors; " +
-	"run it without -records and -offset to list them")
+	"run inspect without -records and -offset to list them")
 
 // printReport prints words, tables and batches.
 func printReport(w *bufio.Writer, dir logdir.Dir, f *inspectFlags,

@@ -289,8 +289,8 @@ func networkVerbs() []Verb {
 			Args: []Spec{place("from", IsName), place("to", IsName)}},
 		{Name: "stall", Help: "Stalls a producer's connection to a broker for a duration.",
 			Args: []Spec{place("client", IsName), place("broker", IsBroker), must("for", IsSpan)}},
-		{Name: "disconnect", Help: "Closes a producer's connection to a broker; it can " +
-			"reconnect.",
+		{Name: "disconnect", Help: "Closes a producer's connection to a broker; the producer " +
+			"can reconnect.",
 			Args: []Spec{place("client", IsName), place("broker", IsBroker)}},
 		{Name: "flush", Help: "Sends a producer's buffered records without waiting for " +
 			"linger.ms.",
