@@ -94,7 +94,7 @@ var partsByScreen = []struct {
 		{"ages", "the age of each segment's first record, unless the topic is compacted"},
 		{"horizon", "† the delete horizon"},
 		{"size-limit", "the line at `segment.bytes`. Where records are drawn as equal cells, a " +
-			"gauge shows how full the active segment is instead"},
+			"gauge shows how full the active segment is instead, if the part is named"},
 		{"codecs", "each segment's codecs, where the log is drawn to the scale of its bytes"},
 		{"batches", "the contents of each batch that is wide enough, where the log is drawn to " +
 			"the scale of its bytes"},
