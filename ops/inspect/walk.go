@@ -204,8 +204,9 @@ func (w *walker) end(s *Segment, p *parts, at int64, stop end) {
 				stop.header.Size(), stop.tail)
 			f.First = stop.header.BaseOffset
 		}
-		f.Kafka = "Fetches ignore the incomplete batch. Crash recovery truncates it and " +
-			"deletes all later segments, so back up the directory before a restart."
+		f.Kafka = "The segment is closed, so this is damage, and no write in progress. Fetches " +
+			"cannot read these bytes. Crash recovery truncates them and deletes all later " +
+			"segments, so back up the directory before a restart."
 		if p.nextBase == NoOffset {
 			f.Level = Warning
 			f.Kafka = "Fetches ignore the incomplete batch, and crash recovery truncates " +
@@ -244,6 +245,13 @@ func (w *walker) sizeError(s *Segment, p *parts, at int64, stop end) {
 		f.What = fmt.Sprintf("%d trailing zero bytes, typical of preallocate=true; reading "+
 			"them fails with %s", stop.tail, text.Plain())
 		f.Kafka = "Crash recovery truncates them. After a clean shutdown, the log fails to load."
+		if p.nextBase != NoOffset { // LogSegment.onBecomeInactiveSegment trims a segment
+			f.Level = Error
+			f.What = fmt.Sprintf("%d trailing zero bytes in a closed segment; reading them "+
+				"fails with %s", stop.tail, text.Plain())
+			f.Kafka = "Fetches cannot get past this point. Crash recovery truncates here and " +
+				"deletes all later segments, so back up the directory before a restart."
+		}
 	}
 	s.recovery.stop(text.Plain())
 	w.stopped(s, p, f, text.Plain())

@@ -31,3 +31,25 @@ func TestAPartitionOfOneSegmentOpensWithTheDamageOfItsOtherFiles(t *testing.T) {
 		assert.NotContains(t, said, sound)
 	}
 }
+
+func TestAHarmlessNoteStandsBesideTheVerdict(t *testing.T) {
+	said := open(t, filepath.Join(segments, "headers-0"), "en", "light").Frame(1200, 800).Say
+	assert.Contains(t, said, "No corruption found")
+	assert.Contains(t, said, "never reaches zero lag")
+}
+
+func TestOnlyTheLastSegmentCanEndInAnUnfinishedWrite(t *testing.T) {
+	const unfinished, damaged = "still in progress|preallocate", "A closed segment is damaged"
+	say := func(dir string) string { return open(t, dir, "en", "light").Frame(1200, 800).Say }
+	zeroed := filepath.Join(t.TempDir(), "orders-0")
+	require.NoError(t, os.CopyFS(zeroed, os.DirFS(filepath.Join(segments, "multi-segment-0"))))
+	require.NoError(t, os.Truncate(filepath.Join(zeroed, "00000000000000000000.log"), 1<<20))
+	for _, dir := range []string{zeroed, filepath.Join(segments, "damaged", "garbage-file-0"),
+		filepath.Join(segments, "damaged", "huge-length-0")} {
+		assert.Contains(t, say(dir), damaged, dir)
+		assert.NotRegexp(t, unfinished, say(dir), dir)
+	}
+	for _, name := range []string{"truncated-tail-0", "zero-tail-0"} {
+		assert.Regexp(t, unfinished, say(filepath.Join(segments, "damaged", name)), name)
+	}
+}

@@ -177,6 +177,9 @@ func (p *pic) level(l inspect.Level) theme.Pair {
 
 // finding puts one into words.
 func (p *pic) finding(f *inspect.Finding) string {
+	if f.Level == inspect.Error && (f.Key == "log-tail" || f.Key == "log-zero-tail") {
+		return p.say("finding.closed-tail") // only the last segment's end can be unfinished
+	}
 	return p.say("finding."+f.Key, "first", f.First, "last", f.Last)
 }
 
@@ -328,13 +331,14 @@ func (p *pic) aboutSegment() []para {
 	prefix := strings.TrimSuffix(s.File.Name, "log")
 	// A partition opens on its only segment, which therefore speaks for the other files too.
 	isOnly := len(p.Map.Segments) == 1
-	wrong := p.findings(func(f *inspect.Finding) bool {
+	isOwn := func(f *inspect.Finding) bool {
 		return strings.HasPrefix(f.File, prefix) || isOnly && isWrong(f)
-	})
-	if p.Report != nil && len(wrong) == 0 {
-		wrong = []para{{text: p.say("files.sound"), pair: p.T.Live}}
 	}
-	return append(list, wrong...)
+	wrong := p.findings(func(f *inspect.Finding) bool { return isOwn(f) && isWrong(f) })
+	if p.Report != nil && len(wrong) == 0 {
+		list = append(list, para{text: p.say("files.sound"), pair: p.T.Live})
+	}
+	return append(list, p.findings(isOwn)...)
 }
 
 // aboutRecord tells all of the lit record that a table cuts off.
