@@ -20,15 +20,11 @@ type ownProblem struct {
 	// view is the box's in viewLang, which is "" after a change.
 	view     box.View
 	viewLang amount.Lang
-	// sections are the book's results for the view's complaint.
-	sections []lessonsearch.Place
 	// refusal says why the text has no answer, and pasted that it came from the clipboard.
 	refusal  error
 	pasted   bool
 	expanded map[int]bool // rows of a failure table
 	figure   answerFigure
-	// showsMore says that the folded answers to a complaint are open.
-	showsMore bool
 	// scene is the lesson that an answer has opened, and back returns to that answer.
 	scene string
 	back  func()
@@ -39,10 +35,6 @@ func (a *App) lang() amount.Lang { return amount.Lang(a.session.Status().Lang) }
 func (a *App) boxView() *box.View {
 	if p := &a.own; p.viewLang != a.lang() {
 		p.view, p.viewLang, p.expanded = p.View(a.lang()), a.lang(), map[int]bool{}
-		p.sections = nil
-		if p.view.Query != "" {
-			p.sections = builtinIndex().SearchGiven(p.view.Query, p.view.Premises)
-		}
 	}
 	return &a.own.view
 }

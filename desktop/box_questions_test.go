@@ -7,33 +7,29 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"highwater/ops/symptom"
 )
 
-// offered returns the titles of the search's results, and of the list that answers a complaint.
-func (a *App) offered(question string) (typed, entered []string) {
+// offered returns the titles of the search's results, and of the causes that answer a complaint.
+func (a *App) offered(question string) (results, causes []string) {
 	a.showStart()
 	a.catalog.query.set(question)
 	a.search(question)
 	a.readQuery()
 	for _, place := range a.catalog.results {
-		typed = append(typed, a.resultCard(place).title)
+		results = append(results, a.resultCard(place).title)
 	}
-	if a.boxView().Suggestions == nil {
-		return typed, typed
-	}
-	for _, entry := range a.boxView().Suggestions.Ranked {
-		if entry.Section == 0 {
-			entered = append(entered, entry.Title+" "+entry.Detail)
-		} else if entry.Section <= len(a.own.sections) {
-			entered = append(entered, a.resultCard(a.own.sections[entry.Section-1]).title)
+	if s := a.boxView().Suggestions; s != nil {
+		for _, group := range s.Groups {
+			for _, cause := range group.Choices {
+				causes = append(causes, cause.Title)
+			}
 		}
 	}
-	return typed, entered
+	return results, causes
 }
 
-func TestTheBoxOffersOnlyWhatAQuestionLeavesOpen(t *testing.T) {
+func TestTheBoxAnswersOnlyAQuestionOnItsSubject(t *testing.T) {
+	const shown = 3
 	data, err := os.ReadFile("testdata/questions.txt")
 	require.NoError(t, err)
 	u := launch(t, Options{Lang: "en"})
@@ -42,18 +38,12 @@ func TestTheBoxOffersOnlyWhatAQuestionLeavesOpen(t *testing.T) {
 		if !isRow {
 			continue
 		}
-		typed, entered := u.offered(question)
-		for _, titles := range [][]string{typed, entered} {
-			first := titles[:min(len(titles), symptom.SuggestedMax)]
-			switch pattern, isRuledOut := strings.CutPrefix(want, "!"); {
-			case want == "-":
-				assert.Empty(t, titles, question)
-			case isRuledOut:
-				assert.NotEmpty(t, titles, question)
-				assert.NotRegexp(t, "(?i)"+pattern, strings.Join(titles, "; "), question)
-			default:
-				assert.Regexp(t, "(?i)"+pattern, strings.Join(first, "; "), question)
-			}
+		results, causes := u.offered(question)
+		if want == "-" {
+			assert.Empty(t, append(results, causes...), question)
+		} else {
+			first := results[:min(len(results), shown)]
+			assert.Regexp(t, "(?i)"+want, strings.Join(first, "; "), question)
 		}
 	}
 }

@@ -1,8 +1,8 @@
 package desktop
 
 import (
-	"slices"
 	"strconv"
+	"strings"
 
 	"highwater/ops/symptom"
 	"highwater/viz/draw"
@@ -10,47 +10,19 @@ import (
 	"highwater/viz/theme"
 )
 
-// suggestions draws the causes and sections to choose from, and the way to all symptoms.
+// suggestions draws the causes to choose from, and the way to all symptoms.
 func (c *column) suggestions() {
 	s := c.boxView().Suggestions
 	if s.Title != "" {
 		c.part(form.Part{Title: s.Title})
 	}
-	if s.Ranked == nil {
-		c.groups("cause/", s.Groups)
-	} else {
-		c.ranked(s)
-	}
+	c.groups("cause/", s.Groups)
 	c.fold("page.box-none", &c.form.unfolded)
 	if c.form.unfolded {
 		c.paragraph(c.say("page.box-all"))
 		c.groups("all/", s.All)
 	}
 	c.hint(c.say("page.box-covers"))
-}
-
-// ranked draws the first entries, and folds the others.
-func (c *column) ranked(s *symptom.Suggestions) {
-	sections := c.own.sections
-	entries := slices.DeleteFunc(slices.Clone(s.Ranked),
-		func(e symptom.Entry) bool { return e.Section > len(sections) })
-	drawAll := func(entries []symptom.Entry) {
-		for _, e := range entries {
-			if e.Section > 0 {
-				c.formCard("section/"+strconv.Itoa(e.Section), c.resultCard(sections[e.Section-1]))
-			} else {
-				c.formCard("cause/"+e.ID,
-					card{title: e.Title, detail: e.Detail, open: c.placeOpener(e.ID)})
-			}
-		}
-	}
-	shown := min(len(entries), symptom.SuggestedMax)
-	drawAll(entries[:shown])
-	c.fold("page.box-more", &c.own.showsMore)
-	if c.own.showsMore {
-		drawAll(entries[shown:])
-		c.groups("symptom/", s.Groups)
-	}
 }
 
 // groups stand side by side, as far as they fit.
@@ -68,7 +40,8 @@ func (c *column) groups(prefix string, groups []symptom.Group) {
 		cell.rich(group.Title, c.kit.T.Words(theme.Lead).Bold())
 		for _, choice := range group.Choices {
 			cell.formCard(prefix+strconv.Itoa(i)+"/"+choice.ID,
-				card{title: choice.Title, open: c.placeOpener(choice.ID)})
+				card{title: choice.Title, detail: strings.Join(choice.Lines, " "),
+					open: c.placeOpener(choice.ID)})
 		}
 		c.y, c.target = max(c.y, cell.y+gap), cell.target
 	}

@@ -8,7 +8,6 @@ import (
 
 	"highwater/assets"
 	"highwater/book/lesson"
-	"highwater/book/premise"
 	"highwater/text/i18n"
 	"highwater/text/rank"
 )
@@ -34,11 +33,7 @@ type Place struct {
 type Index struct {
 	Places []Place `json:"places"`
 	*rank.Index
-	// Premises are for the page. RuledOut has, for each of their keys, the first places of the
-	// documents that contradict it.
-	Premises []premise.Rule   `json:"premises"`
-	RuledOut map[string][]int `json:"ruledOut"`
-	// Subjects has the lists of subjects.txt, as terms.
+	// Subjects has the lists of subjects.txt, as terms. Products are words.
 	Subjects map[string][]string `json:"subjects"`
 }
 
@@ -51,33 +46,22 @@ const (
 	weakestShare = 3
 )
 
-// Search returns the best place in each matching lesson or scenario, best first. It leaves out what
-// the query rules out, and finds nothing for one on another subject. ok is false if the query is
-// too long.
+// Search returns the best place in each matching lesson or scenario, best first. It finds nothing
+// for a query on another subject. ok is false if the query is too long.
 func (x *Index) Search(query string) (places []Place, ok bool) {
 	if len(rank.Words(query)) > WordsMax {
 		return nil, false
 	}
-	read := premiseReader().Read(query)
-	if len(x.Terms(rank.Words(read.Rest))) == 0 { // a denial alone asks about its subject
-		read = premise.Reading{Rest: query}
-	}
-	return x.SearchGiven(read.Rest, read.Keys), true
-}
-
-// SearchGiven is Search for a query whose premises have been read already.
-func (x *Index) SearchGiven(query string, premises []string) (places []Place) {
 	if !x.Covers(query) {
-		return nil
+		return nil, true
 	}
-	best := slices.DeleteFunc(x.Rank(rank.Words(query)),
-		func(m rank.Match) bool { return x.isRuledOut(m.Place, premises) })
+	best := x.Rank(rank.Words(query))
 	for _, match := range best[:min(len(best), ResultsMax)] {
 		if weakestShare*match.Score >= best[0].Score {
 			places = append(places, x.Places[match.Place])
 		}
 	}
-	return places
+	return places, true
 }
 
 // Build indexes the lessons and the book, which may be empty. It fails if a question names a place
@@ -110,7 +94,7 @@ func Build(lessons []*lesson.Lesson, book Book) (*Index, error) {
 		x.Scale(x.bookFirst)
 	}
 	x.addSubjects()
-	return x, x.addPremises(premises, len(heads) > 0)
+	return x, nil
 }
 
 var placeholder = regexp.MustCompile(`\{[^}]*\}|\$[a-z-]+`)

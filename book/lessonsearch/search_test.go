@@ -200,9 +200,16 @@ func TestASectionNeedsAClaimInBothLanguages(t *testing.T) {
 	assert.ErrorContains(t, err, `the heading "Limits" needs {claim=`)
 }
 
-func TestMistakesInPremisesAreRejected(t *testing.T) {
+func TestAQuestionAboutAnotherProductFindsNothing(t *testing.T) {
 	_, x := builtIn(t)
-	assert.ErrorContains(t, x.addPremises("nothing: reorder", false), `no premise "nothing"`)
-	assert.ErrorContains(t, x.addPremises("idempotent: nothing", false), `scenario "nothing"`)
-	assert.ErrorContains(t, x.addPremises("idempotent: storage#no", true), `"storage#no"`)
+	for query, isCovered := range map[string]bool{
+		"Why is my MySQL replica lagging?":                         false,
+		"Postgres replication lost committed transactions":         false,
+		"Почему отстаёт реплика Redis?":                            false,
+		"Our consumer writes duplicates to MySQL after a restart":  true,
+		"Does Kafka delete a message once it is read, as RabbitMQ": true,
+	} {
+		found, _ := x.Search(query)
+		assert.Equal(t, isCovered, len(found) > 0, query)
+	}
 }

@@ -12,10 +12,15 @@ import (
 var subjects string
 
 func (x *Index) addSubjects() {
-	x.Subjects = listsIn(subjects)
-	for _, words := range x.Subjects {
-		for i, word := range words {
-			words[i] = x.Term(rank.Words(word)[0])
+	x.Subjects = map[string][]string{}
+	for line := range strings.Lines(subjects) {
+		if name, words, ok := strings.Cut(line, ": "); ok && line[0] != '#' {
+			for word := range strings.FieldsSeq(words) {
+				if name != "product" {
+					word = x.Term(rank.Words(word)[0])
+				}
+				x.Subjects[name] = append(x.Subjects[name], word)
+			}
 		}
 	}
 }
@@ -27,6 +32,10 @@ func (x *Index) Covers(query string) bool {
 	has := func(list string) bool {
 		return slices.ContainsFunc(terms,
 			func(term string) bool { return slices.Contains(x.Subjects[list], term) })
+	}
+	isProduct := func(word string) bool { return slices.Contains(x.Subjects["product"], word) }
+	if slices.ContainsFunc(rank.Words(query), isProduct) && !has("kafka") {
+		return false
 	}
 	isConfig := func(term string) bool { return strings.ContainsAny(term, "._") }
 	if has("own") || has("trouble") && has("part") || slices.ContainsFunc(terms, isConfig) {

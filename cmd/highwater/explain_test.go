@@ -41,27 +41,6 @@ func TestScenesSayTheSame(t *testing.T) {
 	require.Greater(t, scenes, 40)
 }
 
-func TestLinesNameStopsThatExist(t *testing.T) {
-	stops := map[string][]string{}
-	for _, k := range pasted.Kinds() {
-		if k.Lesson == "" {
-			continue
-		}
-		name := k.Lesson + "/" + k.Variant
-		if stops[name] == nil {
-			l, err := openLesson(k.Lesson)
-			require.NoError(t, err, k.Key)
-			_, list, err := l.Run(k.Variant)
-			require.NoError(t, err, k.Key)
-			for _, s := range list {
-				stops[name] = append(stops[name], s.ID)
-			}
-		}
-		require.True(t, slices.Contains(stops[name], k.Stop), "%s: lesson %s has no stop %s",
-			k.Key, k.Lesson, k.Stop)
-	}
-}
-
 func TestExplain(t *testing.T) {
 	const line = "Out of order sequence number for producer 7 at offset 5 in partition " +
 		"my.topic-3: " +

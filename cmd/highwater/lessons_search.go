@@ -13,6 +13,8 @@ import (
 	"highwater/book/lessonsearch"
 	"highwater/book/migrate"
 	"highwater/ops/inspect"
+	"highwater/ops/logscan"
+	"highwater/text/amount"
 	"highwater/text/i18n"
 	"highwater/text/secret"
 )
@@ -28,7 +30,7 @@ func findLessons(out io.Writer, query, lang string) (int, error) {
 	lang = cmp.Or(lang, "en")
 	query = migrate.Successor(query)
 	if !isFile && !slices.Contains(assets.LessonNames(), query) {
-		return searchLessons(out, query, lang)
+		return searchMessages(out, query, lang)
 	}
 	if err := printSheet(out, query, lang); err != nil {
 		return exitUsage, err
@@ -38,6 +40,35 @@ func findLessons(out io.Writer, query, lang string) (int, error) {
 	}
 	fmt.Fprintln(out)
 	return searchLessons(out, query, lang)
+}
+
+// searchMessages answers a message that `highwater explain` knows with its meaning, and with the
+// lesson that shows it, if one does. Any other query is searched for in the lessons.
+func searchMessages(out io.Writer, query, lang string) (int, error) {
+	report, err := logscan.ScanText(query)
+	if err != nil || len(report.Findings) == 0 { // a text that is no log is still a query
+		return searchLessons(out, query, lang)
+	}
+	texts, err := i18n.Parse(assets.Explained)
+	if err != nil {
+		return exitUsage, err
+	}
+	found := report.Findings[0]
+	words, _ := logscan.Noted(texts, amount.Lang(lang), found)
+	fmt.Fprintln(out, found.Key)
+	for _, line := range inspect.Fold("    ", words.OfKind(found.Kind, found)+" "+words("more")) {
+		fmt.Fprintln(out, line)
+	}
+	if found.Lesson == "" {
+		return exitOK, nil
+	}
+	l, err := openLesson(found.Lesson)
+	if err != nil {
+		return exitUsage, err
+	}
+	printMatch(out, l, lessonsearch.Place{Variant: found.Variant, Stop: found.Stop,
+		Summary: l.Claim}, lang)
+	return exitOK, nil
 }
 
 // searchLessons prints the lessons that match a query, best first. It leaves out the one that the

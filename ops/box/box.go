@@ -108,8 +108,6 @@ func (b *Box) paste(text string, isAdded bool) error {
 func (b *Box) with(r *reading) Box {
 	next := *b
 	next.found = maps.Clone(r.found)
-	next.complaint.named = symptom.NamedIn(strings.Join(b.complaint.named, " ") + " " +
-		strings.Join(r.sentences, " "))
 	for earlier, problem := range b.found {
 		if problem == nil {
 			next.found[earlier] = nil

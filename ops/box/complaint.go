@@ -1,7 +1,6 @@
 package box
 
 import (
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,7 +14,7 @@ import (
 
 // A place says what the answer shows, and has one of four forms:
 //   - ownAnswer shows what is computed for the kind.
-//   - suggestions shows the symptoms that fit the reader's sentences.
+//   - suggestions shows all causes of the symptoms that fit the reader's sentences.
 //   - SYMPTOM shows all causes of a symptom.
 //   - SYMPTOM/CAUSE shows the card of one cause.
 const (
@@ -29,14 +28,8 @@ type complaint struct {
 	// suggested are the symptoms that fit the reader's sentences, and query is their first words.
 	suggested []string
 	query     string
-	// fits are the causes that those sentences single out.
-	fits []string
-	// facts are what they state, by which some causes are ruled out.
-	facts []string
 	// messages are the kinds of all pasted log messages.
 	messages []string
-	// named are the words of the pastes that point to a cause.
-	named []string
 }
 
 // isOpen reports whether a list or a card takes the place of the kind's own answer.
@@ -65,8 +58,7 @@ func (b *Box) pasted(kind Kind) (form.Setup, bool) {
 var assumedKinds = []Kind{Topic, Producer, Consumer, Replication, Mirror}
 
 func (b *Box) evidence() symptom.Case {
-	c := symptom.Case{Messages: b.complaint.messages, Named: b.complaint.named,
-		Fits: b.complaint.fits, Facts: b.complaint.facts}
+	c := symptom.Case{Messages: b.complaint.messages}
 	var given []Kind
 	for _, kind := range append([]Kind{b.kind}, kinds...) {
 		if setup, ok := b.pasted(kind); ok && !slices.Contains(given, kind) {
@@ -112,31 +104,9 @@ func (b *Box) hear(r *reading) {
 
 func (b *Box) suggest(sentences []string) {
 	c := &b.complaint
-	// The evidence includes the fits, and the fits of earlier sentences would break ties.
-	c.fits, c.facts = nil, symptom.FactsIn(sentences)
-	sentences = symptom.WithoutDenials(sentences)
 	words := rank.Words(strings.Join(sentences, " "))
 	c.query = strings.Join(words[:min(len(words), questionWordsMax)], " ")
-	evidence := b.evidence()
-	c.suggested = evidence.Closest(symptom.Hear(sentences))
-	c.fits = evidence.Fitting(c.suggested, sentences)
-}
-
-// premises are the facts of the reader's words, and those of the pasted values.
-func (b *Box) premises() []string {
-	values := map[string]string{} // a setup does not tell a given default from an assumed one
-	for _, s := range b.steps {
-		ofTopic, _ := s.about(b.topic) // an unreadable topic states nothing
-		for _, e := range slices.Concat(ofTopic, s.entries[Producer], s.entries[Consumer],
-			s.entries[Replication]) {
-			values[e.Name] = e.Text
-		}
-	}
-	keys := slices.Clone(b.complaint.facts)
-	for _, name := range slices.Sorted(maps.Keys(values)) {
-		keys = append(keys, symptom.Premises(name+"="+values[name]).Keys...)
-	}
-	return keys
+	c.suggested = b.evidence().Closest(symptom.Hear(sentences))
 }
 
 // faultyKind is the first whose values cannot work, or "".
@@ -166,9 +136,8 @@ func isComplaint(line string) bool {
 	if lookup.MatchString(strings.ToLower(line)) {
 		return false
 	}
-	heard, doubts := symptom.Hear([]string{line}), doubt.MatchString(line)
-	return heard.NamesSymptom && len(strings.Fields(line)) > sentenceWordsMin ||
-		doubts && heard.SharesWords()
+	isSentence := len(strings.Fields(line)) > sentenceWordsMin || doubt.MatchString(line)
+	return isSentence && symptom.Hear([]string{line}).NamesSymptom
 }
 
 // has reports whether a place exists for the present values.

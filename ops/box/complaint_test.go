@@ -17,21 +17,14 @@ import (
 	"highwater/viz/form"
 )
 
-// listed are the places of the causes in a list, folded or not.
+// listed are the places of the causes in a list.
 func listed(b *Box) (places []string) {
 	s := b.View(amount.EN).Suggestions
 	if s == nil {
 		return nil
 	}
-	for _, entry := range s.Ranked {
-		if entry.Section == 0 {
-			places = append(places, entry.ID)
-		}
-	}
-	if s.Ranked == nil {
-		for _, group := range s.Groups {
-			places = append(places, idsOf(group.Choices)...)
-		}
+	for _, group := range s.Groups {
+		places = append(places, idsOf(group.Choices)...)
 	}
 	return places
 }
@@ -63,14 +56,10 @@ func TestAComplaintListsItsCauseInBothLanguages(t *testing.T) {
 	require.NoError(t, err)
 	for _, block := range strings.Split(string(data), "\n=== ")[1:] {
 		lines := strings.SplitN(block, "\n", 4)
-		cause, symptom, isFolded := strings.Cut(lines[0], " under ")
+		cause := lines[0]
 		for _, sentence := range lines[1:3] {
 			b := paste(t, sentence+"\n"+lines[3])
 			assert.NotContains(t, b.complaint.place, "/", "no cause is chosen for the reader")
-			if isFolded {
-				assert.Contains(t, b.complaint.suggested, symptom, sentence)
-				require.NoError(t, b.See(symptom))
-			}
 			assert.Contains(t, strings.Join(listed(b), " ")+" ", "/"+cause+" ", sentence)
 		}
 	}
@@ -102,14 +91,14 @@ func TestWordsAloneGetNoVerdictAndAWayToEverySymptom(t *testing.T) {
 	v := b.View(amount.EN)
 	assert.Equal(t, Question, v.Kind)
 	assert.Empty(t, v.Answer.Fields)
-	assert.Empty(t, v.Ways)
+	assert.Contains(t, idsOf(v.Ways), ownAnswer, "the search")
 	assert.Contains(t, v.Query, "wrong currency")
 	require.Len(t, v.Suggestions.All, len(assumedKinds))
 	for _, area := range v.Suggestions.All {
 		for _, symptom := range idsOf(area.Choices) {
 			require.NoError(t, b.See(symptom))
 			assert.Len(t, listed(b), len(b.evidence().Causes(symptom)))
-			assert.Equal(t, []string{suggestions}, idsOf(b.View(amount.EN).Ways))
+			assert.Equal(t, []string{suggestions, ownAnswer}, idsOf(b.View(amount.EN).Ways))
 		}
 	}
 }
@@ -177,7 +166,7 @@ func TestTheReaderTurnsToAnotherCauseOrAnotherSymptom(t *testing.T) {
 	b := paste(t, stuckReader)
 	first := listed(b)
 	assert.Greater(t, len(first), symptom.SuggestedMax)
-	require.NoError(t, b.See(b.View(amount.EN).Suggestions.Groups[0].Choices[0].ID))
+	require.NoError(t, b.See("nothing-read"))
 	assert.Contains(t, listed(b), "nothing-read/no-coordinator")
 	assert.Error(t, b.See("nothing-read/acks-none"), "it is no cause of this symptom")
 	require.NoError(t, b.See(suggestions))
@@ -267,7 +256,7 @@ func TestALinkHasTheAnswerAndNoneOfTheWords(t *testing.T) {
 		paste(t, "The hush reader is stuck.\nINFO Seeking to offset 5120 for partition hush-3"),
 	} {
 		v := b.View(amount.RU)
-		v.Query, v.Premises = "", nil // they go only to the search
+		v.Query = "" // it goes only to the search
 		shown, err := json.Marshal(v)
 		require.NoError(t, err)
 		assert.NotContains(t, string(shown), "hush")
@@ -297,6 +286,9 @@ func TestAnyStepsLeaveAnAnswerWhoseLinkOpens(t *testing.T) {
 	for range 30 {
 		b := paste(t, texts[random.IntN(2)])
 		for range 8 {
+			if b.View(amount.EN).Answer == nil { // the reader has turned to the search
+				require.NoError(t, b.See(suggestions))
+			}
 			v := b.View(amount.EN)
 			require.NotEmpty(t, v.Answer.Headline)
 			require.NoError(t, new(Box).Open(v.Link), v.Link)

@@ -17,9 +17,6 @@ const (
 
 	withPrefix  = "with." // and a kind, with the values of one more paste
 	messagesKey = "messages"
-	namedKey    = "named"
-	fitsKey     = "fits"
-	factsKey    = "facts"
 	askKey      = "ask"
 	symptomKey  = "symptom"
 	causeKey    = "cause"
@@ -59,9 +56,6 @@ func (b *Box) complaintKeys() (keys link.Link) {
 		keys = keys.WithOptional(key, strings.Join(names, ","))
 	}
 	add(messagesKey, slices.Compact(slices.Sorted(slices.Values(c.messages)))...)
-	add(namedKey, c.named...)
-	add(fitsKey, c.fits...)
-	add(factsKey, c.facts...)
 	add(askKey, c.suggested...)
 	if c.place != suggestions {
 		key, cause, _ := strings.Cut(c.place, "/")
@@ -88,11 +82,6 @@ func (b *Box) openComplaint(l link.Link) error {
 	c := &b.complaint
 	c.messages = slices.DeleteFunc(list(messagesKey),
 		func(kind string) bool { return linkedLog(kind) == nil })
-	c.named = symptom.NamedIn(strings.Join(list(namedKey), " "))
-	c.fits = slices.DeleteFunc(list(fitsKey),
-		func(key string) bool { return !symptom.IsCause(key) })
-	c.facts = slices.DeleteFunc(list(factsKey),
-		func(key string) bool { return !symptom.IsFact(key) })
 	for _, key := range list(askKey) {
 		if !slices.Contains(c.suggested, key) {
 			c.suggested = append(c.suggested, key)

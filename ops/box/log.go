@@ -62,6 +62,16 @@ func linkedLog(summary string) *logReading {
 	return &logReading{Report: logscan.Report{Findings: []*logscan.Finding{f}}, linked: true}
 }
 
+// Message is the answer to a text that has a known log message, for a search that follows the
+// typing. It is the zero View for any other text.
+func Message(text string, lang amount.Lang) View {
+	log, err := readLog(text)
+	if err != nil || len(log.Findings) == 0 {
+		return View{}
+	}
+	return (&Box{kind: Log, log: log}).View(lang)
+}
+
 func (l *logReading) lead() *logscan.Finding { return l.Findings[0] }
 
 func (l *logReading) isTrouble() bool { return l.lead().Weight != pasted.Usual }

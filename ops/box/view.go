@@ -25,11 +25,10 @@ type View struct {
 	// Ways lead to other places, and stand above the headline. With HasParent, the first goes back.
 	Ways      []form.Part `json:"ways,omitempty"`
 	HasParent bool        `json:"-"`
-	// Suggestions follow the answer's parts. Their sections are what the search finds for Query.
+	// Suggestions follow the answer's parts.
 	Suggestions *symptom.Suggestions `json:"suggestions,omitempty"`
-	Query       string               `json:"query"`
-	// Premises rule some of those sections out.
-	Premises []string `json:"premises,omitempty"`
+	// Query is the first words of a complaint, by which a front end declines another subject.
+	Query string `json:"query"`
 	// Diagnosis is set if the answer is a cause's card.
 	Diagnosis *symptom.Diagnosis `json:"diagnosis,omitempty"`
 	// Figure plays under the headline. It may be nil.
@@ -51,7 +50,7 @@ type Choice struct {
 func (b *Box) View(lang amount.Lang) View {
 	say := sayIn(lang)
 	v := View{Kind: cmp.Or(b.kind, Question), Link: b.link(),
-		Place: b.complaint.place, Ways: b.ways(say), Query: b.complaint.query}
+		Place: b.complaint.place, Ways: b.ways(lang), Query: b.complaint.query}
 	for _, kind := range kinds {
 		_, found := b.found[kind]
 		v.Kinds = append(v.Kinds, Choice{ID: string(kind), Label: say("box.kind." + string(kind)),
@@ -70,7 +69,7 @@ func (b *Box) View(lang amount.Lang) View {
 		v.Answer = &form.Answer{}
 	case Log:
 		v.Answer = b.log.answer(lang)
-		v.Figure = symptom.FigureOfMessage(b.log.lead().Key, lang)
+		v.Figure = symptom.FigureOfStop(b.log.lead().Lesson, b.log.lead().Stop, lang)
 		if v.Figure != nil {
 			v.Answer.Scene = nil
 		}
@@ -88,9 +87,6 @@ func (b *Box) View(lang amount.Lang) View {
 		b.showPlace(&v, lang)
 	} else if c.suggested != nil && b.kind == Log {
 		v.Suggestions = b.evidence().Suggest(c.suggested, lang)
-	}
-	if v.Query != "" {
-		v.Premises = b.premises()
 	}
 	if problem := b.found[Layout]; problem != nil {
 		v.Answer.Warnings = append(v.Answer.Warnings,
@@ -124,19 +120,23 @@ func (b *Box) showPlace(v *View, lang amount.Lang) {
 	v.Answer.Remarks = own.Warnings
 }
 
-func (b *Box) ways(say layout.Say) (ways []form.Part) {
-	c := b.complaint
+func (b *Box) ways(lang amount.Lang) (ways []form.Part) {
+	c, say := b.complaint, sayIn(lang)
 	add := func(exists bool, place, title string) {
 		if exists && place != c.place {
 			ways = append(ways, form.Part{ID: place, Title: title})
 		}
 	}
 	add(c.suggested != nil, suggestions, say("box.way.suggestions"))
+	for _, key := range c.suggested {
+		add(c.place == suggestions && len(c.suggested) > 1, key, symptom.Title(key, lang))
+	}
 	if key, _, isCard := strings.Cut(c.place, "/"); isCard {
 		others := len(b.evidence().Causes(key)) - 1
 		add(others > 0, key, say("box.way.causes", "n", others))
 	}
 	add(b.kind == Log, ownAnswer, say("box.way.log"))
 	add(b.kind != Log && b.kind != Question, ownAnswer, say("box.way.settings"))
+	add(b.kind == Question && c.query != "", ownAnswer, say("box.way.search"))
 	return ways
 }

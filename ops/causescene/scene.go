@@ -1,6 +1,9 @@
 package causescene
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Scene is a part of a built-in lesson that shows one cause from start to end.
 type Scene struct {
@@ -9,8 +12,8 @@ type Scene struct {
 	keys string
 	// Has lists the values of Kafka's configs that it plays with, as NAME=VALUE in English.
 	Has []string
-	// Messages are the kinds of log messages whose own answer it fits.
-	Messages []string
+	// Stops are those of its lesson that it stands for, in the answer to a log message.
+	Stops []string
 }
 
 // Block is the scene's figure in Markdown. It plays through, without waiting for the reader.
@@ -23,9 +26,11 @@ func Named(name string) (Scene, bool) {
 	return first(func(s Scene) bool { return s.Name == name })
 }
 
-// OfMessage returns the scene of a kind of log messages, and whether there is one.
-func OfMessage(kind string) (Scene, bool) {
-	return first(func(s Scene) bool { return slices.Contains(s.Messages, kind) })
+// OfStop returns the scene that stands for a stop of a lesson, and whether there is one.
+func OfStop(lesson, stop string) (Scene, bool) {
+	return first(func(s Scene) bool {
+		return strings.HasPrefix(s.keys, "lesson: "+lesson+"\n") && slices.Contains(s.Stops, stop)
+	})
 }
 
 func first(fits func(Scene) bool) (Scene, bool) {

@@ -9,7 +9,7 @@ import (
 // catalogFiles define kinds that have no scene, and add patterns and a remedy to any kind.
 // The lines are:
 //
-//	kind KEY [weight=W look=NAME lesson=ID/STOP causes=A,B remedy=KEY producer=KEY]
+//	kind KEY [weight=W look=NAME causes=A,B remedy=KEY producer=KEY]
 //	                   starts a kind's rules; producer names more advice, for producers only
 //	special PATTERN    a special case of another kind's message
 //	ending PATTERN     a special case whose last part, plain text, ends the line
@@ -102,6 +102,9 @@ func loadCatalog() *catalog {
 		}
 		c.parse(string(text))
 	}
+	for i := range c.kinds {
+		c.kinds[i].linkAs(c.kinds[i].Key)
+	}
 	// Within a rank the longer, more specific pattern wins, whichever file it is in.
 	slices.SortStableFunc(c.rules[builtIn:], func(a, b rule) int {
 		return len(b.pattern) - len(a.pattern)
@@ -171,8 +174,6 @@ func (k *Kind) setAttributes(fields []string) {
 			k.Weight = lookUp(weights, value)
 		case "look":
 			k.Look = lookUp(nextCommands, value)
-		case "lesson":
-			k.Lesson, k.Stop, _ = strings.Cut(value, "/")
 		case "causes":
 			k.Causes = strings.Split(value, ",")
 		case "remedy":

@@ -30,7 +30,7 @@ var consumers = []Kind{
 			"Undefined offset with no reset policy for partitions: [{tp}",
 		},
 		Causes: []string{"offsets-expired", "new-group"},
-		Look:   lookGroup, Lesson: "sandbox", Variant: "offset-expiry", Stop: "free",
+		Look:   lookGroup,
 		Scene: `cluster
 topic {topic=t}
 consumer c1 {topic=t} group=g auto.offset.reset=none
@@ -43,7 +43,7 @@ wait 7s`,
 			"Found no committed offset for partition {tp}",
 		},
 		Causes: []string{"new-group", "away-too-long", "offsets-expired", "topic-remade"},
-		Look:   lookGroup, Lesson: "retention", Stop: "skipped",
+		Look:   lookGroup,
 	},
 	{
 		Key: "poll-too-slow", Weight: Stuck, Event: event.MemberLeft,
@@ -54,31 +54,31 @@ wait 7s`,
 			"consumer is not part of an active group",
 		},
 		Causes: []string{"slow-processing", "poll-blocked", "long-pause"},
-		Look:   lookGroup, Lesson: "consumer-groups", Stop: "reread",
-		Scene: classicMember + "poll c1 hang\nwait 301s",
+		Look:   lookGroup,
+		Scene:  classicMember + "poll c1 hang\nwait 301s",
 	},
 	{
 		Key: "group-rebalanced", Weight: Passing, Event: event.RebalanceStarted,
 		Causes: []string{"members-changed", "slow-processing", "heartbeats-missed"},
-		Look:   lookGroup, Lesson: "consumer-groups", Stop: "revoke",
-		Scene: classicMember + secondMember,
+		Look:   lookGroup,
+		Scene:  classicMember + secondMember,
 	},
 	{
 		Key: "group-rebalance-started", Weight: Usual, Event: event.RebalanceStarted,
 		Causes: []string{"members-changed", "slow-processing", "subscription-changed"},
-		Look:   lookGroup, Lesson: "sandbox", Variant: "restart-eager", Stop: "free",
-		Scene: classicMember + secondMember,
+		Look:   lookGroup,
+		Scene:  classicMember + secondMember,
 	},
 	{
 		Key: "group-rebalance-step", Weight: Usual, Event: event.PartitionAssigned,
 		Causes: []string{"members-changed", "slow-processing", "subscription-changed"},
-		Look:   lookGroup, Lesson: "consumer-groups", Stop: "revoke",
-		Scene: classicMember + secondMember,
+		Look:   lookGroup,
+		Scene:  classicMember + secondMember,
 	},
 	{
 		Key: "group-rebalance-timed-out", Weight: Passing, Event: event.MemberLeft,
 		Causes: []string{"slow-processing", "poll-blocked", "member-gone"},
-		Look:   lookGroup, Lesson: "sandbox", Variant: "restart-eager", Stop: "free",
+		Look:   lookGroup,
 		Scene: `cluster
 topic t partitions=2
 consumer c1 t group=g group.protocol=classic max.poll.interval.ms=10000
@@ -90,25 +90,25 @@ wait 15s`,
 	{
 		Key: "group-session-expired", Weight: Passing, Event: event.MemberLeft,
 		Causes: []string{"member-gone", "long-pause", "network", "broker-down"},
-		Look:   lookGroup, Lesson: "consumer-groups", Stop: "gone",
-		Scene: classicMember + "cut c1 b1\nwait 50s",
+		Look:   lookGroup,
+		Scene:  classicMember + "cut c1 b1\nwait 50s",
 	},
 	{
 		Key: "heartbeat-unanswered", Weight: Passing, Event: event.MemberLeft,
 		Causes: []string{"client-stalled", "network", "slow-broker", "broker-down"},
-		Look:   lookGroup, Lesson: "consumer-groups", Stop: "gone",
-		Scene: classicMember + "cut c1 b1\nwait 50s",
+		Look:   lookGroup,
+		Scene:  classicMember + "cut c1 b1\nwait 50s",
 	},
 	{
 		Key: "member-left", Weight: Usual, Event: event.MemberLeft,
 		Causes: []string{"consumer-closed", "slow-processing"},
-		Look:   lookGroup, Lesson: "consumer-groups", Variant: "clean", Stop: "gone",
-		Scene: classicMember + "close c1",
+		Look:   lookGroup,
+		Scene:  classicMember + "close c1",
 	},
 	{
 		Key: "static-member", Weight: Usual, Event: event.MemberJoined,
 		Causes: []string{"as-it-should", "same-instance"},
-		Look:   lookGroup, Lesson: "sandbox", Variant: "restart-eager", Stop: "free",
+		Look:   lookGroup,
 		Scene: `cluster
 topic t
 consumer c1 t group=g group.protocol=classic group.instance.id=one
@@ -119,7 +119,7 @@ wait 10s`,
 	{
 		Key: "offsets-expiry-check", Weight: Usual, Event: event.OffsetExpired,
 		Causes: []string{"as-it-should", "offsets-expired"},
-		Look:   lookGroup, Lesson: "sandbox", Variant: "offset-expiry", Stop: "free",
+		Look:   lookGroup,
 		Scene: `cluster offsets.retention.minutes=1
 topic t
 consumer c1 t group=g
@@ -130,7 +130,7 @@ wait 11m`,
 	{
 		Key: "offsets-too-few-in-sync", Weight: Stuck, Event: event.GroupBlocked,
 		Causes: []string{"internal-replicas-few", "broker-down", "slow-follower"},
-		Look:   lookOffsetsTopic, Lesson: "high-watermark", Stop: "stuck",
-		Scene: blockedGroup,
+		Look:   lookOffsetsTopic,
+		Scene:  blockedGroup,
 	},
 }

@@ -5,6 +5,8 @@ import "slices"
 // The details that several kinds share. Each variation is a detail too. Links store these names.
 const (
 	detailFollower          = "follower"
+	detailPeer              = "peer"
+	detailProducer          = "producer"
 	detailConsumer          = "consumer"
 	detailOtherRole         = "other-role"
 	detailTransaction       = "transaction-coordinator"
@@ -33,7 +35,10 @@ func (k *Kind) fit(detail string) (applies bool) {
 	case detailMetadataLog:
 		return k.fitMetadataLog()
 	case detailConsumer:
-		return k.fitRole(roleConsumer)
+		hadForeign := k.fitCauses(detail)
+		return k.fitRole(roleConsumer) || hadForeign
+	case detailPeer, detailProducer:
+		return k.fitCauses(detail)
 	case detailOtherRole:
 		return k.fitRole(roleOther)
 	case detailTransaction:

@@ -73,3 +73,11 @@ func TestTheRemedyForAFileFollowsItsCause(t *testing.T) {
 	}
 	assert.Nil(t, new(Kind).RemediesFor(""), "a routine message has none")
 }
+
+func TestEveryLinkIsOfAKnownKind(t *testing.T) {
+	catalog := loadCatalog()
+	for name, at := range lessons() {
+		key, detail, _ := strings.Cut(name, ":")
+		assert.Equal(t, at.stop, catalog.kind(key).WithDetail(detail).Stop, name)
+	}
+}

@@ -14,14 +14,14 @@ var groups = []Kind{
 			"CoordinatorEpoch*StartOffset*LastTimestamp*Duration(min)",
 		},
 		Causes: []string{"marker-lost", "old-client", "replicas-differ"},
-		Look:   lookHanging, Lesson: "stuck-lso", Stop: "stuck",
+		Look:   lookHanging,
 	},
 	{
 		Key: "transaction-timed-out", Weight: Passing, Event: event.TxnState,
 		Patterns: []string{"rollback of ongoing transaction for transactionalId {id} due to " +
 			"timeout"},
 		Causes: []string{"transaction-too-long", "crashed"},
-		Look:   lookTransaction, Lesson: "transactions", Stop: "hung",
+		Look:   lookTransaction,
 		Scene: `cluster
 topic {topic=t}
 producer app transactional.id={id=orders} transaction.timeout.ms=10000
@@ -34,7 +34,7 @@ wait 30s`,
 		Key: "transaction-busy", Weight: Passing, Code: errcode.ConcurrentTransactions,
 		Patterns: []string{"another concurrent operation on the same transaction"},
 		Causes:   []string{"markers-under-way", "slow-broker", "same-id"},
-		Look:     lookTransaction, Lesson: "transactions", Stop: "ended",
+		Look:     lookTransaction,
 		Scene: `cluster brokers=3
 topic {topic=t} replicas=3
 producer old transactional.id=shared linger.ms=0
@@ -52,7 +52,7 @@ wait until=quiet`,
 			"unstable offsets that need to be cleared",
 		},
 		Causes: []string{"transaction-still-open", "marker-lost"},
-		Look:   lookHanging, Lesson: "transactions", Stop: "waits",
+		Look:   lookHanging,
 		Scene: `cluster
 topic in
 topic out
@@ -76,7 +76,7 @@ consume other in group=g`,
 			"COORDINATOR_LOAD_IN_PROGRESS",
 		},
 		Causes: []string{"leadership-moved", "coordinator-log-long"},
-		Look:   nextCommands["txnlog"], Lesson: "transactions", Stop: "taken",
+		Look:   nextCommands["txnlog"],
 		Scene: `cluster brokers=3
 producer app transactional.id=orders
 txn app init
@@ -90,7 +90,7 @@ wait 20s`,
 			"NOT_COORDINATOR",
 		},
 		Causes: []string{"leadership-moved", "broker-down"},
-		Look:   lookGroup, Lesson: "transactions", Stop: "taken",
+		Look:   lookGroup,
 		Scene: `cluster brokers=3
 producer app transactional.id=orders
 txn app init
@@ -112,7 +112,7 @@ wait 1s`,
 			"Broker: Offset out of range",
 		},
 		Causes: []string{"away-too-long", "topic-remade", "unclean-election", "delete-records"},
-		Look:   lookOffsets, Lesson: "retention", Stop: "skipped",
+		Look:   lookOffsets,
 	},
 	{
 		Key: "truncation-seen", Weight: Loss,
@@ -122,7 +122,7 @@ wait 1s`,
 			"Truncated partitions detected with divergent offsets",
 		},
 		Causes: []string{"unclean-election", "power-lost", "topic-remade"},
-		Look:   lookReplica, Lesson: "unclean-election", Stop: "repaired",
+		Look:   lookReplica,
 	},
 	{
 		Key: "request-overdue", Weight: Passing, Event: event.ClientTimeout,
@@ -131,7 +131,7 @@ wait 1s`,
 			"Cancelled in-flight {request} request*due to node {node} being disconnected",
 		},
 		Causes: []string{"broker-down", "slow-broker", "network", "long-pause"},
-		Look:   lookBrokers, Lesson: "lost-response", Stop: "timeout",
+		Look:   lookBrokers,
 		Scene: `cluster
 topic {topic=t}
 producer app request.timeout.ms=1000
@@ -147,7 +147,7 @@ wait 5s`,
 			"Bootstrap broker*disconnected",
 		},
 		Causes: []string{"broker-down", "wrong-address", "tls-mismatch", "network", "dns"},
-		Look:   lookBrokers, Lesson: "lost-response", Stop: "timeout",
+		Look:   lookBrokers,
 		Scene: `cluster
 topic {topic=t}
 producer app
@@ -159,7 +159,7 @@ wait 1s`,
 	{
 		Key: "produce-again", Weight: Passing, Event: event.ClientRetry,
 		Causes: []string{"leadership-moved", "broker-down", "slow-broker", "network"},
-		Look:   lookTopic, Lesson: "lost-response", Stop: "retry",
+		Look:   lookTopic,
 		Scene: `cluster
 topic {topic=t}
 producer app request.timeout.ms=1000

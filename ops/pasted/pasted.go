@@ -38,7 +38,7 @@ type Kind struct {
 	Causes []string
 	// Look is a command that shows more; {name=WORD} in it is a number of the line.
 	Look string
-	// Lesson and Stop are where this is taught; they may be empty.
+	// Lesson and Stop are where lessons.txt says that this is shown; they may be empty.
 	Lesson, Stop string
 	// Variant is the variant of the lesson, if not its first.
 	Variant string

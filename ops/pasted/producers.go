@@ -12,7 +12,7 @@ var producers = []Kind{
 		Patterns: []string{"Invalid sequence number for new epoch of producer {pid}*at offset " +
 			"{offset} in partition {tp}: {epoch} (*, {incoming} (*, {known-epoch} ("},
 		Causes: []string{"lost-batch", "hand-made-client"},
-		Look:   lookProducers, Lesson: "idempotence", Stop: "checked",
+		Look:   lookProducers,
 		Scene: `cluster
 topic {topic=t}
 raw {topic=t} pid={pid=1000} epoch={known-epoch=3} seq=0
@@ -28,7 +28,7 @@ raw {topic=t} pid={pid=1000} epoch={epoch=4} seq={incoming=7}`,
 				"{incoming} (",
 		},
 		Causes: []string{"batch-retried", "state-forgotten", "lost-batch", "unclean-election"},
-		Look:   lookProducers, Lesson: "first-sequence", Stop: "accepted",
+		Look:   lookProducers,
 	},
 	{
 		Key: "sequence-gap", Weight: Stuck, Code: errcode.OutOfOrderSequenceNumber,
@@ -42,7 +42,7 @@ raw {topic=t} pid={pid=1000} epoch={epoch=4} seq={incoming=7}`,
 		},
 		Causes: []string{"batch-retried", "lost-batch", "unclean-election", "state-forgotten",
 			"hand-made-client"},
-		Look: lookProducers, Lesson: "reorder", Stop: "rejected",
+		Look: lookProducers,
 		Scene: `cluster
 topic {topic=t}
 raw {topic=t} pid={pid=1000} epoch=0 seq={last=4}
@@ -55,7 +55,7 @@ raw {topic=t} pid={pid=1000} epoch=0 seq={incoming=17}`,
 			"newer producer with the same transactionalId",
 		},
 		Causes: []string{"same-id", "transaction-too-long", "zombie"},
-		Look:   lookTransaction, Lesson: "transactions", Stop: "fenced",
+		Look:   lookTransaction,
 		Scene: `cluster brokers=3
 topic {topic=t} replicas=3
 producer old transactional.id=shared
@@ -75,7 +75,7 @@ txn old commit`,
 			"attempted to produce with an old epoch",
 		},
 		Causes: []string{"transaction-too-long", "same-id", "zombie"},
-		Look:   lookProducers, Lesson: "transactions", Stop: "fenced",
+		Look:   lookProducers,
 		Scene: `cluster
 topic {topic=t}
 raw {topic=t} pid={pid=1000} epoch={known-epoch=3} seq=0
@@ -89,14 +89,14 @@ raw {topic=t} pid={pid=1000} epoch={epoch=2} seq=1`,
 			"sending a WriteTxnMarker is no longer the current coordinator",
 		},
 		Causes: []string{"leadership-moved", "long-pause"},
-		Look:   lookHanging, Lesson: "transactions", Stop: "hung",
+		Look:   lookHanging,
 	},
 	{
 		Key: "transaction-open", Weight: Stuck, Code: errcode.InvalidTxnState,
 		Patterns: []string{"Expected transactional write from producer {pid} at offset {offset} " +
 			"in partition {tp}"},
 		Causes: []string{"hand-made-client", "same-id"},
-		Look:   lookProducers, Lesson: "transactions", Stop: "open",
+		Look:   lookProducers,
 		Scene: `cluster
 topic {topic=t}
 producer app transactional.id=orders
@@ -112,7 +112,7 @@ raw {topic=t} pid=1 epoch=0 seq=1`,
 			"not part of an ongoing transaction",
 		},
 		Causes: []string{"transaction-too-long", "transaction-empty", "late-batch", "old-client"},
-		Look:   lookTransaction, Lesson: "cure-lets-a-zombie-in", Stop: "zombie",
+		Look:   lookTransaction,
 		Scene: `cluster
 topic {topic=t}
 raw {topic=t} txn pid={pid=1000} epoch=0 seq=0`,
@@ -121,14 +121,14 @@ raw {topic=t} txn pid={pid=1000} epoch=0 seq=0`,
 		Key: "producer-unknown", Weight: Stuck,
 		Patterns: []string{"could not locate the producer metadata"},
 		Causes:   []string{"retention", "state-forgotten"},
-		Look:     lookProducers, Lesson: "first-sequence", Stop: "again",
+		Look:     lookProducers,
 	},
 	{
 		Key: "batch-expired", Weight: Loss, Code: errcode.RequestTimedOut,
 		Patterns: []string{"Expiring {records} record(s) for {tp}:{ms} ms"},
 		Causes: []string{"no-leader", "wrong-address", "too-fast",
 			"slow-broker", "short-timeout"},
-		Look: lookTopic, Lesson: "lost-response", Stop: "timeout",
+		Look: lookTopic,
 		Scene: `cluster
 topic {topic=t}
 producer app delivery.timeout.ms=3000 request.timeout.ms=1000
@@ -156,7 +156,7 @@ produce app {topic=t} size={size=1200}`,
 			"message batch larger than the configured segment size",
 		},
 		Causes: []string{"small-segment-size", "big-records"},
-		Look:   lookSettings, Lesson: "segments", Stop: "refused",
+		Look:   lookSettings,
 		Scene: `cluster
 topic {topic=t} internal.segment.bytes={limit=1000}
 producer app batch.size=0
@@ -170,7 +170,7 @@ produce app {topic=t} size={size=1200}`,
 			"larger than the max message size the server will accept",
 		},
 		Causes: []string{"limits-differ", "batch-shared", "big-records", "compression-off"},
-		Look:   lookSettings, Lesson: "segments", Stop: "refused",
+		Look:   lookSettings,
 		Scene: `cluster
 topic {topic=t} max.message.bytes={limit=1000}
 producer app batch.size=0
@@ -181,7 +181,7 @@ produce app {topic=t} size={size=1200}`,
 		Patterns: []string{"Failed to allocate {size} bytes within the configured max blocking " +
 			"time {ms} ms"},
 		Causes: []string{"no-leader", "slow-broker", "too-fast"},
-		Look:   lookTopic, Lesson: "beyond-idempotence", Stop: "buffer",
+		Look:   lookTopic,
 		Scene: `cluster
 topic {topic=t}
 producer app buffer.memory=20000 max.block.ms=1000 linger.ms=0
@@ -222,7 +222,7 @@ produce app {topic=t}`,
 			"records have been rejected due to invalid timestamp",
 		},
 		Causes: []string{"wrong-clock", "old-data"},
-		Look:   lookSettings, Lesson: "rolling", Stop: "future",
+		Look:   lookSettings,
 		Scene: `cluster
 topic {topic=t} message.timestamp.after.max.ms=3600000
 producer app
@@ -235,7 +235,7 @@ produce app {topic=t} records=(a=1) timestamps=(99999999)`,
 			"One or more records have been rejected",
 		},
 		Causes: []string{"key-forgotten", "policy-changed", "broker-validation"},
-		Look:   lookSettings, Lesson: "compaction", Stop: "before",
+		Look:   lookSettings,
 		Scene: `cluster
 topic {topic=t} cleanup.policy=compact
 producer app
@@ -245,7 +245,7 @@ produce app {topic=t} value=a`,
 		Key: "epoch-given", Weight: Usual, Event: event.ClientEpoch,
 		Patterns: []string{"ProducerId set to {pid} with epoch {epoch}"},
 		Causes:   []string{"client-started", "epoch-raised"},
-		Look:     lookProducers, Lesson: "idempotence", Stop: "once",
+		Look:     lookProducers,
 		Scene: `cluster
 topic {topic=t}
 producer app

@@ -40,7 +40,7 @@ var replicas = []Kind{
 		Key: "too-few-after-append", Weight: Passing,
 		Patterns: []string{"written to the log, but to fewer in-sync replicas"},
 		Causes:   []string{"broker-down", "slow-follower"},
-		Look:     lookMinISR, Lesson: "high-watermark", Stop: "stuck",
+		Look:     lookMinISR,
 	},
 	{
 		Key: "too-few-in-sync", Weight: Stuck, Code: errcode.NotEnoughReplicas,
@@ -50,7 +50,7 @@ var replicas = []Kind{
 			"fewer in-sync replicas than required",
 		},
 		Causes: []string{"min-isr-too-high", "broker-down", "slow-follower"},
-		Look:   lookMinISR, Lesson: "high-watermark", Stop: "stuck",
+		Look:   lookMinISR,
 		Scene: `cluster brokers=3
 topic {topic=t} replicas=3 min.insync.replicas={min=2}
 producer app retries=0
@@ -63,7 +63,7 @@ produce app {topic=t}`,
 		Patterns: []string{"Shrinking ISR from {isr} to {to-isr}*highWatermark: {hw}, endOffset: " +
 			"{end}"},
 		Causes: []string{"slow-follower", "broker-down", "long-pause"},
-		Look:   lookTopic, Lesson: "high-watermark", Stop: "stuck",
+		Look:   lookTopic,
 		Scene: `cluster brokers=3
 topic {topic=t} replicas=3
 producer app acks=1
@@ -75,7 +75,7 @@ wait 1m`,
 		Key: "isr-changed", Weight: Usual, Event: event.ISRChanged,
 		Patterns: []string{"ISR updated to {isr}", "Expanding ISR from {isr} to {to-isr}"},
 		Causes:   []string{"caught-up", "broker-down"},
-		Look:     lookTopic, Lesson: "high-watermark", Stop: "free",
+		Look:     lookTopic,
 		Scene: `cluster brokers=3
 topic {topic=t} replicas=3
 kill b2
@@ -87,8 +87,8 @@ wait 5s`,
 		Key: "election-unclean", Weight: Loss, Event: event.LeaderChanged,
 		Patterns: []string{"Triggering unclean leader election for offline partition {tp}"},
 		Causes:   []string{"unclean-allowed", "all-in-sync-gone", "last-known-leader"},
-		Look:     lookReplica, Lesson: "unclean-election", Stop: "decided",
-		Scene: sceneUnclean,
+		Look:     lookReplica,
+		Scene:    sceneUnclean,
 	},
 	{
 		Key: "cut-below-hw", Weight: Loss, Event: event.Truncated,
@@ -97,8 +97,8 @@ wait 5s`,
 			"Truncating*to offset {offset} below high watermark {hw}",
 		},
 		Causes: []string{"unclean-election", "power-lost"},
-		Look:   lookReplica, Lesson: "unclean-election", Stop: "repaired",
-		Scene: sceneUnclean,
+		Look:   lookReplica,
+		Scene:  sceneUnclean,
 	},
 	{
 		Key: "behind-leader-start", Weight: Passing, Event: event.Truncated,
@@ -108,8 +108,8 @@ wait 5s`,
 			"Current offset {offset} for partition {tp} is out of range*Reset fetch offset to " +
 				"{start}",
 		},
-		Causes: []string{"away-too-long", "delete-records", "leadership-moved"},
-		Look:   lookOffsets, Lesson: "retention", Stop: "skipped",
+		Causes: []string{"follower-too-late", "delete-records", "leadership-moved"},
+		Look:   lookOffsets,
 		Scene: `cluster brokers=2
 topic {topic=t} replicas=2
 producer app acks=1
@@ -128,8 +128,8 @@ wait 2s`,
 			"Truncating to offset {offset}",
 		},
 		Causes: []string{"leadership-moved", "acks-one", "unclean-election"},
-		Look:   lookReplica, Lesson: "leader-change", Stop: "erased",
-		Scene: sceneLeaderDies,
+		Look:   lookReplica,
+		Scene:  sceneLeaderDies,
 	},
 	{
 		Key: "leader-epoch-old", Weight: Passing, Code: errcode.FencedLeaderEpoch,
@@ -138,7 +138,7 @@ wait 2s`,
 			"leader epoch in the request is older than the epoch on the broker",
 		},
 		Causes: []string{"leadership-moved", "stale-metadata"},
-		Look:   lookTopic, Lesson: "leader-change", Stop: "replaced",
+		Look:   lookTopic,
 		Scene: `cluster brokers=3
 topic {topic=t} replicas=3
 stop b1`,
@@ -153,7 +153,7 @@ stop b1`,
 			"leader epoch in the request is newer than the epoch on the broker",
 		},
 		Causes: []string{"stale-metadata", "long-pause"},
-		Look:   lookQuorum, Lesson: "leader-change", Stop: "replaced",
+		Look:   lookQuorum,
 		Scene: `cluster brokers=3 latency=10ms broker.heartbeat.interval.ms=20 \
   broker.session.timeout.ms=100
 topic {topic=t} replicas=3 min.insync.replicas=1
@@ -175,7 +175,7 @@ wait 2s`,
 			"For requests intended only for the leader",
 		},
 		Causes: []string{"leadership-moved", "stale-metadata", "address-shared"},
-		Look:   lookTopic, Lesson: "leader-change", Stop: "replaced",
+		Look:   lookTopic,
 		Scene: `cluster brokers=3
 topic {topic=t} replicas=3
 raw {topic=t} to=b2 records=(a=1)`,
@@ -184,7 +184,7 @@ raw {topic=t} to=b2 records=(a=1)`,
 		Key: "broker-fenced", Weight: Passing, Event: event.Fenced,
 		Patterns: []string{"Fencing broker {node} at epoch * because its session has timed out"},
 		Causes:   []string{"broker-down", "long-pause", "network"},
-		Look:     lookQuorum, Lesson: "high-watermark", Stop: "stuck",
+		Look:     lookQuorum,
 		Scene: `cluster brokers=3
 topic {topic=t} replicas=3
 suspend b2
@@ -197,13 +197,13 @@ wait 20s`,
 			"Connection to {node} was disconnected before the response was read",
 		},
 		Causes: []string{"broker-down", "network", "long-pause"},
-		Look:   lookBrokers, Lesson: "leader-change", Stop: "answered",
+		Look:   lookBrokers,
 	},
 	{
 		Key: "replica-failed", Weight: Stuck,
 		Patterns: []string{"Partition {tp} marked as failed"},
 		Causes:   []string{"next-lines", "leadership-moved", "bad-disk"},
-		Look:     lookFiles, Lesson: "in-sync-is-safe", Stop: "behind",
+		Look:     lookFiles,
 	},
 	{
 		Key: "high-watermark-behind", Weight: Passing,
@@ -212,6 +212,6 @@ wait 20s`,
 			"high watermark has not caught up from a recent leader election",
 		},
 		Causes: []string{"leadership-moved", "slow-follower"},
-		Look:   lookTopic, Lesson: "high-watermark", Stop: "released",
+		Look:   lookTopic,
 	},
 }

@@ -33,7 +33,7 @@ var roleMarks = [...][]string{
 		"kafka-producer-network", "ProduceRequest", "Produce(", "to produce", "produce re",
 		"ProduceException", "TransactionManager", "TxnOffsetCommit", "to transaction",
 		"Expiring ", "sending record"},
-	roleOther: {"[ReplicaFetcher", "[Controller", "[RaftManager", "ControllerChannelManager",
+	roleOther: {"ReplicaFetcher", "[Controller", "[RaftManager", "ControllerChannelManager",
 		"[BrokerLifecycleManager", "[TransactionCoordinator", "[GroupCoordinator", "[AdminClient"},
 }
 
@@ -100,7 +100,45 @@ var followerKinds = map[string]Kind{
 	"request-overdue": {remedy: "peer",
 		Causes: []string{"broker-down", "slow-broker", "network", "long-pause"}},
 	"offset-gone": {remedy: "catch-up",
-		Causes: []string{"away-too-long", "delete-records", "unclean-election"}},
+		Causes: []string{"follower-too-late", "delete-records", "unclean-election"}},
+}
+
+// peerMarks show that a broker or a controller reports on a request of its own.
+var peerMarks = []string{"ReplicaFetcher", "[RaftManager", "ControllerChannelManager",
+	"[BrokerLifecycleManager", "targetBrokerId=", "RequestSendThread", "TxnMarkerSenderThread"}
+
+// foreignCauses are, by who wrote a line, the causes that only another party can have. Each has
+// the writer's counterpart, or "".
+var foreignCauses = map[string]map[string]string{
+	detailPeer: {"wrong-address": "inter-broker-address", "dns": "inter-broker-address",
+		"tls-mismatch": "inter-broker-protocol", "topic-remade": "remade-while-down",
+		"away-too-long": "follower-too-late", "right-missing": "cluster-action",
+		"other-acl": "cluster-action", "client-details": "next-lines", "other-principal": "",
+		"app-stopping": "", "too-fast": "", "short-timeout": "", "short-deadline": "",
+		"key-forgotten": "", "rejected-write": "", "limits-differ": "", "batch-shared": "",
+		"partitioner": "", "hand-made-client": ""},
+	detailConsumer: {"too-fast": "", "slow-follower": "", "call-order": "", "partitioner": "",
+		"short-timeout": "", "fetcher-stopping": ""},
+	detailProducer: {"partition-not-assigned": "", "fetcher-stopping": ""},
+}
+
+// fitCauses replaces the causes that are foreign to a writer, and reports whether there were any.
+// A kind that has no others is only that party's, whatever else its line mentions.
+func (k *Kind) fitCauses(writer string) bool {
+	var fitted []string
+	for _, cause := range k.Causes {
+		if own, isForeign := foreignCauses[writer][cause]; isForeign {
+			cause = own
+		}
+		if cause != "" && !slices.Contains(fitted, cause) {
+			fitted = append(fitted, cause)
+		}
+	}
+	if fitted == nil || slices.Equal(fitted, k.Causes) {
+		return false
+	}
+	k.Causes = fitted
+	return true
 }
 
 // ForRole returns the kind without a producer's lesson, simulation and advice if the line shows
@@ -110,10 +148,15 @@ func (k *Kind) ForRole(line string) *Kind {
 	if strings.Contains(line, metadataTopic) {
 		k = k.WithDetail(detailMetadataLog)
 	}
-	if strings.Contains(line, "[ReplicaFetcher") {
+	if strings.Contains(line, "ReplicaFetcher") {
 		k = k.WithDetail(detailFollower)
 	}
+	if containsAny(line, peerMarks) {
+		k = k.WithDetail(detailPeer)
+	}
 	switch roleOf(line) {
+	case roleProducer:
+		return k.WithDetail(detailProducer)
 	case roleConsumer:
 		return k.WithDetail(detailConsumer)
 	case roleOther:
@@ -127,6 +170,7 @@ func (k *Kind) fitFollower() bool {
 	own, ok := followerKinds[k.Key]
 	if ok {
 		k.Causes, k.remedy = own.Causes, own.remedy
+		k.setExample(&Kind{}) // it shows a client
 	}
 	return ok
 }
@@ -139,13 +183,10 @@ func (k *Kind) fitRole(r role) bool {
 	}
 	k.producerRemedy = ""
 	if producerLesson {
-		k.Lesson, k.Stop, k.Scene = "", "", ""
+		k.setExample(&Kind{})
 	}
 	if r == roleConsumer {
 		k.Scene = ""
-		k.Causes = slices.DeleteFunc(slices.Clone(k.Causes), func(cause string) bool {
-			return cause == "too-fast" || cause == "slow-follower" || cause == "call-order"
-		})
 	}
 	return true
 }

@@ -53,4 +53,8 @@ func (c *catalog) addSpellings() {
 	}
 	slices.SortStableFunc(derived, func(a, b rule) int { return len(b.pattern) - len(a.pattern) })
 	c.rules = append(c.rules, derived...)
+	for _, r := range derived {
+		kind := c.kind(r.key)
+		kind.Patterns = append(slices.Clip(kind.Patterns), r.pattern)
+	}
 }

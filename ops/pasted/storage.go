@@ -11,7 +11,7 @@ var storage = []Kind{
 		Key: "uncleanable", Weight: Stuck, Event: event.CleanFailed,
 		Patterns: []string{"Marking its partition ({tp}) as uncleanable"},
 		Causes:   []string{"next-lines", "bad-disk", "index-full"},
-		Look:     lookCleaner, Lesson: "compaction", Stop: "pass",
+		Look:     lookCleaner,
 		Scene: `cluster
 topic {topic=t} cleanup.policy=compact segment.index.bytes=24 index.interval.bytes=100 \
   min.cleanable.dirty.ratio=0.01
@@ -26,14 +26,14 @@ clean b1`,
 			"{records} messages in segment*but offset map can fit only {slots}",
 		},
 		Causes: []string{"small-map", "many-keys"},
-		Look:   lookCleaner, Lesson: "compaction", Stop: "pass",
+		Look:   lookCleaner,
 	},
 	{
 		Key: "map-full", Weight: Usual, Event: event.MapBuilt,
 		Patterns: []string{"Offset map is full, {segments} segments fully mapped, segment with " +
 			"base offset {base}"},
 		Causes: []string{"many-keys", "small-map"},
-		Look:   lookCleaner, Lesson: "compaction", Stop: "pass",
+		Look:   lookCleaner,
 		Scene: `cluster log.cleaner.dedupe.buffer.size=72 log.cleaner.backoff.ms=600000
 topic {topic=t} cleanup.policy=compact segment.ms=1000 min.cleanable.dirty.ratio=0.01
 producer app
@@ -44,7 +44,7 @@ clean b1`,
 		Key: "cleaned", Weight: Usual, Event: event.CleanDone,
 		Patterns: []string{"cleaned log {tp} (dirty section = [{base}, {end}])"},
 		Causes:   []string{"as-it-should"},
-		Look:     lookCleaner, Lesson: "compaction", Stop: "pass",
+		Look:     lookCleaner,
 		Scene: `cluster log.cleaner.backoff.ms=600000
 topic {topic=t} cleanup.policy=compact segment.ms=1000 min.cleanable.dirty.ratio=0.01
 producer app
@@ -63,13 +63,13 @@ clean b1`,
 		},
 		Causes: []string{"retention", "power-lost", "unclean-election", "delete-records",
 			"files-touched"},
-		Look: lookCleaner, Lesson: "compaction", Stop: "second",
+		Look: lookCleaner,
 	},
 	{
 		Key: "retention-time", Weight: Usual, Event: event.SegmentRemoved,
 		Patterns: []string{"baseOffset={base}, size={size}*retention time {ms}ms breach"},
 		Causes:   []string{"as-it-should", "wrong-clock"},
-		Look:     lookSettings, Lesson: "retention", Stop: "dropped",
+		Look:     lookSettings,
 		Scene: `cluster log.retention.check.interval.ms=300000
 topic {topic=t} retention.ms={ms=604800000} segment.ms=3600000
 producer app
@@ -80,7 +80,7 @@ wait 9d`,
 		Key: "retention-size", Weight: Usual, Event: event.SegmentRemoved,
 		Patterns: []string{"baseOffset={base}, size={size}*retention size {limit} breach"},
 		Causes:   []string{"as-it-should", "too-fast"},
-		Look:     lookSettings, Lesson: "retention", Stop: "dropped",
+		Look:     lookSettings,
 		Scene: `cluster
 topic {topic=t} retention.bytes=100 segment.ms=1000
 producer app
@@ -91,13 +91,13 @@ wait 10m`,
 		Key: "future-timestamp", Weight: Stuck,
 		Patterns: []string{"baseOffset={base}, size={size}*contains future timestamp"},
 		Causes:   []string{"wrong-clock"},
-		Look:     lookCleaner, Lesson: "rolling", Stop: "future",
+		Look:     lookCleaner,
 	},
 	{
 		Key: "log-start-moved", Weight: Usual, Event: event.LogStartMoved,
 		Patterns: []string{"Incremented log start offset to {start} due to"},
 		Causes:   []string{"retention", "delete-records"},
-		Look:     lookOffsets, Lesson: "retention", Stop: "skipped",
+		Look:     lookOffsets,
 		Scene: `cluster
 topic {topic=t}
 producer app
@@ -108,7 +108,7 @@ delete-records {topic=t} before=3`,
 		Key: "rolled", Weight: Usual, Event: event.Rolled,
 		Patterns: []string{"Rolled new log segment at offset {base} in"},
 		Causes:   []string{"as-it-should", "small-segments"},
-		Look:     lookSettings, Lesson: "segments", Stop: "roll",
+		Look:     lookSettings,
 		Scene: `cluster
 topic {topic=t} segment.ms=1000
 producer app
@@ -120,7 +120,7 @@ produce app {topic=t} count=2 every=2s`,
 			"since it " +
 			"is larger than the high watermark {hw}"},
 		Causes: []string{"offset-too-high", "slow-follower"},
-		Look:   lookOffsets, Lesson: "retention", Stop: "skipped",
+		Look:   lookOffsets,
 		Scene: `cluster
 topic {topic=t}
 producer app
@@ -131,7 +131,7 @@ delete-records {topic=t} before={offset=900}`,
 		Key: "deletion-forbidden", Weight: Stuck, Code: errcode.PolicyViolation,
 		Patterns: []string{"Records of partition {tp} can not be deleted due to"},
 		Causes:   []string{"only-compact"},
-		Look:     lookSettings, Lesson: "policies", Stop: "thinned",
+		Look:     lookSettings,
 		Scene: `cluster
 topic {topic=t} cleanup.policy=compact
 delete-records {topic=t} before=0`,
@@ -145,7 +145,7 @@ delete-records {topic=t} before=0`,
 			"corrupt message when fetching offset {offset} for topic-partition {tp}",
 		},
 		Causes: []string{"bad-disk", "power-lost", "hand-made-client", "rejected-write"},
-		Look:   lookFiles, Lesson: "power-loss", Stop: "dark",
+		Look:   lookFiles,
 	},
 	{
 		Key: "recovery-cut", Weight: Loss, Event: event.Truncated,
@@ -154,7 +154,7 @@ delete-records {topic=t} before=0`,
 			"Truncated {size} invalid bytes at the end of segment",
 		},
 		Causes: []string{"power-lost", "bad-disk"},
-		Look:   lookFiles, Lesson: "power-loss", Stop: "back",
+		Look:   lookFiles,
 		Scene: `cluster
 topic {topic=t}
 producer app batch.size=0
@@ -169,7 +169,7 @@ start b1`,
 			"Recovering unflushed segment {base}",
 		},
 		Causes: []string{"killed", "power-lost"},
-		Look:   lookFiles, Lesson: "power-loss", Stop: "back",
+		Look:   lookFiles,
 		Scene: `cluster
 topic {topic=t}
 producer app
@@ -186,14 +186,14 @@ start b1`,
 			"ndex file*is corrupt, found {size} bytes",
 		},
 		Causes: []string{"killed", "power-lost", "files-touched"},
-		Look:   lookFiles, Lesson: "power-loss", Stop: "back",
+		Look:   lookFiles,
 	},
 	{
 		Key: "all-segments-deleted", Weight: Loss,
 		Patterns: []string{"all segments because logEndOffset ({end}) is smaller than " +
 			"logStartOffset {start}"},
 		Causes: []string{"files-touched", "power-lost"},
-		Look:   lookReplica, Lesson: "power-loss", Stop: "dark",
+		Look:   lookReplica,
 	},
 	{
 		Key: "directory-failed", Weight: Stuck,
@@ -220,7 +220,7 @@ start b1`,
 		Key: "too-many-files", Weight: Stuck,
 		Patterns: []string{"Too many open files", "Map failed"},
 		Causes:   []string{"low-limits", "small-segments"},
-		Look:     lookLimits, Lesson: "segments", Stop: "roll",
+		Look:     lookLimits,
 	},
 	{
 		Key: "other-topic", Weight: Stuck,

@@ -36,7 +36,7 @@ type variation struct {
 	detail string
 	// to has the Wording, Weight, Causes, Look and remedy that differ from the kind's.
 	to Kind
-	// example replaces the lesson and the simulation; an empty one removes them.
+	// example replaces the simulation, and lessons.txt the link; an empty one removes them.
 	example *Kind
 }
 
@@ -63,7 +63,7 @@ var variations = []variation{
 	{key: "group-rebalanced", marks: evictionMarks,
 		to: Kind{Wording: "member-removed", remedy: "session",
 			Causes: []string{"heartbeats-missed", "slow-processing", "leadership-moved"}},
-		example: &Kind{Lesson: "consumer-groups", Stop: "reread", Event: event.MemberLeft,
+		example: &Kind{Event: event.MemberLeft,
 			Scene: lostHeartbeats}},
 	{key: "group-rebalanced", marks: []string{"ILLEGAL_GENERATION", "IllegalGeneration",
 		"generation id", "llegal generation", "since generation", "stale", "STALE", "Stale"},
@@ -85,7 +85,7 @@ var variations = []variation{
 		marks: []string{"nreleased", "UNRELEASED", "still used by", "owned by"},
 		to: Kind{Wording: "instance-unreleased",
 			Causes: []string{"session-not-expired", "same-instance"}},
-		example: &Kind{Lesson: "consumer-groups", Stop: "gone", Event: event.PollFailed,
+		example: &Kind{Event: event.PollFailed,
 			Scene: `cluster
 topic t
 consumer c1 t group=g group.protocol=consumer group.instance.id=one
@@ -95,8 +95,7 @@ consumer c2 t group=g group.protocol=consumer group.instance.id=one
 wait 7s`}},
 	{key: "position-reset", marks: []string{"no committed offset", "no previously committed"},
 		to: Kind{Wording: "no-offset-yet", Causes: []string{"new-group", "offsets-expired"}},
-		example: &Kind{Lesson: "sandbox", Variant: "offset-expiry", Stop: "free",
-			Event: event.PositionReset, Scene: `cluster
+		example: &Kind{Event: event.PositionReset, Scene: `cluster
 topic {topic=t}
 producer app
 produce app {topic=t} count=3
@@ -203,11 +202,13 @@ func (v *variation) applyTo(k *Kind) {
 	}
 	if v.example != nil {
 		k.setExample(v.example)
+		k.linkAs(v.key + ":" + v.name())
 	}
 }
 
+// setExample replaces the simulation, and removes the link.
 func (k *Kind) setExample(e *Kind) {
-	k.Lesson, k.Variant, k.Stop = e.Lesson, e.Variant, e.Stop
+	k.Lesson, k.Variant, k.Stop = "", "", ""
 	k.Scene, k.Code, k.Event = e.Scene, e.Code, e.Event
 }
 

@@ -14,7 +14,6 @@ var causesFile string
 type declared struct {
 	// like is the cause's own key, unless it shares its title and its check with others.
 	like     string
-	named    string
 	command  string
 	scenes   []string
 	messages []string
@@ -43,14 +42,13 @@ func readCauses(file string) (map[string]*declared, error) {
 		case word == "cause" && all[rest] == nil:
 			cause = &declared{like: rest}
 			all[rest] = cause
-		case word == "named:":
-			cause.named = rest
 		case word == "like:":
 			cause.like = rest
 		case word == "check:" && commands[rest] != "":
 			cause.command = commands[rest]
 		case word == "scenes:":
-			cause.scenes = strings.Fields(rest)
+			names, _, _ := strings.Cut(rest, " | ")
+			cause.scenes = strings.Fields(names)
 		case word == "messages:":
 			cause.messages = strings.Fields(rest)
 		default:

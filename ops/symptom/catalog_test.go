@@ -58,6 +58,7 @@ func TestEveryCauseIsReachedAndWordedInFull(t *testing.T) {
 					a, d, _ := c.Diagnose(s.key, key, lang)
 					assert.NotRegexp(t, unfilled,
 						strings.Join([]string{a.Title, a.Headline, a.Explanation, d.Check}, " "))
+					assert.Regexp(t, `^(If|Если) [^{}]+\.$`, a.Conditions, key)
 					if d.Remedy != nil {
 						assert.NotRegexp(t, unfilled, d.Remedy.Lines[0])
 					}
@@ -92,7 +93,6 @@ func TestScenesAndMessagesExistAndEverySceneHasACause(t *testing.T) {
 	}
 	var names []string
 	for _, scene := range causescene.All {
-		assert.Subset(t, kinds, scene.Messages, scene.Name)
 		names = append(names, scene.Name)
 	}
 	assert.ElementsMatch(t, names, slices.Compact(slices.Sorted(slices.Values(used))))
@@ -145,20 +145,6 @@ func TestEverySymptomIsFoundByItsTitleInBothLanguages(t *testing.T) {
 	}
 	for _, key := range symptomIndex().terms.keys {
 		assert.True(t, offered[fmt.Sprint(key, amount.EN)], "%s is no symptom", key)
-	}
-}
-
-func TestADeniedWordIsAnotherTerm(t *testing.T) {
-	for text, want := range map[string]string{
-		"Old records are deleted":           "old records deleted",
-		"Old records aren't being removed":  "old records notxdelet",
-		"No messages are deleted":           "messages notxdelet",
-		"Записи не удаляются, диск полон":   "записи notxdelet диск полон",
-		"It has no messages, and is stuck.": "messages notxread stuck",
-		"It does not re-balance":            "notxrebalanc",
-		"It is still there":                 "stay",
-	} {
-		assert.Equal(t, want, symptomIndex().complaints.marked(text), text)
 	}
 }
 

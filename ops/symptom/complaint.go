@@ -21,32 +21,30 @@ var (
 // Complaint is how well a reader's words fit each symptom. It keeps none of them.
 type Complaint struct {
 	symptoms map[string]int
+	// opening scores the first half of the first sentence, where most people name what they see.
+	opening map[string]int
 	// NamesSymptom is set if the words have a key term of some symptom.
 	NamesSymptom bool
 }
 
 // Hear scores the sentences of a complaint. A symptom counts by the sentence that fits it best, and
-// a little by the others. The first, which is often a title, counts more, and so does one that
-// denies something: the rest often only describe the setup.
+// a little by the others. The first, which is often a title, counts more.
 func Hear(sentences []string) Complaint {
-	const firstShare, denialShare, othersShare = 120, 130, 30 // percent
+	const firstShare, othersShare = 120, 30 // percent
 	c := Complaint{symptoms: map[string]int{}}
 	best := map[string]int{}
 	for i, sentence := range sentences {
 		x := symptomIndex()
-		words := x.complaints.markDenials(sentence)
-		scores := x.complaints.scores(words)
-		for key, score := range x.terms.scores(x.terms.markDenials(sentence)) {
-			scores[key] += score
-			c.NamesSymptom = true
+		words := x.complaints.words(sentence)
+		scores, namesSymptom := x.scores(words)
+		c.NamesSymptom = c.NamesSymptom || namesSymptom
+		if i == 0 {
+			c.opening, _ = x.scores(words[:(len(words)+1)/2])
 		}
 		for key, score := range scores {
 			score = int(float64(score) / lengthOf(words))
 			if i == 0 {
 				score = score * firstShare / 100
-			}
-			if slices.ContainsFunc(words, isDenial) {
-				score = score * denialShare / 100
 			}
 			c.symptoms[key] += score * othersShare / 100
 			best[key] = max(best[key], score)
@@ -96,23 +94,30 @@ func (x *namedIndex) scores(words []string) map[string]int {
 // symptomIndexes score the symptoms by their complaints, and by their key terms alone.
 type symptomIndexes struct{ complaints, terms *namedIndex }
 
+func (x symptomIndexes) scores(words []string) (scores map[string]int, hasKeyTerm bool) {
+	scores = x.complaints.scores(words)
+	for key, score := range x.terms.scores(words) {
+		scores[key] += score
+		hasKeyTerm = true
+	}
+	return scores, hasKeyTerm
+}
+
 var weakLine = regexp.MustCompile(`(?m)^weak:.*\n`)
 
-// weakWords are the lines of vocabulary among the complaints.
-func weakWords() string { return strings.Join(weakLine.FindAllString(complaintsFile, -1), "") }
-
 var symptomIndex = sync.OnceValue(func() symptomIndexes {
-	x := symptomIndexes{complaints: newIndex(weakWords()), terms: newIndex("")}
+	weakWords := strings.Join(weakLine.FindAllString(complaintsFile, -1), "")
+	x := symptomIndexes{complaints: newIndex(weakWords), terms: newIndex("")}
 	symptom := ""
 	for line := range strings.SplitSeq(weakLine.ReplaceAllString(complaintsFile, ""), "\n") {
 		if complaint, isIndented := strings.CutPrefix(line, "  "); isIndented {
 			x.complaints.addPlace(symptom)
-			x.complaints.AddHeading(rank.QuestionWeight, x.complaints.marked(complaint))
+			x.complaints.AddHeading(rank.QuestionWeight, complaint)
 		} else if line != "" && line[0] != '#' {
 			var terms string
 			symptom, terms, _ = strings.Cut(line, ": ")
 			x.terms.addPlace(symptom)
-			x.terms.Add(rank.QuestionWeight, x.terms.marked(terms))
+			x.terms.Add(rank.QuestionWeight, terms)
 		}
 	}
 	x.complaints.Finish()
@@ -120,4 +125,8 @@ var symptomIndex = sync.OnceValue(func() symptomIndexes {
 	return x
 })
 
-func (x *namedIndex) marked(text string) string { return strings.Join(x.markDenials(text), " ") }
+// words are those of a text that can count.
+func (x *namedIndex) words(text string) []string {
+	return slices.DeleteFunc(rank.Words(text),
+		func(word string) bool { return x.Ignores(word) || rank.IsNumber(word) })
+}

@@ -30,9 +30,9 @@ type Figure struct {
 	Own  *form.Scene `json:"own,omitempty"`
 }
 
-// FigureOfMessage is nil if no scene shows that kind of log messages.
-func FigureOfMessage(kind string, lang amount.Lang) *Figure {
-	scene, ok := causescene.OfMessage(kind)
+// FigureOfStop is nil if no scene stands for the stop to which a log message links.
+func FigureOfStop(lesson, stop string, lang amount.Lang) *Figure {
+	scene, ok := causescene.OfStop(lesson, stop)
 	if !ok {
 		return nil
 	}
@@ -45,7 +45,8 @@ func (c Case) Diagnose(symptom, key string, lang amount.Lang) (*form.Answer, *Di
 	l := ranked[slices.IndexFunc(ranked, func(r candidate) bool { return r.key == key })].list
 	cause := causes()[key]
 	a := &form.Answer{Title: l.label("seen-" + symptom), Explanation: l.say(key),
-		Headline: l.label("possible", "cause", l.label(cause.like+".title"))}
+		Conditions: l.label(cause.like + ".if"),
+		Headline:   l.label("possible", "cause", l.label(cause.like+".title"))}
 	d := &Diagnosis{Check: l.say(cause.like + ".check"), Command: cause.command}
 	if texts().Has("symptoms." + key + ".cure") {
 		d.Remedy = &form.Part{Lines: []string{l.say(key + ".cure")}}

@@ -33,8 +33,6 @@ type list struct {
 	symptoms []entry
 	// excluded are the causes that a value rules out.
 	excluded []string
-	// sparesWrites are those that a value keeps from stopping the producer, but not a consumer.
-	sparesWrites []string
 	// ownScenes are lessons with the reader's values, by cause.
 	ownScenes map[string]*form.Scene
 	// isPasted is false if the values are only defaults.

@@ -38,10 +38,7 @@ func (l *list) producer(s delivery.Settings) {
 	acks := values[delivery.Acks]
 	if s.Given(delivery.Acks) != "" {
 		l.excludeIf(acks == "all", "acks-leader", "minimum-bypassed")
-		if acks == "0" || acks == "1" {
-			l.excluded = append(l.excluded, "one-copy")
-			l.sparesWrites = []string{"small-isr", "no-spare-why", "too-few-why"}
-		}
+		l.excludeIf(acks == "0" || acks == "1", "one-copy")
 	}
 	l.damage(values, defaults)
 	l.waiting(values, client)
@@ -97,7 +94,9 @@ func (l *list) damage(values map[string]string, client string) {
 	l.addIf(overtakes && l.setup.States(delivery.InFlight), "retry-overtaken")
 	l.add("partition-order")
 	l.addIf(overtakes, "retry-overtaken")
-	l.addIf(!idempotent && resends && values[delivery.InFlight] == "1", "one-in-flight")
+	if !idempotent && resends {
+		l.addBy(delivery.InFlight, values[delivery.InFlight] == "1", "one-in-flight")
+	}
 	l.add("added-partitions")
 	l.addIf(other && !idempotent, client+"-defaults")
 }

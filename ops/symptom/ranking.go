@@ -3,41 +3,32 @@ package symptom
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"highwater/text/amount"
 	"highwater/viz/form"
 )
 
-// Case is all that is known of a reader's trouble.
+// Case is what a reader has pasted. No sentence of theirs points to a cause, or rules one out.
 type Case struct {
 	// Pasted are the values of the kinds that the reader has given, the main one first. Assumed
 	// are the defaults of the other kinds.
 	Pasted, Assumed []form.Setup
 	// Messages are the kinds of the pasted log messages.
 	Messages []string
-	// Named are the words that NamedIn has found.
-	Named []string
-	// Fits are the causes that Fitting has found.
-	Fits []string
-	// Facts are the keys that FactsIn has found.
-	Facts []string
 }
 
 // candidate is a cause, with the list whose values it is worded with.
 type candidate struct {
 	key  string
 	list *list
-	// Causes stand by their grounds, and then by their place in their list, or in Fits.
+	// Causes stand by their grounds, and then by their place in their list.
 	grounds, place int
 }
 
 // The grounds for listing a cause, the strongest first.
 const (
 	byMessage = iota
-	byName
 	byPastedValues
-	byWords
 	byDefaults
 	notRuledOut
 )
@@ -51,9 +42,9 @@ func (c Case) lists(lang amount.Lang) (lists []*list) {
 	return lists
 }
 
-// rank returns each cause of a symptom that no pasted value and no stated fact rules out.
+// rank returns each cause of a symptom that no pasted value rules out.
 func (c Case) rank(lists []*list, symptom string) []candidate {
-	_, excluded := c.contradicted(lists)
+	var excluded []string
 	for _, l := range lists[:len(c.Pasted)] {
 		excluded = append(excluded, l.excluded...)
 	}
@@ -71,12 +62,8 @@ func (c Case) rankAll(lists []*list, symptom string) (ranked []candidate) {
 			switch applies := place < len(s.causes); {
 			case c.isLogged(key):
 				grounds = byMessage
-			case slices.Contains(c.Named, causes()[key].named):
-				grounds = byName
 			case applies && l.isPasted:
 				grounds = byPastedValues
-			case slices.Contains(c.Fits, key):
-				grounds, place = byWords, slices.Index(c.Fits, key)
 			case applies && s.isOffered:
 				grounds = byDefaults
 			}
@@ -100,18 +87,6 @@ func (c Case) isLogged(cause string) bool {
 		func(kind string) bool { return slices.Contains(c.Messages, kind) })
 }
 
-// NamedIn returns the words of a text that point to some cause, as the causes spell them.
-func NamedIn(text string) (words []string) {
-	text = strings.ToLower(text)
-	for _, cause := range causes() {
-		if cause.named != "" && strings.Contains(text, cause.named) {
-			words = append(words, cause.named)
-		}
-	}
-	slices.Sort(words)
-	return slices.Compact(words)
-}
-
 // Causes returns the keys of a symptom's causes, in their order. An unknown symptom has none.
 func (c Case) Causes(symptom string) (keys []string) {
 	for _, cause := range c.rank(c.lists(amount.EN), symptom) {
@@ -126,16 +101,17 @@ func (c Case) HasCard(symptom, key string) bool {
 		func(cause candidate) bool { return cause.key == key })
 }
 
-// Closest returns the symptoms that fit a complaint best. Equals stand as the kinds list them.
+// Closest returns the symptoms that a complaint may be about: the one that its words fit best, and
+// those that fit nearly as well. Those that it opens with stand first.
 func (c Case) Closest(heard Complaint) (symptoms []string) {
-	const unpastedShare = 60 // percent of its score, if no pasted kind has a cause of it
+	const (
+		unpastedShare = 60 // percent of its score, if no pasted kind has a cause of it
+		weakestShare  = 40 // percent of the best score
+	)
 	scores := map[string]int{}
-	lists := c.lists(amount.EN)
-	excluded, _ := c.contradicted(lists)
-	for _, l := range lists {
+	for _, l := range c.lists(amount.EN) {
 		for _, s := range l.symptoms {
-			isExcluded := s.causes == nil || slices.Contains(excluded, s.key)
-			if isExcluded || slices.Contains(symptoms, s.key) {
+			if s.causes == nil || slices.Contains(symptoms, s.key) {
 				continue
 			}
 			symptoms = append(symptoms, s.key)
@@ -146,5 +122,11 @@ func (c Case) Closest(heard Complaint) (symptoms []string) {
 		}
 	}
 	slices.SortStableFunc(symptoms, func(a, b string) int { return scores[b] - scores[a] })
-	return symptoms[:SuggestedMax]
+	best := scores[symptoms[0]]
+	symptoms = slices.DeleteFunc(symptoms[:SuggestedMax],
+		func(key string) bool { return 100*scores[key] < weakestShare*best })
+	slices.SortStableFunc(symptoms, func(a, b string) int {
+		return scores[b] + heard.opening[b] - scores[a] - heard.opening[a]
+	})
+	return symptoms
 }

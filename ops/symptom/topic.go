@@ -57,7 +57,7 @@ func (l *list) topic(t forecast.Topic) {
 	l.ownScenes = map[string]*form.Scene{"whole-segments": form.RetentionScene(t, l.lang),
 		"missed-delete": form.OutageScene(t, l.lang)}
 
-	l.excludeIf(!s.deletes, "size-wins", "size-per-partition")
+	l.excludeIf(!s.deletes, "size-wins", "size-per-partition", "no-age-limit")
 
 	l.retention(s)
 	l.compaction(s)
@@ -69,10 +69,10 @@ func (l *list) retention(s storage) {
 	l.symptom("old-records")
 	l.addBy(forecast.RemoteStorage, s.tiered, "upload-first")
 	l.addBy(forecast.CleanupPolicy, !s.deletes, "no-retention")
-	l.addIf(s.deletes && !s.byAge && !s.bySize, "no-age-limit")
+	l.addBy(forecast.RetentionMs, s.deletes && !s.byAge && !s.bySize, "no-age-limit")
 	l.addIf(s.byAge, "whole-segments", "future-timestamp")
 	l.addBy(forecast.RetentionBytes, s.bySize && !s.tiered, "size-per-partition")
-	l.addIf(s.compacts, "active-segment")
+	l.addBy(forecast.CleanupPolicy, s.compacts, "active-segment")
 	l.add("not-in-effect", "emptying")
 
 	l.symptom("full-disk")
@@ -81,7 +81,7 @@ func (l *list) retention(s storage) {
 	l.addBy(forecast.RetentionBytes, s.bySize && !s.tiered, "size-per-partition")
 	l.addIf(s.deletes && !s.hasSizeLimit && !s.tiered, "no-size-limit")
 	l.addIf(s.byAge, "whole-segments")
-	l.addIf(s.compacts, "active-segment")
+	l.addBy(forecast.CleanupPolicy, s.compacts, "active-segment")
 	l.add("not-in-effect", "compacted-growth", "other-files", "stray-replica")
 
 	l.symptom("lost")
@@ -96,7 +96,7 @@ func (l *list) compaction(s storage) {
 	obstacles := func() {
 		l.addBy(forecast.CleanerEnable, s.isCleanerOff, "cleaner-off")
 		l.add("active-segment")
-		l.addIf(s.hasMinLag, "min-lag")
+		l.addBy(forecast.MinLag, s.hasMinLag, "min-lag")
 		l.addIf(!s.hasMaxLag, "dirty-ratio")
 		l.add("cleaner-stuck")
 	}

@@ -93,22 +93,34 @@ func TestTheBoxAnswersAPasteAndKeepsItsSecrets(t *testing.T) {
 const stuckReader = "My hush consumer gets nothing new, but the topic grows.\n" +
 	"isolation.level=read_committed"
 
-// shownAnswers has A for a section of the book, and BUTTON for a cause.
-const shownAnswers = `[...document.querySelectorAll(".suggestion-list li > *")]
-	.filter((answer) => answer.checkVisibility()).map((answer) => answer.tagName)`
-
-func TestAQuestionBeginsWithTheBooksAnswerAndItsLinkHasTheCauses(t *testing.T) {
+func TestAQuestionGetsEqualCausesWithTheirConditions(t *testing.T) {
+	const causes = `[...document.querySelectorAll(".suggestions > .suggestion-groups button")]`
 	p := openBox(t)
-	p.fillBox("consumer lag is growing on only one partition")
+	p.fillBox("Why do I get duplicates without any rebalance?")
 	p.press(kb.Enter)
-	p.awaitText(".suggestion-list li", "hot key")
-	assertValue(p, []string{"A", "BUTTON", "BUTTON"}, shownAnswers)
+	p.awaitAnswer("If idempotence is off, and retries are on.")
+	assertValue(p, true, causes+`.every((cause) => cause.checkVisibility() &&
+		cause.querySelector("small").textContent.startsWith("If "))`)
+	listed := eval[[]string](p, causes+".map((cause) => cause.outerHTML)")
 
 	link := eval[string](p, "location.href")
+	p.see("")
+	p.awaitText("#results", "uplicate")
 	p.visit("about:blank")
-	p.visit(link)
-	p.awaitAnswer("A possible cause of")
-	assertValue(p, []string{"BUTTON", "BUTTON", "BUTTON"}, shownAnswers)
+	p.visit(link + "&fits=restarted&facts=idempotent")
+	p.awaitAnswer("Known causes in Kafka")
+	assertValue(p, listed, causes+".map((cause) => cause.outerHTML)")
+}
+
+func TestAnotherProductGetsNoAnswerAndAKnownErrorIsFound(t *testing.T) {
+	p := openBox(t)
+	p.fillBox("Why is my MySQL replica lagging?")
+	p.press(kb.Enter)
+	p.awaitText("#nothing", "does not cover")
+	p.fillBox("RecordTooLargeException")
+	p.awaitText("#results", "too large")
+	p.click("#results button")
+	p.awaitAnswer("max.message.bytes")
 }
 
 func TestAComplaintListsCausesWithRecordedScenes(t *testing.T) {
@@ -116,8 +128,7 @@ func TestAComplaintListsCausesWithRecordedScenes(t *testing.T) {
 	p := openBox(t)
 	p.fillBox(stuckReader)
 	p.press(kb.Enter)
-	p.await("the book's sections", `!!document.querySelector(".suggestion-list a")`)
-	assertValue(p, []string{"BUTTON", "BUTTON", "A"}, shownAnswers)
+	p.awaitAnswer("Known causes in Kafka")
 	p.click(".suggestions .diagnosis-fold")
 	p.axeInBothThemes("the suggestions")
 	p.see("nothing-read/open-transaction")
@@ -127,8 +138,7 @@ func TestAComplaintListsCausesWithRecordedScenes(t *testing.T) {
 	p.awaitAnswer("Abort a hanging transaction")
 	p.axeInBothThemes("a cause")
 	p.leave("history.back()")
-	p.await("the list again", `!!document.querySelector(".suggestion-list a")`)
-	p.click(".suggestions .diagnosis-fold")
+	p.awaitAnswer("Known causes in Kafka")
 	p.see("nothing-read/hanging-transaction")
 	p.await("the other scene", fmt.Sprintf(plays, "frozen"))
 

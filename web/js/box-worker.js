@@ -5,11 +5,11 @@ import { language, t } from "./say.js";
 /**
  * @typedef {{id: string, label: string, on: boolean, found: boolean}} Choice
  * @typedef {{kind: string, kinds: Choice[], topics?: Choice[], link: string, place: string, query: string,
- *   premises?: string[], cleanText?: string,
+ *   cleanText?: string,
  *   history?: string, ways?: import("./answer.js").Part[], suggestions?: import("./suggestions.js").Suggestions,
  *   answer?: import("./answer.js").Answer, table?: import("./layout-table.js").Table,
  *   diagnosis?: import("./diagnosis.js").Diagnosis, figure?: import("./diagnosis.js").Figure}} View
- * @typedef {{verb: "begin" | "enter" | "add" | "kind" | "topic" | "set" | "open" | "see" | "clean",
+ * @typedef {{verb: "begin" | "enter" | "add" | "kind" | "topic" | "set" | "open" | "see" | "clean" | "peek",
  *   text: string, name?: string, bytes?: Uint8Array}} Request
  */
 

@@ -10,8 +10,7 @@ import { keptResults } from "./kept-results.js";
 import { failureGrid } from "./layout-table.js";
 import { BYTES_MAX, isOversized, refuseOversized } from "./paste-limit.js";
 import { t } from "./say.js";
-import { isLookup, isUncovered, loadIndex, mayBeComplaint, mayBeMore, resultOf, sectionsFor,
-  showResults } from "./search.js";
+import { isLookup, isUncovered, loadIndex, mayBeComplaint, mayBeMore, resultOf, showResults } from "./search.js";
 import { buttonsOf, suggestionsOf } from "./suggestions.js";
 import { goToPlayer } from "./to-player.js";
 
@@ -40,8 +39,6 @@ let diagnosisView;
 let current = null;
 /** @type {string[]} */
 let pastes = [];
-/** @type {import("./search.js").Summary[]} the book's results, for an answer without its words */
-let restored = [];
 /** @type {Map<string, string>} the places of this answer by their links, for the browser's Back */
 const visited = new Map();
 
@@ -128,22 +125,18 @@ async function show(v) {
     await search(true);
     return;
   }
-  const { table, suggestions, query, answer: { symptoms } } = v;
-  // The list waits for them, or it would change under the reader.
-  const results = query ? await sectionsFor(query, v.premises ?? []) : restored;
-  if (current !== v) return;
+  const { table, suggestions, answer: { symptoms } } = v;
   showSurroundings(v);
   diagnosisView.show(v.diagnosis, v.figure);
   part(view.extra, [symptoms, table], () => [
     symptoms && el("div", { class: "answer-symptoms" }, el("h3", {}, t("box-symptoms")), buttonsOf(symptoms, turn)),
     table && el("div", { id: "layout-result" }, failureGrid(table, (link) => ({ href: sceneAddress(link) })))]);
-  part(view.under, [suggestions, results],
-    () => suggestions && suggestionsOf(suggestions, results && results.map(resultOf), turn));
+  part(view.under, [suggestions], () => suggestions && suggestionsOf(suggestions, turn));
   view.show(v.answer);
   view.complain("");
   visited.set(v.link || UNLINKED, v.place);
   const replaces = currentLink().has("setup") && !isTurn;
-  history[replaces ? "replaceState" : "pushState"]({ results }, "", v.link || UNLINKED);
+  history[replaces ? "replaceState" : "pushState"]({}, "", v.link || UNLINKED);
   showAnswerPage(true);
 }
 
@@ -180,7 +173,6 @@ const isFirstText = (/** @type {string} */ verb) => verb === "begin" || verb ===
 async function begin(...requests) {
   const typed = input.value;
   const isFirst = requests.length === 1 && isFirstText(requests[0].verb);
-  restored = requests[0].verb === "open" ? keptResults() : [];
   current = null;
   visited.clear();
   byID("results").replaceChildren();
@@ -223,6 +215,16 @@ async function search(settled) {
   notify(byID("nothing").dataset[lack] ?? "");
   if (isQuestion) offerKinds(true);
   else byID("taken").hidden = true;
+  if (data && query && !isQuestion && !isOversized(query)) await offerMessage(query);
+}
+
+/** @param {string} query gets its explanation as the only result, if it is a known log message */
+async function offerMessage(query) {
+  const v = await askBox({ verb: "peek", text: query }).catch(() => null); // Enter says what has failed
+  if (!v?.answer || input.value.trim() !== query || !byID("setup").hidden) return;
+  const result = el("button", { type: "button", onclick: () => submit(true) },
+    el("strong", {}, rich(v.answer.headline)), el("span", {}, v.answer.title));
+  byID("results").replaceChildren(el("li", {}, result));
 }
 
 /** @param {boolean} opens a complaint's symptoms, or a question's best scene */
@@ -238,7 +240,6 @@ async function submit(opens) {
     await begin({ verb: "enter", text });
     if (current?.answer || input.value !== text) return;
     await search(true); // also if the worker could not be downloaded
-    byID("results").querySelector("a")?.click();
   } else {
     await search(true);
     if (opens) byID("results").querySelector("a")?.click();

@@ -3,10 +3,6 @@
 
 /** @typedef {{lesson: string, variant?: string, stop?: string}} Place */
 /**
- * One way to state something of a setup. book/premise has the patterns.
- * @typedef {{key: string, stated: string, beside: string, veto: string, denies: boolean}} Premise
- */
-/**
  * @typedef {object} Index
  * @property {Place[]} places
  * @property {number[]} owners
@@ -15,8 +11,6 @@
  * @property {Record<string, string>} synonyms
  * @property {string[]} ignored
  * @property {string[]} endings
- * @property {Premise[]} premises
- * @property {Record<string, number[]>} ruledOut
  * @property {Record<string, string[]>} subjects
  */
 
@@ -98,6 +92,7 @@ function terms(index, words) {
 export function covers(index, query) {
   const stems = terms(index, [...splitWords(query)]);
   const has = (/** @type {string} */ list) => stems.some((s) => index.subjects[list].includes(s));
+  if (splitWords(query).some((word) => index.subjects.product.includes(word)) && !has("kafka")) return false;
   if (has("own") || has("trouble") && has("part") || stems.some((s) => /[._]/.test(s))) return true;
   if (has("foreign")) return false;
   const telling = stems.filter((s) => !isNumber(s) && !index.subjects.plain.includes(s));
@@ -108,46 +103,15 @@ export function covers(index, query) {
 }
 
 /**
- * Divides a query into its premises and its question, as premise.Reader does.
- * @param {Index} index
- * @param {string} query
- */
-function readPremises(index, query) {
-  const keys = [];
-  let rest = query.toLowerCase();
-  for (const { key, stated, beside, veto, denies } of index.premises) {
-    const marked = rest.replace(new RegExp(stated, "gu"), "$1§");
-    const has = (/** @type {string} */ pattern) => new RegExp(pattern, "u").test(marked);
-    if (marked === rest || !has(beside) || has(veto)) continue;
-    keys.push(key);
-    if (denies) rest = marked.replaceAll("§", " ");
-  }
-  return terms(index, [...splitWords(rest)]).length ? { keys, rest } : { keys: [], rest: query };
-}
-
-/**
  * @param {Index} index
  * @param {string} query
  * @returns {number[] | null} positions in index.places, best first; null if the query is too long
  */
 export function lookUp(index, query) {
   if (splitWords(query).length > wordsMax) return null;
-  const { keys, rest } = readPremises(index, query);
-  return lookUpGiven(index, rest, keys);
-}
-
-/**
- * Is lookUp for a query whose premises have been read already.
- * @param {Index} index
- * @param {string} query
- * @param {string[]} premises
- * @returns {number[]}
- */
-export function lookUpGiven(index, query, premises) {
   if (!covers(index, query)) return [];
   const stems = terms(index, [...splitWords(query)]);
   const pairs = stems.slice(1).map((next, i) => `${stems[i]} ${next}`);
-  const ruledOut = premises.flatMap((key) => index.ruledOut[key] ?? []);
   const ofPlace = index.places.map(() => 0);
   /** @type {Map<number, number>} */
   const ofLesson = new Map();
@@ -157,8 +121,7 @@ export function lookUpGiven(index, query, premises) {
       ofLesson.set(place, (ofLesson.get(place) ?? 0) + score);
     }
   }
-  const open = [...ofLesson].filter(([lesson]) => !ruledOut.includes(lesson));
-  const results = open.map(([lesson, score]) => {
+  const results = [...ofLesson].map(([lesson, score]) => {
     const places = index.owners.flatMap((owner, i) => owner === lesson ? [i] : []);
     const place = places.reduce((best, i) => ofPlace[i] > ofPlace[best] ? i : best);
     return { place, score: score + ofPlace[place] };

@@ -2,7 +2,7 @@
 import { byID, el } from "./dom.js";
 import { keepResults } from "./kept-results.js";
 import { noticeUpdate } from "./late-failure.js";
-import { covers, lookUp, lookUpGiven } from "./search-index.js";
+import { covers, lookUp } from "./search-index.js";
 
 /** @typedef {{title: string, text: string, href: string}} Summary */
 /**
@@ -79,17 +79,6 @@ export function resultOf({ title, text, href }) {
   if (!href) return el("li", { class: "definition" }, words);
   const root = document.documentElement.dataset.root ?? "";
   return el("li", {}, el("a", { href: root + href }, words));
-}
-
-/**
- * Returns the results for a complaint's words.
- * @param {string} query
- * @param {string[]} premises
- * @returns {Promise<Summary[] | null>} null if the index could not be loaded
- */
-export async function sectionsFor(query, premises) {
-  const data = await loadIndex();
-  return data && lookUpGiven(data.index, query, premises).map((place) => data.summaries[place]);
 }
 
 /**

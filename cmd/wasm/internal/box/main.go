@@ -43,6 +43,8 @@ func answer(b *box.Box, request js.Value, lang amount.Lang) (view js.Value, err 
 	switch verb {
 	case "clean":
 		return js.ValueOf(map[string]any{"cleanText": cleanText(request.Get("bytes"))}), nil
+	case "peek":
+		return exported(box.Message(value, lang))
 	case "begin":
 		*b = box.Box{}
 		err = b.Paste(value)
@@ -65,7 +67,10 @@ func answer(b *box.Box, request js.Value, lang amount.Lang) (view js.Value, err 
 	if err != nil {
 		return view, err
 	}
-	v := b.View(lang)
+	return exported(b.View(lang))
+}
+
+func exported(v box.View) (view js.Value, err error) {
 	data, err := json.Marshal(v)
 	if err != nil {
 		return view, err
