@@ -15,7 +15,7 @@ func TestTheSearchFindsEveryKindThatExplainKnows(t *testing.T) {
 	reader, values := pasted.NewReader(), regexp.MustCompile(`\{[a-z-]+\}`)
 	for _, kind := range pasted.Kinds() {
 		query := strings.NewReplacer("{tp}", "orders-0", "*", " x ").Replace(kind.Patterns[0])
-		query = values.ReplaceAllString(query, "7")
+		query = "log: " + values.ReplaceAllString(query, "7")
 		found, _ := reader.Find(query)
 		var out strings.Builder
 		status, err := findLessons(&out, query, "en")

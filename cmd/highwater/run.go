@@ -55,7 +55,8 @@ tasks. The other lessons that match the name follow.
 
 With a QUERY of up to 50 words, prints up to 10 matching lessons, best first, each with the stop
 that matches. Search by topic, symptom, config name, error code or Java exception, in English or
-Russian.
+Russian. An error that highwater explain knows gets its meaning, and only a lesson that
+plays it.
 
 -lang is en or ru (default: en, or the language of a QUERY). With ru, all of it is in Russian.
 
