@@ -60,7 +60,7 @@ func TestAQuestionOnAnotherSubjectIsToldSo(t *testing.T) {
 
 // The limits are the figures of docs/reference/measurements.md.
 func TestTheSearchSeldomMisjudgesASubject(t *testing.T) {
-	const answeredMax, refusedMax = 24, 4
+	const answeredMax, refusedMax = 21, 4
 	data, err := os.ReadFile("testdata/subjects.txt")
 	require.NoError(t, err)
 	var answered, refused []string

@@ -88,15 +88,14 @@ func TestAComplaintListsCausesAndAPressOpensOne(t *testing.T) {
 	}
 	u.pasteText(stuckReader)
 	checkSizes()
-	assert.Contains(t, u.text(), "Highwater covers")
-	u.click("@form/cause/nothing-read/open-transaction")
+	assert.Contains(t, u.text(), "If the consumer has")
+	u.click("@form/cause/0/nothing-read/open-transaction")
 	checkSizes()
 	assert.Contains(t, u.own.figure.figures[0].player.Source, "scene: blocking")
 	assert.NotContains(t, u.text(), "Taken for")
 	u.click("How to fix it")
 	assert.Contains(t, u.text(), "Abort a hanging transaction")
-	u.click("Possible answers", "More answers", "@form/symptom/0/nothing-read",
-		"@form/cause/0/nothing-read/hanging-transaction")
+	u.click("Known causes", "@form/cause/0/nothing-read/hanging-transaction")
 	u.Wait()
 	assert.Contains(t, u.own.figure.figures[0].player.Source, "scene: frozen")
 	u.click("What your settings mean")
@@ -113,34 +112,28 @@ func TestAComplaintListsCausesAndAPressOpensOne(t *testing.T) {
 	u.click("Ask something else")
 	u.press("Control+KeyA")
 	u.enter("We lose messages with acks=1")
-	u.click("@form/cause/lost/acks-leader")
+	u.click("@form/cause/0/lost/acks-leader")
 }
 
-func TestAQuestionGetsThreeAnswersFromTheBookAndTheCauses(t *testing.T) {
-	for question, first := range map[string]string{
-		"consumer lag is growing on only one partition":                   "hot key",
-		"After a retry, batches 1,2,3 arrive out of order":                "changes the order",
-		"why is every second offset skipped?":                             "transaction",
-		"My records were acknowledged, but lost after the leader changed": "acks=1",
+func TestAQuestionGetsItsCausesAndAWayToTheBook(t *testing.T) {
+	for question, cause := range map[string]string{
+		"consumer lag is growing on only one partition":                   "slow-consumer",
+		"After a retry, batches 1,2,3 arrive out of order":                "retry-overtaken",
+		"why is every second offset skipped?":                             "offset-gaps",
+		"My records were acknowledged, but lost after the leader changed": "acks-leader",
 	} {
 		u := launch(t, Options{Lang: "en"})
 		u.size.Y = 2000
 		u.enter(question)
 		require.Equal(t, answerScreen, u.screen, question)
-		answers := func() (titles []string) {
-			for _, hit := range u.look().Hits {
-				if strings.Contains(hit.Line, "/cause/") ||
-					strings.Contains(hit.Line, "/section/") {
-					titles = append(titles, hit.Say)
-				}
-			}
-			return titles
+		var controls []string
+		for _, hit := range u.look().Hits {
+			controls = append(controls, hit.Line)
 		}
-		shown := answers()
-		require.Len(t, shown, 3, question)
-		assert.Contains(t, strings.ToLower(shown[0]+shown[1]), first, question)
-		u.click("More answers")
-		assert.Greater(t, len(answers()), 3, question)
+		assert.Contains(t, strings.Join(controls, " "), "/"+cause, question)
+		u.click("Search the book")
+		assert.Equal(t, startScreen, u.screen, question)
+		assert.NotEmpty(t, u.catalog.results, question)
 	}
 }
 
@@ -148,9 +141,7 @@ func TestAnAnswerHasTheKeysAndTheWayBackOfAPage(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	u.pasteText("A deleted key came back after a broker was offline.\ncleanup.policy=compact")
 	list := u.boxView().Place
-	u.click("@form/section/1")
-	assert.Equal(t, pageScreen, u.screen)
-	u.click("@toolbar/back", "@form/cause/comes-back/missed-delete")
+	u.click("@form/cause/0/comes-back/missed-delete")
 	u.size = draw.P(760, 460)
 	u.Wait()
 	assert.Contains(t, u.text(), "example values", "the note is above the picture")
@@ -179,7 +170,7 @@ func TestAProcedureOpensUnderItsRemedy(t *testing.T) {
 func TestAQuestionOffersSymptomsToo(t *testing.T) {
 	u := launch(t, Options{Lang: "en"})
 	u.pasteText("Сообщения пропадают")
-	u.click("Possible answers")
+	u.click("Known causes")
 	assert.Contains(t, u.text(), "Records are lost or skipped")
 }
 
