@@ -100,6 +100,7 @@ func TestAComplaintListsCausesAndAPressOpensOne(t *testing.T) {
 	assert.Contains(t, u.own.figure.figures[0].player.Source, "scene: frozen")
 	u.click("What your settings mean")
 	assert.Contains(t, u.text(), "resumes from the")
+	u.size.Y = 3000
 	u.click("Records are read again", "@form/page.box-none", "@form/all/0/order")
 	assert.Equal(t, "order", u.boxView().Place)
 	u.save()
