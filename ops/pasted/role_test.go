@@ -35,7 +35,8 @@ func TestABrokersOwnRequestGetsNoClientsCause(t *testing.T) {
 		"[ReplicaFetcherThread-0-1] ", "[NodeToControllerChannelManager id=1 name=heartbeat] "} {
 		for _, message := range []string{"OffsetOutOfRangeException", "CorruptRecordException",
 			"RecordTooLargeException", "TopicAuthorizationException", "LEADER_NOT_AVAILABLE",
-			"ClusterAuthorizationException", "UnknownTopicOrPartitionException", "REQUEST_TIMED_OUT",
+			"ClusterAuthorizationException", "UnknownTopicOrPartitionException",
+			"REQUEST_TIMED_OUT",
 			"NETWORK_EXCEPTION", "UnknownHostException", "SSL handshake failed",
 			"Connection to node 1 (b1/10.0.0.1:9092) could not be established",
 			"Exiting because log truncation is not allowed for partition orders-0",

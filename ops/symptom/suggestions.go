@@ -41,7 +41,9 @@ func (c Case) Suggest(symptoms []string, lang amount.Lang) *Suggestions {
 }
 
 // Title names a symptom.
-func Title(symptom string, lang amount.Lang) string { return newList(lang).label("seen-" + symptom) }
+func Title(symptom string, lang amount.Lang) string {
+	return newList(lang).label("seen-" + symptom)
+}
 
 // List has all causes of one symptom, by area.
 func (c Case) List(symptom string, lang amount.Lang) *Suggestions {
@@ -61,7 +63,8 @@ func (c Case) List(symptom string, lang amount.Lang) *Suggestions {
 
 func (c candidate) choice(symptom string) form.Part {
 	like := causes()[c.key].like
-	choice := form.Part{ID: symptom + "/" + c.key, Title: capitalised(c.list.label(like + ".title")),
+	choice := form.Part{ID: symptom + "/" + c.key,
+		Title: capitalised(c.list.label(like + ".title")),
 		Lines: []string{c.list.label(like + ".if")}}
 	if c.grounds == byMessage {
 		choice.Lines = append(choice.Lines, c.list.label("logged"))
