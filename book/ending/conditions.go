@@ -20,18 +20,19 @@ func (w *writer) warnings() (sentences []string) {
 	return sentences
 }
 
-// needs are what no setting can give to a topic or a client, and the price of its settings.
-func (w *writer) needs(c *lesson.Configs) (sentences []string) {
+// needs are what a client's application must do itself.
+func (w *writer) needs(c *lesson.Configs) (advice []lesson.Advice) {
+	add := func(key string, settings ...lesson.Setting) {
+		reason := lesson.Say{RU: w.say(key), EN: w.say(key)}
+		advice = append(advice, lesson.Advice{Reason: reason, Settings: settings})
+	}
 	if c.Commit != "" {
-		sentences = append(sentences, w.say("ending.commit-"+c.Commit))
+		add("ending.commit-"+c.Commit, lesson.Setting{Name: "enable.auto.commit", Value: "false"})
 	}
 	if c.Keep == "outbox" || c.Keep == "ids" {
-		sentences = append(sentences, w.say("ending.keep-"+c.Keep))
+		add("ending.keep-" + c.Keep)
 	}
-	if note := c.Note.In(w.lang); note != "" {
-		sentences = append(sentences, note)
-	}
-	return sentences
+	return advice
 }
 
 // applicationChoices go into every block, since one client's choice may rely on another's.

@@ -11,19 +11,16 @@ import (
 )
 
 // Block is what a reader copies for one topic or client, or for brokers. Its Text is a properties
-// file that is valid by itself, sets no key twice, and has all its conditions as comments.
+// file that is valid by itself, sets no key twice, and has all its conditions as comments. A
+// setting is either a dial of the reader's, or stands below its reason.
 type Block struct {
 	// Scope and Name are those of lesson.Configs. Action labels the button that copies the Text.
 	Scope, Name  string
 	Action, Text string
 }
 
-const (
-	// inactive begins a setting that cannot stand in the file.
-	inactive = "#   "
-	// simulatorsPrefix begins the settings that only the simulator has.
-	simulatorsPrefix = "highwater."
-)
+// inactive begins a setting that cannot stand in the file.
+const inactive = "#   "
 
 // isLacked reports whether a design needs something that Apache Kafka does not have.
 func (p *Part) isLacked(design lesson.Design) bool {
@@ -42,55 +39,46 @@ func (w *writer) blocks() (blocks []Block, err error) {
 	if err != nil {
 		return nil, err
 	}
-	owners := run.Round().Configs
-	for i, dial := range w.dials() {
-		addDial(owners, dial.Config, w.design[i])
-	}
-	for _, c := range owners {
-		c.Settings = slices.DeleteFunc(c.Settings,
-			func(s lesson.Setting) bool { return strings.HasPrefix(s.Name, simulatorsPrefix) })
-		if len(c.Settings)+len(c.Creation)+len(w.needs(c)) > 0 {
+	for _, c := range run.Round().Configs {
+		if text := w.properties(c); text != "" {
 			blocks = append(blocks, Block{Scope: c.Scope, Name: c.Name,
-				Action: w.say("ending.copy-" + c.Scope), Text: w.properties(c)})
+				Action: w.say("ending.copy-" + c.Scope), Text: text})
 		}
 	}
 	return blocks, nil
 }
 
-// addDial gives the config that a dial declares to all of its scope, unless a command has set it.
-func addDial(owners []*lesson.Configs, dial lesson.DialConfig, value string) {
-	var lists []*[]lesson.Setting
-	for _, c := range owners {
-		if c.Scope == dial.Scope {
-			lists = append(lists, &c.Settings)
-		} else if c.Scope == "topic" && dial.Scope == "create" {
-			lists = append(lists, &c.Creation)
+// chosen are the configs of a scope that the design's dials stand for.
+func (w *writer) chosen(scope string) (settings []lesson.Setting) {
+	for i, dial := range w.dials() {
+		if dial.Config.Scope == scope {
+			settings = append(settings,
+				lesson.Setting{Name: dial.Config.Name, Value: inKafkasUnit(w.design[i])})
 		}
 	}
-	for _, list := range lists {
-		if slices.ContainsFunc(*list, func(s lesson.Setting) bool { return s.Name == dial.Name }) {
-			return
-		}
-	}
-	for _, list := range lists {
-		*list = append(*list, lesson.Setting{Name: dial.Name, Value: inKafkasUnit(value)})
-	}
+	return settings
 }
 
-// properties is the text of a block. A value that holds only with something that Kafka lacks would
-// do harm without it, so it is a comment too.
+// properties is the text of a block, or empty if there is nothing to offer. A value that holds only
+// with something that Kafka lacks would do harm without it, so it is a comment too.
 func (w *writer) properties(c *lesson.Configs) string {
-	owner := strings.TrimSpace(w.say("ending.scope-"+c.Scope) + " " + c.Name)
-	text := comments(owner+" · "+w.title()) + comments(w.warnings()...)
-	if len(c.Creation) > 0 {
-		text += comments(w.say("ending.scope-create")) + assignments(inactive, c.Creation)
-	}
-	prefix := ""
+	prefix, text := "", ""
 	if w.isLacked(w.design) {
 		prefix = inactive
 	}
-	return text + assignments(prefix, c.Settings) + "\n" +
-		comments(slices.Concat(w.needs(c), w.applicationChoices(), w.faults())...)
+	if creation := w.chosen("create"); c.Scope == "topic" && creation != nil {
+		text = comments(w.say("ending.scope-create")) + assignments(inactive, creation)
+	}
+	text += assignments(prefix, w.chosen(c.Scope))
+	for _, advice := range slices.Concat(c.Advice, w.needs(c)) {
+		text += "\n" + comments(advice.Reason.In(w.lang)) + assignments(prefix, advice.Settings)
+	}
+	if text == "" {
+		return ""
+	}
+	owner := strings.TrimSpace(w.say("ending.scope-"+c.Scope) + " " + c.Name)
+	return comments(owner+" · "+w.title()) + comments(w.warnings()...) + text + "\n" +
+		comments(slices.Concat(w.applicationChoices(), w.faults())...)
 }
 
 func comments(sentences ...string) (text string) {

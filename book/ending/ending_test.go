@@ -67,17 +67,19 @@ func TestEachOwnerHasABlockWithItsConditions(t *testing.T) {
 	} {
 		settings, conditions, _ := strings.Cut(blocks[i].Text, "\n\n")
 		assert.Equal(t, want, settings)
-		assert.Regexp(t, `The price .*\n# A search .*3 stops.*\n# Broken: .*3 crashes`, conditions)
+		assert.Regexp(t, `The price .*\n\n# A search .*3 stops.*\n# Broken: .*3 crashes`, conditions)
 	}
 }
 
-func TestASettingIsCopiedUnlessItsAuthorOmitsIt(t *testing.T) {
-	p := orders(t, "omit=(broker.session.timeout.ms, ", "omit=(", " omit=(linger.ms)", "",
-		"topic:min.insync.replicas", "producer:retries")
-	blocks := summarize(t, p, p.Example()...).Configs
-	require.Len(t, blocks, 3)
-	assert.Contains(t, blocks[0].Text, "\nbroker.session.timeout.ms=4000\n\n")
-	assert.Contains(t, blocks[2].Text, "\nacks=all\nlinger.ms=0\nretries=2\n\n")
+func TestTheSettingsOfALevelsCommandsAreNotCopied(t *testing.T) {
+	p := orders(t)
+	staged := orders(t, "latency=450ms", "latency=450ms offsets.topic.num.partitions=1",
+		"topic orders ", "topic orders segment.ms=1000 ", "linger.ms=0", "linger.ms=1")
+	blocks := summarize(t, staged, p.Example()...).Configs
+	require.Len(t, blocks, 2, "the brokers have none")
+	for _, block := range blocks {
+		assert.NotRegexp(t, `offsets.topic|segment.ms|linger.ms`, block.Text)
+	}
 }
 
 func TestALoserGetsNoCreditForAPromiseThatItBreaks(t *testing.T) {

@@ -29,7 +29,7 @@ type Round struct {
 	Design Design
 	// Rival, if any, is the design whose accident the ghost tries on a winner.
 	Rival Design
-	// Configs are those of the run, without what its configs blocks omit.
+	// Configs has an entry for the brokers, and for each topic and client of the run.
 	Configs []*Configs
 	// Trial has the pauses and moves after which the Price is read, and Basis tells them in words.
 	Trial []string

@@ -5,65 +5,30 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
 	"highwater/sim/line"
-	"highwater/sim/world"
 )
 
-// Configs are what a level's commands have set on one topic or client, or on brokers, so that a
-// reader can build the same in a real Kafka. No setting is named twice.
+// Configs are what a level offers for one topic or client, or for brokers, besides its dials. The
+// settings of its commands stage the picture, so they are never among them.
 type Configs struct {
 	// Scope is broker, topic, producer or consumer. Name is empty for all brokers.
 	Scope, Name string
-	// Settings have Kafka's names and units. Creation has what a topic is created with.
-	Settings, Creation []Setting
 	// Keep and Commit are those of a client's command. They are up to its application.
 	Keep, Commit string
-	// Note is the author's: what else the win needs, and what the settings cost.
-	Note Say
+	Advice       []Advice
 
 	cluster int
 }
 
-func (c *Configs) remove(name string) (wasSet bool) {
-	before := len(c.Settings)
-	c.Settings = slices.DeleteFunc(c.Settings, func(s Setting) bool { return s.Name == name })
-	return len(c.Settings) < before
-}
-
-func (c *Configs) set(name, value string) {
-	c.remove(name)
-	if value != "" {
-		c.Settings = append(c.Settings, Setting{Name: name, Value: value})
-	}
-}
-
-// take applies a command. Some of its arguments are settings in Kafka.
-func (c *Configs) take(ln line.Line, command *world.Command) {
-	switch ln.Verb {
-	case "topic":
-		c.Settings, c.Creation = nil, nil
-		if command.Factor > 1 {
-			c.Creation = []Setting{
-				{Name: "replication.factor", Value: strconv.Itoa(int(command.Factor))}}
-		}
-	case "consumer":
-		c.set("group.id", command.Group)
-	case "consume":
-		c.set("group.id", command.Group)
-		c.set("isolation.level", ln.Value("isolation"))
-		c.set("auto.offset.reset", ln.Value("auto.offset.reset"))
-	}
-	for _, s := range command.Settings {
-		c.set(s.Key, s.Value)
-	}
-	c.Keep, c.Commit = cmp.Or(command.Keep, c.Keep), cmp.Or(command.Commit, c.Commit)
-	if c.Commit != "" {
-		c.set("enable.auto.commit", "false")
-	}
+// Advice is a configs block. It keeps settings together with the author's reason for them.
+type Advice struct {
+	// Settings have Kafka's names and units.
+	Settings []Setting
+	// Reason says why the win needs them, and what they cost.
+	Reason Say
 }
 
 // setup has the Configs so far, in the order in which their owners appeared.
@@ -90,9 +55,7 @@ func (s *setup) ownerOf(ln line.Line) *Configs {
 	case "cluster":
 		s.clusters++
 		owner.Scope, owner.cluster = "broker", s.clusters
-	case "configure":
-		owner.Scope, owner.Name = "broker", ln.Value("broker")
-	case "topic", "alter":
+	case "topic":
 		owner.Scope, owner.Name = "topic", ln.Value("topic")
 	case "producer":
 		owner.Scope = "producer"
@@ -114,7 +77,8 @@ func (s *setup) ownerOf(ln line.Line) *Configs {
 func (s *setup) follow(ln line.Line) {
 	if owner := s.ownerOf(ln); owner != nil {
 		command, _ := ln.Command() // the world has read it already
-		owner.take(ln, &command)
+		owner.Keep = cmp.Or(command.Keep, owner.Keep)
+		owner.Commit = cmp.Or(command.Commit, owner.Commit)
 	}
 }
 
@@ -134,22 +98,18 @@ func (r *runner) describeConfigs(b *Block, ln line.Line) (err error) {
 	if owner == nil {
 		return fmt.Errorf("configs: no command above creates %s", cmp.Or(topic, client, "brokers"))
 	}
-	omitted, _ := ln.Get("omit")
-	for _, name := range omitted.Vals {
-		if !owner.remove(name) {
-			return fmt.Errorf("omit=: no command above sets %.60q there", name)
-		}
-	}
+	var advice Advice
 	added, _ := ln.Get("add")
 	for _, setting := range added.Vals {
 		name, value, _ := strings.Cut(setting, "=")
 		if name == "" || value == "" || strings.ContainsFunc(setting, unicode.IsSpace) {
 			return fmt.Errorf("add=: expected NAME=VALUE, not %.60q", setting)
 		}
-		owner.set(name, value)
+		advice.Settings = append(advice.Settings, Setting{Name: name, Value: value})
 	}
 	if len(b.Says) > 0 {
-		owner.Note, err = r.expand(b.say(r.now()).Say)
+		advice.Reason, err = r.expand(b.say(r.now()).Say)
 	}
+	owner.Advice = append(owner.Advice, advice)
 	return err
 }

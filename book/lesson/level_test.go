@@ -93,7 +93,7 @@ func TestAVerdictCountsOnlyForTheRulesThatWereSearched(t *testing.T) {
 	assert.True(t, holds("", "", Setting{Name: "rename", Value: "shop=app"}))
 	assert.True(t, holds("en: Choose.", "en: Choose the\nconfigs with acks=all."))
 	assert.True(t, holds("round first",
-		"configs client=shop omit=(enable.idempotence)\nen: Free.\n\nround first",
+		"configs client=shop add=(linger.ms=5)\nen: Free.\n\nround first",
 		Setting{Name: "rename", Value: "shop=app"}))
 	assert.False(t, holds("crash<=1", "crash<=2"))
 	assert.False(t, holds("total.lost>0", "total.duplicated>0"))
@@ -101,37 +101,35 @@ func TestAVerdictCountsOnlyForTheRulesThatWereSearched(t *testing.T) {
 	assert.False(t, holds("", "", Setting{Name: "delay", Value: "1s"}))
 }
 
-func TestARoundHasWhatItsCommandsHaveLastSet(t *testing.T) {
+func TestARoundHasTheSettingsOfItsConfigsBlocksAndNoneOfItsCommands(t *testing.T) {
 	run, err := playLevel(strings.Replace(smallLevel, "\noutcome lost", `
-topic bills retention.ms=5000 segment.ms=1000
-alter bills retention.ms=7000 delete=(segment.ms)
+topic bills retention.ms=5000
 configure min.insync.replicas=1
-restart shop max.in.flight.requests.per.connection=2
 consumer billing orders group=bills commit=after
-consume audit orders isolation=read_committed
-configs client=shop omit=(enable.idempotence)
+configs client=shop add=(linger.ms=5, batch.size=100)
+en: Batches.
+
+configs client=shop
+en: Check each send.
 
 outcome lost`, 1))
 	require.NoError(t, err)
 	var got []string
 	for _, c := range run.Round().Configs {
-		got = append(got, fmt.Sprintf("%s %s %v", c.Scope, c.Name, c.Settings))
+		got = append(got, strings.Join(strings.Fields(c.Scope+" "+c.Name+" "+c.Commit), " "))
+		for _, advice := range c.Advice {
+			got = append(got, fmt.Sprint(advice.Reason.EN, advice.Settings))
+		}
 	}
-	assert.Equal(t, []string{
-		"broker  [{min.insync.replicas 1}]",
-		"topic orders []",
-		"producer shop [{max.in.flight.requests.per.connection 2}]",
-		"topic bills [{retention.ms 7000}]",
-		"consumer billing [{group.id bills} {enable.auto.commit false}]",
-		"consumer audit [{isolation.level read_committed}]",
-	}, got)
+	assert.Equal(t, []string{"broker", "topic orders", "producer shop",
+		"Batches.[{linger.ms 5} {batch.size 100}]", "Check each send.[]", "topic bills",
+		"consumer billing after"}, got)
 }
 
 func TestMistakesInALevel(t *testing.T) {
 	for _, c := range []struct{ old, edited, message string }{
 		{"round first", "configs add=(acks)\n\nround first", "expected NAME=VALUE"},
 		{"round first", "configs client=till\n\nround first", "no command above creates till"},
-		{"round first", "configs omit=(acks)\n\nround first", `no command above sets "acks"`},
 		{"round first", "configs topic=orders client=shop\n\nround first", "not both"},
 		{"promise lost", "configs topic=orders\n\npromise lost", "before its first round"},
 		{"round first", "round second", "no variant of that name"},

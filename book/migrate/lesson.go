@@ -10,9 +10,11 @@ import (
 var (
 	// command is a line with its continuations.
 	command = regexp.MustCompile(
-		`(?m)^[ \t]*(lesson|variant|scene|say|ask|sandbox) (.*\\[ \t]*\n)*.*`)
+		`(?m)^[ \t]*(lesson|variant|scene|say|ask|sandbox|configs) (.*\\[ \t]*\n)*.*`)
 	// ignored are arguments of the first line that never changed how a user's file plays.
-	ignored  = regexp.MustCompile(`[ \t]+(rewrites|version)=(\([^)\n]*\)|\S+)`)
+	ignored = regexp.MustCompile(`[ \t]+(rewrites|version)=(\([^)\n]*\)|\S+)`)
+	// omitted named a level's staging, which is no longer copied anyway.
+	omitted  = regexp.MustCompile(`[ \t]omit=(\([^)]*\)|\S+)`)
 	partList = regexp.MustCompile(`\s(steps-show|show|hide)=(\([^)]*\)|\S+)`)
 	word     = regexp.MustCompile(`[\w=-]+`)
 	// A copy of version 3's sandbox has no clock=, and no word that marks a challenge.
@@ -37,6 +39,11 @@ func Lesson(text string) string {
 			isFormerSandbox = formerSandbox.MatchString(line) &&
 				!strings.Contains(line, "clock=") && !toldStop.MatchString(text)
 			line = withWords(ignored.ReplaceAllString(line, ""), chapters)
+		}
+		if strings.Fields(line)[0] == "configs" {
+			line = omitted.ReplaceAllStringFunc(line, func(list string) string {
+				return strings.Repeat(" \\\n", strings.Count(list, "\n"))
+			})
 		}
 		if isFormerSandbox {
 			line = formerSandbox.ReplaceAllString(line, "$0 clock=running")

@@ -15,6 +15,8 @@ func TestALessonFileGetsTodaysGrammar(t *testing.T) {
 	for old, now := range map[string]string{
 		"lesson id=x part=corruption rewrites=6 version=1": "lesson id=x part=compaction-bug",
 		"lesson id=x \\|  rewrites=6 screen=stage":         "lesson id=x \\| screen=stage",
+		"configs topic=t omit=(a.b, c) add=(d=1)":          "configs topic=t add=(d=1)",
+		"configs omit=(a, \\|  b) add=(d=1)":               "configs \\| add=(d=1)",
 		"say at=lso show=(lso, legend) \\|  hide=pointers": "say at=lso " +
 			"show=(transactions, legend) \\|  hide=positions",
 		"lesson id=sandbox screen=cluster|variant a|variant challenge-b": "lesson id=sandbox " +

@@ -10,11 +10,10 @@ const (
 func levelVerbs() []Verb {
 	return []Verb{
 		{Name: "configs", Group: OnStory,
-			Help: "Comments on what a reader of a level copies for a topic=, a client=, or else " +
-				"the brokers. omit= lists the settings that only serve the picture, and add= " +
-				"those that replace them.",
+			Help: "Adds to what a reader of a level copies for a topic=, a client=, or else the " +
+				"brokers: the settings of add=, and the text as their reason.",
 			Args: []Spec{{Name: "topic", Kind: IsName}, {Name: "client", Kind: IsName},
-				{Name: "omit", Kind: IsList}, {Name: "add", Kind: IsList}, on()}},
+				{Name: "add", Kind: IsList}, on()}},
 		{Name: "round", Group: OnStory,
 			Help: "Makes a machine's variant a round of a level. dials= are the parameters that " +
 				"the reader sets to keep the promises below it. A winner is shown against the " +

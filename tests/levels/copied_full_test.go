@@ -5,7 +5,6 @@ package levels
 import (
 	"fmt"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -20,9 +19,6 @@ import (
 	"highwater/tests/support/suite"
 	"highwater/text/i18n"
 )
-
-// property also matches the comments that hold a replication factor, or settings for Redpanda.
-var property = regexp.MustCompile(`^(?:#   )?([a-z.]+)=(\S+)$`)
 
 // readBack returns the settings in the text of a block.
 func readBack(t *testing.T, text string) (settings []string) {
@@ -52,11 +48,14 @@ func withCopiedSettings(t *testing.T, command string, blocks []ending.Block) str
 		}
 	}
 	verb, _ := line.Find(words[0])
+	replaced := []string{"group"}
+	if strings.Contains(strings.Join(copied, " "), "replication.factor=") {
+		replaced = append(replaced, "assignment", "replicas")
+	}
 	words = slices.DeleteFunc(words, func(word string) bool {
 		key, _, hasValue := strings.Cut(word, "=")
 		isOwn := slices.ContainsFunc(verb.Args, func(s line.Spec) bool { return s.Name == key })
-		return hasValue &&
-			(!isOwn || slices.Contains([]string{"assignment", "replicas", "group"}, key))
+		return hasValue && (!isOwn || slices.Contains(replaced, key))
 	})
 	if strings.Contains(command, " commit=") { // in the simulator, that turns auto commit off
 		require.Contains(t, copied, "enable.auto.commit=false")
@@ -154,14 +153,14 @@ func TestEveryDesignsCopiedTextStartsAndSetsNoKeyTwice(t *testing.T) {
 func TestACopiedTextLosesIfItsLevelOmitsWhatTheWinNeeds(t *testing.T) {
 	copier := newCopier(t)
 	for _, row := range []struct{ level, round, omission string }{
-		{"level-erasure", "timer", "topic=accounts omit=(max.compaction.lag.ms)"},
-		{"level-erasure", "timer", "topic=accounts omit=(cleanup.policy)"},
-		{"level-bills", "both", "client=billing omit=(group.instance.id)"},
+		{"level-erasure", "timer", " add=(max.compaction.lag.ms=3600000)"},
+		{"level-erasure", "timer", " add=(cleanup.policy=compact)"},
+		{"level-bills", "both", ", group.instance.id=billing"},
 	} {
 		text, err := fs.ReadFile(assets.Lessons(), row.level+".lesson")
 		require.NoError(t, err)
-		level, err := lesson.Parse(row.level, []byte(strings.Replace(string(text), "\nround ",
-			"\nconfigs "+row.omission+"\n\nround ", 1)))
+		level, err := lesson.Parse(row.level,
+			[]byte(strings.Replace(string(text), row.omission, "", 1)))
 		require.NoError(t, err)
 		isBeaten := func(c trial) bool {
 			return c.isWinner() && c.overDefaults(t, copier.blocks(t, c, "en")).attack(t) != ""
