@@ -3,6 +3,8 @@
 // A list in the folder has the hash of each file that was written. A file is replaced or deleted
 // only while it has that hash. If the list does not know the hash, a copy is kept first.
 //
+// A run opens and writes a folder inside Locked, so it sees all that the run before has left.
+//
 // Write goes in steps, so that it can fail or be killed at any point:
 //
 //  1. It compares the files with the list, and changes nothing.

@@ -66,13 +66,20 @@ func (happen interruption) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-func TestASimultaneousRunIsNotUndone(t *testing.T) {
+func TestASimultaneousRunWaitsAndBothPostsStay(t *testing.T) {
 	b := blog{t: t, dir: t.TempDir(), bundle: stubBundle(t)}
-	o := outputIn(b.dir, b.bundle)
-	o.Assets = b.assets()
-	o.Log = interruption(sync.OnceFunc(func() { assert.NoError(t, b.write("two", "basics", "/")) }))
-	err := WriteArticle(playedArticle(t, "one.md", "```highwater\nlesson: basics\n```"), o)
-	assert.ErrorContains(t, err, "one at a time")
+	write := func(name, lesson string, log interruption) error {
+		o := outputIn(filepath.Join(b.dir, name), b.bundle)
+		o.Assets, o.URL, o.Log = b.assets(), "/static", log
+		return WriteArticle(playedArticle(t, name+".md", "```highwater\nlesson: "+lesson+"\n```"), o)
+	}
+	second, hasSpoken := make(chan error), make(chan struct{})
+	require.NoError(t, write("one", "basics", sync.OnceFunc(func() {
+		go func() { second <- write("two", "segments", sync.OnceFunc(func() { close(hasSpoken) })) }()
+		<-hasSpoken
+	})))
+	require.NoError(t, <-second)
+	b.checkAddresses("one")
 	b.checkAddresses("two")
 }
 

@@ -34,6 +34,10 @@ type ArticleOutput struct {
 
 // WriteArticle writes a document that has been played, and the files that its figures need.
 func WriteArticle(doc *article.Document, o ArticleOutput) error {
+	return folder.Locked(o.Assets, o.Log, func() error { return o.write(doc) })
+}
+
+func (o ArticleOutput) write(doc *article.Document) error {
 	root, back, err := o.locate()
 	if err != nil {
 		return err

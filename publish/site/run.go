@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"highwater/publish/cache"
+	"highwater/publish/folder"
 	"highwater/publish/launch"
 )
 
@@ -62,7 +63,7 @@ func Run(o Options) error {
 	case o.Precompress:
 		b.effort = standard
 	}
-	return b.export(o.Out)
+	return folder.Locked(o.Out, b.log, func() error { return b.export(o.Out) })
 }
 
 func newBuilder(o Options, kept *cache.Cache) (b builder, err error) {
