@@ -68,6 +68,30 @@ func TestEveryWayBackLeadsToTheParagraph(t *testing.T) {
 	}
 }
 
+func TestALookIntoAnotherChapterKeepsThePlaceAndReadingItMovesThat(t *testing.T) {
+	p := openPlace(t, laptop())
+	scroll := func(top string) {
+		p.do(`window.hasScrolled = false;
+			addEventListener("scrollend", () => { hasScrolled = true; }, { once: true });
+			scrollBy({ top: ` + top + `, behavior: "instant" })`)
+		p.await("the scroll", "hasScrolled")
+	}
+	scroll("paragraph().getBoundingClientRect().top - innerHeight / 4")
+	p.visit(siteURL + "en/articles/storage/")
+	scroll("1500")
+	p.goAwayAndBack(waysBack["Continue"])
+	p.await("the paragraph", allFigures+" && isInView(paragraph())")
+
+	p.visit(siteURL + "en/articles/storage/")
+	p.do("performance.now = () => 60_000")
+	for range 3 {
+		scroll("500")
+	}
+	p.visit(siteURL + "en/")
+	p.assertText("Continue: Storage", "#learn")
+	p.do("localStorage.clear()")
+}
+
 func TestBackFindsAnAsideOpenThatWasLeftOpen(t *testing.T) {
 	const asides = `[...document.querySelectorAll("details.highwater-aside")]`
 	p := openPlace(t, laptop())

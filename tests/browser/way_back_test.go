@@ -3,7 +3,9 @@
 package browser
 
 import (
+	"fmt"
 	"net/url"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -43,5 +45,30 @@ func TestASceneAndTheSandboxLeadBackToTheirLink(t *testing.T) {
 			link+`?.getBoundingClientRect())`)
 		assertValue(p, "auto", `getComputedStyle(document.documentElement).scrollBehavior`,
 			"a figure that arrives during a smooth scroll would move the link away")
+	}
+}
+
+func TestFullScreenLeadsBackToTheFigureOfAPost(t *testing.T) {
+	prose := strings.Repeat("A paragraph between the figures.\n\n", 80)
+	const block = "```highwater\nlesson: retention\nscene: too-late\n%s```\n\n"
+	w := newWorkspace(t)
+	w.write("post.md", "# Post\n\n"+prose+fmt.Sprintf(block, "")+prose+
+		fmt.Sprintf(block, "moments: skipped\nfold: Why?\n")+prose)
+	w.run("highwater article post.md -page -o public")
+	post := newStaticHost(t, w.path("public")).root
+	for i, size := range []setup{{w: 1440, h: 900}, {w: 390, h: 664}} {
+		p := newTab(t, size)
+		figure := fmt.Sprintf(`document.querySelectorAll("highwater-figure")[%d]`, i)
+		p.visit(post)
+		p.do(figure + `.closest("details")?.setAttribute("open", "");` +
+			figure + `.parentElement.scrollIntoView({ behavior: "instant" })`)
+		p.await("the figure", figure+".ready")
+		p.goTo(eval[string](p, figure+`.shadowRoot.querySelector("a").href`))
+		p.awaitScenePage()
+		p.click("#back")
+		p.await("the figure in view", `document.readyState === "complete" &&
+			!location.pathname.endsWith("/scene/") && ((box) => box.height > 100 && box.top > -1 &&
+			box.top < innerHeight / 2)(`+figure+`.parentElement.getBoundingClientRect())`)
+		p.look(fmt.Sprint("back-to-post-", size.w))
 	}
 }

@@ -59,7 +59,6 @@ export class Bare extends View {
   /** The reader has made a move in its machine, which brought all of that into view. */ #hasMoved = false;
   /** The last moment that the page was told of. */ #emitted = { link: "", stop: "" };
   /** The heading that it stands under. */ #heading = "";
-  #headingID = "";
   /** @type {(() => void)[]} what the reader asked before the engine was ready */ #pending = [];
   /** The size and colours that the engine was last given, and those of the picture. */
   #look = { sent: "", drawn: "" };
@@ -421,7 +420,7 @@ export class Bare extends View {
     if (this.fileQuery === "?from=parent") return "";
     const keys = link === undefined ? this.keys.copy() : new Link(link);
     const stop = this.#rules.showsSteps || this.#rules.hasTry ? null : this.#status?.stops[Math.floor(this.#rules.position)];
-    const post = postAddress(this.element.id || this.#headingID);
+    const post = postAddress(this.element);
     if (post) keys.set(postKey, post);
     const isScene = !this.file && !this.#isMachine && !this.#status?.endless && !keys.has("j") && !keys.has("history");
     if (isScene) return String(fullScreenKeys(this.keys, keys, stop?.id).on(this.pageBeside(scenePage)));
@@ -753,7 +752,6 @@ export class Bare extends View {
     const above = [...document.querySelectorAll("h1, h2, h3, h4")].findLast((heading) =>
       heading.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING);
     this.#heading = above?.textContent ?? "";
-    this.#headingID = above?.id ?? "";
     this.#engine = !url ? this.#openSimulated(this, resume) : new Recorded(this, { url, look, resume,
       language, reduced: () => this.#reduced, covers: (attributes) => this.#covers(attributes),
       readingTime: (stop) => this.#lineOf(stop).length / lettersPerSecond });

@@ -16,6 +16,7 @@ import { followNewAddress, followSharedGame } from "./shared-game.js";
 import { cuedStyle, litStyle, styles } from "./styles.js";
 import { listenToTerms, prepareTerms } from "./terms.js";
 import { watchMutations, watchPage } from "./theme.js";
+import { returnToFigure } from "./way-back.js";
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(styles);
@@ -132,6 +133,7 @@ function define() {
   prepareTerms();
   followReader();
   followSharedGame();
+  returnToFigure();
   addEventListener("hashchange", followNewAddress);
   document.documentElement.addEventListener("keydown", closeOnEscape);
   addEventListener("beforeprint", () => views.forEach((view) => view.beforePrint()));

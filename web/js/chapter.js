@@ -5,7 +5,7 @@ import { currentLink } from "./fragment.js";
 import { wireLessonLinks } from "./lesson-links.js";
 import { countText, scenesOf } from "./marks.js";
 import { wirePinning } from "./pinning.js";
-import { leaveAt, leaveAtPlace, readScenes, recordScene } from "./progress.js";
+import { lastChapter, leaveAt, leaveAtPlace, placeLeftIn, readScenes, recordScene } from "./progress.js";
 import { keepReadingPlace, readingLine } from "./reading-place.js";
 import { keepPlace, keysOfPlace } from "./return-place.js";
 import { wireSource } from "./snippet.js";
@@ -23,6 +23,13 @@ const besideText = matchMedia("(min-width: 1800px)"); // as in chapter.css
 
 // A scene has been read once half of it has been in view for so many milliseconds.
 const readingTime = 2000;
+
+// A look into this chapter leaves the place in another alone. Reading takes this many scrolls and milliseconds.
+const reading = { scrolls: 3, time: 30_000 };
+let scrolls = 0;
+const route = document.documentElement.dataset.route ?? "";
+const holdsPlace = () => scrolls >= reading.scrolls && performance.now() >= reading.time ||
+  lastChapter() === route || !placeLeftIn(lastChapter());
 
 function showPlace() {
   const current = items[Math.max(0, headings.findLastIndex((heading) =>
@@ -49,7 +56,7 @@ const inView = new IntersectionObserver((entries) => {
     if (!isIntersecting) continue;
     timers.set(target, window.setTimeout(() => {
       recordScene(target.closest(".scene")?.getAttribute("data-scene") ?? "");
-      leaveAt(document.documentElement.dataset.route ?? "");
+      if (holdsPlace()) leaveAt(route);
       showProgress();
     }, readingTime));
   }
@@ -68,7 +75,7 @@ const foldContents = () => { contents.open = besideText.matches; };
 /** At the chapter's end there is no place to come back to, and "Continue" leads on. */
 function notePlace() {
   const keys = keysOfPlace(text), hasEnded = text.getBoundingClientRect().bottom < innerHeight;
-  if (keys) leaveAtPlace(document.documentElement.dataset.route ?? "", hasEnded ? "" : keys);
+  if (keys && holdsPlace()) leaveAtPlace(route, hasEnded ? "" : keys);
 }
 
 /** Closes the contents, or else the aside in view. A figure has kept the key if it closed something of its own. */
@@ -112,6 +119,7 @@ for (const link of all("a.language")) {
     link.addEventListener(type, () => { /** @type {HTMLAnchorElement} */ (link).hash = keysOfPlace(text); });
   }
 }
+addEventListener("scrollend", () => scrolls++);
 addEventListener("scrollend", notePlace);
 addEventListener("pagehide", notePlace);
 document.addEventListener("visibilitychange", notePlace);
