@@ -40,7 +40,8 @@ func (s *snapshot) siteControls() (list []Control) {
 	if !s.onSandbox() || !s.showsSites() || !s.offersButtons() || !hasRoom {
 		return nil
 	}
-	moves := sandbox.SiteMoves(s.playhead.World(), s.say)
+	own, _ := s.comparison.Own(&s.playhead)
+	moves := s.sandbox.stages.Of(own).SiteMoves(s.playhead.World(), s.say)
 	if command, hasMirror := s.actionContext().StopMirror(); hasMirror && moves != nil {
 		moves = append(moves, sandbox.SiteMove{ID: "stop-mirror",
 			Label: s.say("sandbox.stop-mirror"), Command: command})

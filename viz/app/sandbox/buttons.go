@@ -86,7 +86,7 @@ func brokerButtons(w *world.World, id api.NodeID, say Say) []button {
 }
 
 // oneRecord ends the command of a Send button.
-const oneRecord = " customers=(bob)"
+func (s *Stage) oneRecord() string { return " customers=(" + s.SentKey + ")" }
 
 // sendTo begins a command that writes to the topic of a partition.
 func sendTo(w *world.World, p *world.Producer, tp api.TP) string {
@@ -105,13 +105,19 @@ func (s *Stage) producerButtons(w *world.World, p *world.Producer, say Say) (but
 			button{place: place, label: label, command: command, isOffered: runs && isPossible})
 	}
 	send := sendTo(w, p, partitions[0])
+	sendLabel := func(key string) string {
+		if s.Key != "" {
+			return say("sandbox.send-key", "key", s.SentKey)
+		}
+		return say(key)
+	}
 	if p.Client.Config.TransactionalID != "" {
 		state := p.Client.Txn.State
 		isOpen := state == producer.InTransaction
 		call := func(place, call string, isPossible bool) {
 			add(place, say("sandbox.txn-"+call), "txn "+name+" "+call+" async", isPossible)
 		}
-		add(placeSend, say("sandbox.txn-send"), send+oneRecord, isOpen)
+		add(placeSend, sendLabel("sandbox.txn-send"), send+s.oneRecord(), isOpen)
 		call(placeNextCall, "init", state == producer.Uninitialized)
 		call(placeNextCall, "begin", state == producer.Ready)
 		call(placeNextCall, "commit", isOpen)
@@ -119,7 +125,7 @@ func (s *Stage) producerButtons(w *world.World, p *world.Producer, say Say) (but
 		return buttons
 	}
 	if !slices.ContainsFunc(w.Traffic, func(t world.Traffic) bool { return t.Producer == p.ID }) {
-		add(placeSend, say("sandbox.send"), send+oneRecord, true)
+		add(placeSend, sendLabel("sandbox.send"), send+s.oneRecord(), true)
 	}
 	if s.Key != "" {
 		add(placeFault, say("sandbox.delete", "key", s.Key), send+" records=("+s.Key+")", true)

@@ -17,7 +17,7 @@ type SiteMove struct{ ID, Label, Command string }
 
 // SiteMoves are the usual moves of the clients of two sites: a producer stops its traffic or sends
 // a record, and any client moves to the other site. With more clients, the menus have them.
-func SiteMoves(w *world.World, say Say) (moves []SiteMove) {
+func (s *Stage) SiteMoves(w *world.World, say Say) (moves []SiteMove) {
 	const sites = 2
 	if cluster.Clusters(w) != sites || len(w.Producers)+len(w.Members) > clientsMax {
 		return nil
@@ -30,7 +30,7 @@ func SiteMoves(w *world.World, say Say) (moves []SiteMove) {
 	}
 	for _, p := range w.Producers {
 		if p.Client.Config.TransactionalID == "" { // it would need its calls too
-			moves = append(moves, writeOf(w, p, say))
+			moves = append(moves, s.writeOf(w, p, say))
 		}
 		addMove(p.Client.Name, p.Cluster)
 	}
@@ -42,7 +42,7 @@ func SiteMoves(w *world.World, say Say) (moves []SiteMove) {
 
 // writeOf stops a producer's traffic or, if it has none, sends one record to the first topic of its
 // cluster.
-func writeOf(w *world.World, p *world.Producer, say Say) SiteMove {
+func (s *Stage) writeOf(w *world.World, p *world.Producer, say Say) SiteMove {
 	name := p.Client.Name
 	move := SiteMove{ID: "write-" + name, Label: say("sandbox.send-from", "client", name)}
 	traffic := slices.DeleteFunc(slices.Clone(w.Traffic),
@@ -59,7 +59,7 @@ func writeOf(w *world.World, p *world.Producer, say Say) SiteMove {
 		move.Label = say(key, "client", name, "topic", topic)
 		move.Command = "traffic " + name + " " + topic + " stop"
 	case len(partitions) > 0 && !p.Client.Closed:
-		move.Command = sendTo(w, p, partitions[0]) + oneRecord
+		move.Command = sendTo(w, p, partitions[0]) + s.oneRecord()
 	}
 	return move
 }

@@ -9,6 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/sim/trace"
 	"highwater/sim/world"
+	"highwater/text/cast"
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
 	"highwater/viz/screen/topology"
@@ -19,7 +20,7 @@ import (
 const partitionsMax, brokersMax, clientsMax = 2, 4, 3
 
 // Stage is what the picture of a run is laid out for. It changes only with the cast (see castOf) or
-// the last deleted key, so that other presses do not move the buttons under the reader's pointer.
+// the deleted keys, so that other presses do not move the buttons under the reader's pointer.
 type Stage struct {
 	// Layout is the state that has the whole cast. It is nil if the cast needs the grid.
 	Layout *player.State
@@ -27,6 +28,8 @@ type Stage struct {
 	Parts []string
 	// Key is the key of a compacted topic that stays in view, and that a button deletes.
 	Key string
+	// SentKey is the key that a Send button writes. It is neither Key nor any that was deleted.
+	SentKey string
 }
 
 // Holds reports whether the games' picture can show a world of the stage's run. A world from early
@@ -53,14 +56,15 @@ type Stages struct {
 type stageKey struct {
 	home, written *player.Run
 	layoutStep    uint64 // its hash; 0 if the cast has changed since the last command
-	cast, deleted string
+	cast          string
+	deleted       string // the keys, the latest first, with spaces between them
 }
 
 // Of returns the stage of a run. The caller must not change it.
 func (s *Stages) Of(r *player.Run) *Stage {
 	source := cmp.Or(r.Written, r.Home())
 	key := stageKey{home: r.Home(), written: r.Written,
-		deleted: cmp.Or(s.lastDeletedKey(r.Timeline), s.lastDeletedKey(source.Timeline)),
+		deleted: s.deletedKeys(r.Timeline) + s.deletedKeys(source.Timeline),
 		cast:    castOf(r.World(r.Timeline.Len()))}
 	if key.home != s.of.home {
 		s.casts = map[uint64]string{}
@@ -74,7 +78,9 @@ func (s *Stages) Of(r *player.Run) *Stage {
 	}
 	if key != s.of {
 		layout := source.StateOf(step, source.Timeline.World(step))
-		s.stage, s.of = newStage(layout, key.deleted), key
+		latest, _, _ := strings.Cut(key.deleted, " ")
+		s.stage, s.of = newStage(layout, latest), key
+		s.stage.SentKey = spareKey(strings.Fields(key.deleted + s.stage.Key))
 		if declared := r.AnswerParts("cluster"); declared != nil {
 			s.stage.Parts = declared
 		}
@@ -229,19 +235,26 @@ func isWord(key string) bool {
 	return key != "" && len(key) <= lengthMax && !strings.ContainsFunc(key, isSign)
 }
 
-// lastDeletedKey returns the key of the latest tombstone that a command has named, or "" if there
-// is none.
-func (s *Stages) lastDeletedKey(timeline *trace.Timeline) string {
-	entries := timeline.Journal().Lines
-	for _, entry := range slices.Backward(entries) {
+// spareKey is the first customer from bob on who is not among some keys.
+func spareKey(taken []string) string {
+	index := int64(1)
+	for slices.Contains(taken, cast.Key(index)) {
+		index++
+	}
+	return cast.Key(index)
+}
+
+// deletedKeys lists the keys of the tombstones that commands have named, each before a space.
+func (s *Stages) deletedKeys(timeline *trace.Timeline) (keys string) {
+	for _, entry := range slices.Backward(timeline.Journal().Lines) {
 		if entry.RunOn || !strings.Contains(entry.Text, "records=") {
 			continue
 		}
 		for _, record := range s.Commands.of(entry).Records {
 			if record.Null && isWord(record.Key) {
-				return record.Key
+				keys += record.Key + " "
 			}
 		}
 	}
-	return ""
+	return keys
 }

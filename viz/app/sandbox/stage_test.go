@@ -178,3 +178,21 @@ func TestAnObjectOffersTheButtonsThatCanChangeIt(t *testing.T) {
 		assert.Equal(t, row.want, buttonsOf(running(t, row.history), row.object, row.all), row.rule)
 	}
 }
+
+func TestSendNamesItsKeyAndUndoesNoDelete(t *testing.T) {
+	const written = compacted + "; produce shop orders records="
+	for history, want := range map[string]string{
+		written + "(a=1)":   "bob",
+		written + "(bob=1)": "carol", // the other button deletes bob
+		written + "(a=1); send shop orders records=(bob)":                                   "carol",
+		written + "(a=1); send shop orders records=(bob); send shop orders records=(carol)": "dave",
+	} {
+		r := running(t, history)
+		var buttons []string
+		for _, move := range stageOf(r).Buttons(r.World(r.Timeline.Len()), sayKey, false) {
+			buttons = append(buttons, move.Label+": "+move.Line)
+		}
+		assert.Contains(t, buttons,
+			"send-key-"+want+": do send shop orders customers=("+want+")", history)
+	}
+}
