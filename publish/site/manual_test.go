@@ -3,6 +3,7 @@
 package site
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 	"testing"
@@ -28,6 +29,22 @@ func TestReleasedAnchorsOfTheLessonReferenceLeadToTheirSections(t *testing.T) {
 			_, page = fetch(t, v, "docs/"+target[1])
 		}
 		assert.True(t, regexp.MustCompile(`<h\d id="`+anchor+`"`).MatchString(page), anchor)
+	}
+}
+
+// The site drops raw HTML, so an anchor that works in the repository may be missing there.
+func TestEveryLinkBetweenPagesOfTheManualFindsItsAnchorOnTheSite(t *testing.T) {
+	v, _ := serving(t, bundledBuilder(t, Content{}))
+	pages := map[string]string{}
+	for _, name := range (Content{}).manualPages() {
+		_, pages[name+".html"] = fetch(t, v, "docs/"+name+".html")
+	}
+	link := regexp.MustCompile(`<a href="([\w-]+\.html)?#([^"=]+)"`)
+	for name, page := range pages {
+		for _, m := range link.FindAllStringSubmatch(page, -1) {
+			assert.True(t, strings.Contains(pages[cmp.Or(m[1], name)], ` id="`+m[2]+`"`),
+				"%s: %s", name, m[0])
+		}
 	}
 }
 
