@@ -265,6 +265,17 @@ func TestTheListHasEveryScenarioThatAChapterLinksTo(t *testing.T) {
 	assert.Subset(t, listed, linked)
 }
 
+func TestTheListHasEveryChallenge(t *testing.T) {
+	s := atSandbox(t)
+	l, err := s.library.Find(course.Sandbox)
+	require.NoError(t, err)
+	for _, v := range l.Variants {
+		isListed := slices.ContainsFunc(s.Status().Sandbox.Scenarios,
+			func(c Control) bool { return c.ID == v.ID })
+		assert.True(t, isListed || !v.Challenge, v.ID)
+	}
+}
+
 func TestAHistorysMenuHasTheListedScenarios(t *testing.T) {
 	s := atSandbox(t)
 	do(t, s, "menu * scenarios")

@@ -107,8 +107,8 @@ func TestScenariosAreOneListByTheme(t *testing.T) {
 		}
 	}
 	assert.Equal(t, []string{"defaults", "storage", "producer", "compaction-bug", "mirroring",
-		"zones", "restart-eager", "restart-cooperative", "restart-consumer", "offset-expiry",
-		"challenge-reorder", "challenge-quorum", "challenge-lag", "challenge-hot-key"}, missing)
+		"zones", "restart-eager", "restart-cooperative", "restart-consumer", "offset-expiry"},
+		missing)
 	assert.Equal(t, MenuItem{ID: "0", Label: "Prepared clusters"}, menu.Items[1])
 
 	for _, key := range []string{"ArrowDown", "ArrowUp", "ArrowDown", "ArrowDown", "Enter"} {
