@@ -102,6 +102,18 @@ func TestAComparisonGoesIntoTheLinkAndTheReport(t *testing.T) {
 	assert.Equal(t, own, other.Link())
 }
 
+func TestAComparisonOpensAtTheMomentAtWhichItWasShared(t *testing.T) {
+	for _, moves := range []string{"again acks=all; 60s", "again acks=all; 60s; end",
+		"again acks=all; 60s; rewind share=1", "again acks=all; 60s; rewind share=0.5"} {
+		s := operate(t, lossInASplit)
+		perform(t, s, moves)
+		other := open(t, Options{Chrome: Canvas, Start: sandboxLesson})
+		require.NoError(t, other.OpenLink(s.Link()))
+		assert.Equal(t, s.playhead.Told(), other.playhead.Told(), moves)
+		assert.False(t, other.playhead.Moving(), moves)
+	}
+}
+
 func TestAHiddenResultGivesNothingAway(t *testing.T) {
 	s := studied(t, lossInASplit+"; guess on")
 	for _, c := range s.Status().Incident.Again.Choices {

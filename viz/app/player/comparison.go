@@ -211,7 +211,11 @@ func (c *Comparison) GoToParting(p *Playhead, animate bool) {
 // Rewind is Playhead.Rewind that keeps the steps of a replay, by which its runs are aligned.
 func (c *Comparison) Rewind(p *Playhead, at api.Time) {
 	if c.kind == Replayed {
-		p.Rest(p.Run.Plan.Beat(min(p.Run.Timeline.StepAt(at), p.Run.Timeline.Len())))
+		step := min(p.Run.Timeline.StepAt(at), p.Run.Timeline.Len())
+		for step < p.Run.Timeline.Len() && p.Run.TimeAfter(step+1) == at { // all of that instant
+			step++
+		}
+		p.Rest(p.Run.Plan.Beat(step))
 	} else {
 		p.Rewind(at)
 	}
