@@ -71,7 +71,7 @@ func ReadLast(l line.Line, command string) *Remark {
 		l.Verb) {
 		return nil
 	}
-	return &Remark{Offer: []string{command, "wait 15s"}, Text: say(
+	return &Remark{Offer: []string{command, "wait 15s"}, IsOfEnd: true, Text: say(
 		"The history ends here, so no time passes after this command.",
 		"Здесь история заканчивается, поэтому после этой команды время не идёт.")}
 }

@@ -48,6 +48,8 @@ type Remark struct {
 	Text  Text
 	// Offer are commands that can stand in the line's place.
 	Offer []string
+	// IsOfEnd says that it holds only while no line follows.
+	IsOfEnd bool
 }
 
 // Error is the whole remark in English, on one line.
