@@ -82,7 +82,7 @@ func (b *bridge) connect() {
 		"status":  js.FuncOf(b.currentStatus),
 		"cost":    js.FuncOf(b.cost),
 
-		"pressAt":        js.FuncOf(b.pressAt),
+		"aimAt":          js.FuncOf(b.aimAt),
 		"complete":       js.FuncOf(b.complete),
 		"stillImage":     js.FuncOf(b.stillImage),
 		"openLesson":     js.FuncOf(b.openLesson),
@@ -213,14 +213,14 @@ func (b *bridge) pointer(_ js.Value, args []js.Value) any {
 	return line
 }
 
-// pressAt takes a point and the size of a recorded picture, in which the reader has pressed there.
-func (b *bridge) pressAt(_ js.Value, args []js.Value) any {
+// aimAt takes a point and the size of a recorded picture, in which the reader has pressed there.
+func (b *bridge) aimAt(_ js.Value, args []js.Value) any {
 	b.session.Frame(number(args[2]), number(args[3]))
-	for _, kind := range []app.PointerKind{app.PointerDown, app.PointerUp, app.PointerLeave} {
-		b.session.Pointer(number(args[0]), number(args[1]), kind)
-	}
-	b.stir()
-	return nil
+	click := b.session.Aim(number(args[0]), number(args[1]))
+	return once(func() {
+		click()
+		b.stir()
+	})
 }
 
 // wheel tells the page whether the session used the turn; if not, the document scrolls.

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -113,7 +114,9 @@ func TestEditsBeforeTheSimulatorAreRunAndOnlyThenSaved(t *testing.T) {
 	assertValue(p, before, keptTexts)
 
 	p.do("letStart()")
-	p.await("all edits", `/topic refunds[^]*topic later/.test(highwater.last?.history.text)`)
+	p.await("the edit that was run", `highwater.last?.history.text.includes("topic refunds")`)
+	p.typeText("-on")
+	p.await("the one that goes on", `/topic refunds[^]*topic later-on$/.test(`+historyLines+`)`)
 	p.await("their draft", keptTexts+`.includes("topic refunds")`)
 	assert.NotContains(t, eval[string](p, keptTexts), "hunter2")
 	assertValue(p, 0, `document.querySelectorAll("[aria-busy]").length`)
@@ -197,10 +200,70 @@ func TestAPressInARecordedPictureIsActedOn(t *testing.T) {
 	for range 2 { // a second press must not switch it on again
 		p.drag([][2]float64{centre(p.box("#aimed"))}, func(int) {})
 	}
-	p.assertVisible("#kept-press")
+	p.assertVisible(".kept-press")
 	p.do("letStart()")
 	p.await("the command", historyLines+`.includes("kill b3")`)
 	assertValue(p, false, historyLines+`.includes("start b3")`)
+}
+
+// pressRecorded presses the shape of the recorded picture that a script picks among its shapes.
+func (p *tab) pressRecorded(pick string) {
+	p.do(`document.getElementById("aimed")?.removeAttribute("id");
+		{ const shapes = [...document.querySelectorAll("#poster :is(text, rect, circle)")];
+			const saying = (words) => shapes.filter((shape) => shape.textContent === words);
+			(` + pick + `).id = "aimed" }`)
+	p.drag([][2]float64{centre(p.box("#aimed"))}, func(int) {})
+}
+
+// leadersSwitch has no words on a phone, where it is a circle beside the broker's name.
+const leadersSwitch = `saying("Switch off")[0] ?? shapes.find((shape) => {
+	const { width, height, top, left } = shape.getBoundingClientRect();
+	const [name] = saying("Broker 1").map((text) => text.getBoundingClientRect());
+	return Math.abs(width - height) < 2 && width > 24 && left > name.right &&
+		Math.abs(top - name.top) < 16;
+})`
+
+// typeInLines types in place of a part of the lines, or at their end if that is empty.
+func (p *tab) typeInLines(part, text string) {
+	if !p.visible("#history textarea") {
+		p.click("#history-toggle")
+	}
+	p.click("#history textarea")
+	p.do(fmt.Sprintf(`{ const input = document.activeElement, at = input.value.lastIndexOf(%q);
+		input.setSelectionRange(at, at + %d) }`, part, len(part)))
+	p.typeText(text)
+}
+
+func TestPressesACommandAndEditsBeforeTheSimulatorAreAllCarriedOutInOrder(t *testing.T) {
+	for _, size := range []setup{{w: 1440, h: 900}, {w: 390, h: 664}} {
+		p := firstVisitTab(t, size)
+		p.visit(siteURL + "en/sandbox/")
+		p.await("the picture", recordedText+`.includes("Slow down")`)
+		p.pressRecorded(`saying("Slow down")[0]`)
+		p.pressRecorded(`saying("Slow down")[1]`)
+		p.pressRecorded(leadersSwitch)
+		assertValue(p, 3, `document.querySelectorAll(".kept-press[aria-busy]").length`)
+		p.look(fmt.Sprint("early-presses-", size.w))
+		p.typeInLines("latency=300ms", "latency=200ms")
+		p.click("#line")
+		p.typeText("topic refunds")
+		p.press(kb.Enter)
+		p.typeInLines("", "\ntopic latr")
+		p.click("#history-run")
+		p.typeInLines("latr", "later")
+
+		p.do("letStart()")
+		p.await("the queue", loaded+` && highwater.last.history.text.includes("topic latr")`)
+		p.typeText("-on")
+		p.click("#history-run")
+		p.await("the last edit", `highwater.last.history.text.includes("topic later-on")`)
+		const pause = `(clock \S+\n)?`
+		assert.Regexp(t, `(?s)latency=200ms.*\nslow b2 by=5s\nslow b3 by=5s\n`+
+			`kill b1\n`+pause+`topic refunds\n`+pause+`topic later-on(\nclock \S+)?$`,
+			status[string](p, "history.text"))
+		assertValue(p, 0, `document.querySelectorAll("[aria-busy=true]").length`)
+		p.look(fmt.Sprint("early-done-", size.w))
+	}
 }
 
 func centre(b box) [2]float64 {

@@ -138,6 +138,27 @@ func (s *Session) release() string {
 		h.Line == "" {
 		return ""
 	}
+	return s.click(h)
+}
+
+// Aim returns a click on what is at a point of the last frame. It can be made later, when the
+// picture has changed.
+func (s *Session) Aim(x, y float32) (click func()) {
+	var aimed draw.Hit
+	if h := s.output.frame().HitAt(draw.P(x, y)); h != nil && !h.Off {
+		aimed = *h
+	}
+	return func() {
+		s.pointer.at, s.pointer.pressed = draw.P(x, y), aimed
+		if aimed.Drag == draw.DragX || aimed.Drag == draw.DragY {
+			s.drag(true)
+		} else if aimed.Drag == draw.NoDrag && aimed.Line != "" {
+			s.click(&aimed)
+		}
+	}
+}
+
+func (s *Session) click(h *draw.Hit) string {
 	line := h.Line
 	if name, ok := strings.CutPrefix(line, "select "); ok {
 		s.clickObject(name, h.Box)

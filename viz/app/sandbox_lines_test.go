@@ -353,3 +353,33 @@ func TestARowOfTheGridSaysWhereItBeginsIfItLeavesRecordsOut(t *testing.T) {
 			func(word string) bool { return strings.HasPrefix(word, "from") }), count)
 	}
 }
+
+func TestTheNoteOnTheEndGoesWhenALineFollows(t *testing.T) {
+	s := atSandbox(t)
+	edit(t, s, "cluster brokers=2\ntopic orders replicas=2\nkill b1")
+	notes := func() string { return fmt.Sprint(s.Status().History.Notes) }
+	assert.Contains(t, notes(), "The history ends here")
+	do(t, s, "do start b1 async")
+	assert.NotContains(t, notes(), "The history ends here")
+	do(t, s, "undo")
+	assert.Contains(t, notes(), "The history ends here")
+}
+
+func TestAClickThatWasAimedEarlierGivesTheLineThatWasSeen(t *testing.T) {
+	s := atSandbox(t)
+	var clicks []func()
+	for _, hit := range slices.Clone(s.Frame(1000, 560).Hits) {
+		if hit.Line == "do kill b3" {
+			for range 2 {
+				clicks = append(clicks, s.Aim(hit.Box.Mid().X, hit.Box.Mid().Y))
+			}
+		}
+	}
+	require.NotEmpty(t, clicks)
+	for _, click := range clicks {
+		click()
+		s.Frame(1000, 560) // the button now switches the broker on
+	}
+	assert.Equal(t, 1, strings.Count(linesOf(s), "kill b3"))
+	assert.NotContains(t, linesOf(s), "start b3")
+}

@@ -97,12 +97,16 @@ function focusLines() {
  */
 function openPasted(event) {
   const text = event.clipboardData?.getData("text") ?? "";
-  /** @type {string[]} */
-  const commands = program()?.commands(text) ?? [];
-  if (commands.length < 2) return;
+  if (program() ? program().commands(text).length < 2 : !text.trim().includes("\n")) return;
   event.preventDefault();
-  if (program().isHistory(text)) run(text);
-  else commands.every((command) => program().say(command));
+  runPasted(text);
+}
+
+/** @param {string} text */
+function runPasted(text) {
+  if (!program()) keepPress("", () => runPasted(text));
+  else if (program().isHistory(text)) run(text);
+  else program().commands(text).every((/** @type {string} */ command) => program().say(command));
 }
 
 export function wireHistory() {

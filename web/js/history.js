@@ -254,4 +254,10 @@ export function showProgress(progress) {
   else if (!dialog.open) dialog.showModal();
 }
 
+/** @returns {Promise<Event> | undefined} only while a long history is being played */
+export function whenPlayed() {
+  const dialog = byID("history-wait");
+  return dialog.hasAttribute("open") ? new Promise((resolve) => dialog.addEventListener("close", resolve, { once: true })) : undefined;
+}
+
 export const showsHistory = () => !!shown;

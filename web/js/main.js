@@ -22,7 +22,7 @@ import { checkWebAssembly, load, loadFonts, Failure } from "./load.js";
 import { keep } from "./offline.js";
 import * as page from "./page.js";
 import { showLinkedStill } from "./poster.js";
-import { connect, disconnect, forgetPresses, program, say } from "./program.js";
+import { connect, disconnect, program, say } from "./program.js";
 import { search } from "./quest.js";
 import { choosePlayer, noteDownloaded, prefetchCanvas } from "./renderer.js";
 import { showWayBack } from "./route.js";
@@ -70,7 +70,7 @@ const host = {
     const catchUp = window.highwater.last ? null : leaveEarlySandbox();
     window.highwater.last = s;
     page.show(s);
-    if (catchUp) takeOver(catchUp);
+    if (catchUp) queueMicrotask(catchUp); // the program is in the middle of its first report
     showFigureMaker(s);
     showLayoutDialog(s);
     frame.report(s);
@@ -92,15 +92,6 @@ const host = {
   linkError: (message) => awaitingFile() || frame.reportLinkError(message),
   fail: (code, detail) => fail(new Failure(code, detail)),
 };
-
-// takeOver does what the reader has done while the program was on its way. The program is in the
-// middle of its first report, so that waits for the end of its turn.
-function takeOver(catchUp) {
-  queueMicrotask(() => {
-    catchUp();
-    for (const action of forgetPresses()) action();
-  });
-}
 
 // completeContent gives the program all lessons in both languages, and lets it go on.
 async function completeContent(again) {

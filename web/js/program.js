@@ -20,7 +20,7 @@ export const program = () => functions;
 export function say(line) {
   if (!line) return;
   if (functions) functions.say(line);
-  else keepPress(pressed ? line : "", () => say(line));
+  else keepPress(pressed?.dataset.say && !line.startsWith("do ") ? line : "", () => say(line));
 }
 
 addEventListener("click", ({ target }) => {
@@ -29,7 +29,8 @@ addEventListener("click", ({ target }) => {
 }, true);
 
 // keepPress puts off an action until the program shows its first moment, and marks its control as busy.
-// One with a name replaces its own repeat: the reader has pressed again because nothing happened.
+// One with a name replaces its own repeat: the reader has pressed again because nothing happened. A command
+// to the cluster has none, because each counts.
 export function keepPress(name, action, control = pressed) {
   if (name && waiting.at(-1)?.name === name) waiting.pop().control?.removeAttribute("aria-busy");
   waiting.push({ name, action, control });
