@@ -71,11 +71,13 @@ func TestASimultaneousRunWaitsAndBothPostsStay(t *testing.T) {
 	write := func(name, lesson string, log interruption) error {
 		o := outputIn(filepath.Join(b.dir, name), b.bundle)
 		o.Assets, o.URL, o.Log = b.assets(), "/static", log
-		return WriteArticle(playedArticle(t, name+".md", "```highwater\nlesson: "+lesson+"\n```"), o)
+		text := "```highwater\nlesson: " + lesson + "\n```"
+		return WriteArticle(playedArticle(t, name+".md", text), o)
 	}
 	second, hasSpoken := make(chan error), make(chan struct{})
 	require.NoError(t, write("one", "basics", sync.OnceFunc(func() {
-		go func() { second <- write("two", "segments", sync.OnceFunc(func() { close(hasSpoken) })) }()
+		log := sync.OnceFunc(func() { close(hasSpoken) })
+		go func() { second <- write("two", "segments", log) }()
 		<-hasSpoken
 	})))
 	require.NoError(t, <-second)

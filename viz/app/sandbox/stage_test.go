@@ -181,11 +181,12 @@ func TestAnObjectOffersTheButtonsThatCanChangeIt(t *testing.T) {
 
 func TestSendNamesItsKeyAndUndoesNoDelete(t *testing.T) {
 	const written = compacted + "; produce shop orders records="
+	const send = "; send shop orders records="
 	for history, want := range map[string]string{
-		written + "(a=1)":   "bob",
-		written + "(bob=1)": "carol", // the other button deletes bob
-		written + "(a=1); send shop orders records=(bob)":                                   "carol",
-		written + "(a=1); send shop orders records=(bob); send shop orders records=(carol)": "dave",
+		written + "(a=1)":                                     "bob",
+		written + "(bob=1)":                                   "carol", // the other button deletes bob
+		written + "(a=1)" + send + "(bob)":                    "carol",
+		written + "(a=1)" + send + "(bob)" + send + "(carol)": "dave",
 	} {
 		r := running(t, history)
 		var buttons []string
