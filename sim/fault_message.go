@@ -52,7 +52,8 @@ func (s *step) dropNext(c *world.Command) error {
 	return s.awaitMessage(c, why.ResponseDropPending, network.Pending{})
 }
 
-// awaitMessage gives a fault to a producer's message in flight, or else to a future one.
+// awaitMessage gives a fault to a producer's future message. Only a fault that names its record can
+// also take a message in flight.
 func (s *step) awaitMessage(c *world.Command, reason why.Why, fault network.Pending) error {
 	p := s.w.Producer(c.Who)
 	if p == nil {
@@ -71,7 +72,7 @@ func (s *step) awaitMessage(c *world.Command, reason why.Why, fault network.Pend
 	e.Peer, e.Why = c.Node, reason
 	s.emit(e)
 	for _, m := range s.w.Net.Messages {
-		if s.applyPending(m) {
+		if fault.Send == 0 || s.applyPending(m) {
 			break
 		}
 	}
