@@ -13,7 +13,6 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/event"
-	"highwater/core/why"
 	"highwater/sim"
 	"highwater/sim/check"
 	"highwater/sim/line"
@@ -319,43 +318,19 @@ func TestALineAtAnyMomentDisturbsNobody(t *testing.T) {
 	}
 }
 
-// TestAWaitThatGivesUpSaysSo: a wait in which more falls due than the limit ends where it is, and
-// the next one goes on from there as if there had been no limit.
-func TestAWaitThatGivesUpSaysSo(t *testing.T) {
-	told := func(limit int) (lines []string, gaveUp int) {
-		c := newCluster(t, 3, "")
-		c.send(t, 9)
-		defer sim.SetFallsMax(sim.SetFallsMax(limit))
-		until := c.run.W.Now.Add(api.Second)
-		for c.run.W.Now < until {
-			beginWait(c.run, until)
-			for made, more := sim.Next(c.run); more; made, more = sim.Next(c.run) {
-				for _, e := range made.Events {
-					switch {
-					case e.Kind != event.Waited:
-						lines = append(lines, fmt.Sprint(made.At, c.run.W.Lines([]event.Event{e})))
-					case e.Why == why.TooMuchHappened:
-						gaveUp++
-						require.GreaterOrEqual(t, e.A, int64(limit))
-						require.Equal(t, int64(c.run.W.Now), e.To)
-						next := slices.MinFunc(c.run.W.Alarms, func(a, b world.Alarm) int {
-							return int(a.At - b.At)
-						}).At
-						require.LessOrEqual(t, c.run.W.Now, min(next, c.run.W.Net.Next().At))
-					default:
-						require.Equal(t, until, c.run.W.Now)
-					}
-				}
-			}
+func TestACommandPastItsLimitIsAnErrorAndEndsTheRun(t *testing.T) {
+	defer sim.SetFallsMax(sim.SetFallsMax(1000))
+	for _, text := range []string{"wait 1m", "wait 1h until=quiet", "jump 1h thin=1s",
+		"produce q t count=2 every=1h"} {
+		r := liveCluster(t)
+		endure(t, r, "producer q", "traffic p t every=10ms")
+		_, err := begin(r, text)
+		for more := err == nil; more; {
+			_, more = sim.Next(r)
 		}
-		return lines, gaveUp
-	}
-	all, gaveUp := told(2_000_000)
-	require.Zero(t, gaveUp)
-	for _, limit := range []int{1, 2, 7} {
-		lines, gaveUp := told(limit)
-		require.Equal(t, all, lines)
-		require.NotZero(t, gaveUp)
+		require.ErrorContains(t, r.Err, "jump", text)
+		_, err = begin(r, "wait 1ms")
+		require.Equal(t, r.Err, err, text)
 	}
 }
 

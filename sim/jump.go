@@ -4,28 +4,15 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/broker"
-	"highwater/core/effect"
-	"highwater/core/errcode"
 	"highwater/core/event"
-	"highwater/core/eventview"
-	"highwater/core/trait"
 	"highwater/core/why"
 	"highwater/sim/line"
 	"highwater/sim/world"
 )
 
-// settleTime is how long a jump simulates every retry after a change, and before it ends. It
-// exceeds the default request, delivery, session and transaction timeouts, and a mirror's backoff.
+// settleTime is how long a jump simulates every retry of a producer after a change, and before it
+// ends. It exceeds the default request, delivery, session and transaction timeouts.
 const settleTime = 7 * api.Minute
-
-// jumper advances time in a single step.
-type jumper struct {
-	*step
-	changedAt api.Time
-	// failures are the kinds of failed attempts that the step already shows.
-	failures []event.Event
-}
 
 // thinning keeps background records at least gap apart until a jump ends. The zero value leaves
 // them alone.
@@ -42,8 +29,7 @@ func (t thinning) next(now api.Time, usual api.Span) api.Time {
 }
 
 // jump advances time without background traffic, unless that is steady or thinned to a gap. Once
-// nothing has changed for settleTime, retry loops run only at growing intervals.
-// Retention, compaction and sessions keep their exact times.
+// nothing has changed for settleTime, producers retry only at growing intervals.
 func (s *step) jump(span, gap api.Span) error {
 	if span <= 0 {
 		return &line.Error{Key: line.ErrNoTime, Want: "jump 1h"}
@@ -51,33 +37,30 @@ func (s *step) jump(span, gap api.Span) error {
 	s.rearm()
 	s.quiet = true
 	start, end := s.w.Now, s.w.Now.Add(span)
-	s.thinning = thinning{gap: gap, end: end}
+	s.jumpEnd, s.thinning = end, thinning{gap: gap, end: end}
 	if gap <= 0 {
 		s.shiftTraffic(span)
 	}
-	j := jumper{step: s, changedAt: start}
-	for s.w.Now < end && s.fell < fallsMax {
+	for changedAt := start; s.w.Now < end && s.fell < fallsMax; {
 		now := s.w.Now
 		next, _ := s.nextAt()
-		idle, settled := api.Span(now-j.changedAt), now.Add(settleTime)
-		if idle < settleTime || next > settled || end <= settled {
-			j.run(min(max(next, settled), end))
-			continue
+		idle, settled := api.Span(now-changedAt), now.Add(settleTime)
+		until := min(max(next, settled), end)
+		if idle >= settleTime && next <= settled && end > settled {
+			until = min(now.Add(idle/4), end.Add(-settleTime))
+			s.holdRetries(until)
 		}
-		s.holdRetries(min(now.Add(idle/4), end.Add(-settleTime)))
-		j.run(s.retriesAt)
+		known := len(s.events)
+		if s.runToChange(until); len(s.events) > known {
+			changedAt = s.w.Now
+			s.countLosses()
+		}
 		s.holdRetries(0)
 	}
 	s.observer.Resume()
 	e := plain(event.Waited, 0)
 	e.From, e.To = int64(start), int64(s.w.Now)
-	if s.w.Now < end {
-		e.Why = why.TooMuchHappened
-		eventview.WaitedFields{Happenings: int64(s.fell)}.Put(&e)
-		if gap <= 0 {
-			s.shiftTraffic(api.Span(s.w.Now - end))
-		}
-	} else if gap <= 0 && slices.ContainsFunc(s.w.Traffic, isUnsteady) {
+	if gap <= 0 && slices.ContainsFunc(s.w.Traffic, isUnsteady) {
 		e.Why = why.TrafficSuspended
 	}
 	s.emit(e)
@@ -97,21 +80,19 @@ func (s *step) shiftTraffic(by api.Span) {
 	}
 }
 
-// holdRetries postpones all retry timers to a time, or releases them if it is 0.
+// holdRetries postpones the producers' retries to a time, or releases them if it is 0.
 func (s *step) holdRetries(until api.Time) {
+	if until == s.retriesAt {
+		return
+	}
 	s.observer.Resume()
-	held := s.retriesAt
 	s.retriesAt = until
+	s.renewAlarms()
+}
+
+func (s *step) renewAlarms() {
 	for _, a := range slices.Clone(s.w.Alarms) {
 		s.alarm(a.Node)
-	}
-	for b := range s.w.AllBrokers() {
-		if until == 0 && b.Up && !b.Paused { // a fetcher whose backoff has passed has no timer
-			s.broker(b.ID, func(b *broker.Broker, e *effect.Effects) {
-				moveFetchBackoffs(b, held-1, s.w.Now)
-				b.Fetch(s.w.Now, e)
-			})
-		}
 	}
 }
 
@@ -135,55 +116,12 @@ func (s *step) clientWakesInJump(id api.NodeID) api.Time {
 	return s.retriesAt
 }
 
-// moveFetchBackoffs reschedules the partitions whose fetch backoff lasts beyond a time. They need
-// no timer to retry, because they join the next fetch of the healthy partitions.
-func moveFetchBackoffs(b *broker.Broker, beyond, to api.Time) {
-	for i, r := range b.Replicas {
-		if r.DelayedTo > beyond && (r.Mirror == nil || !b.Throttled(to)) {
-			b.Own(i).DelayedTo = to
-		}
-	}
-}
-
-// run advances to a time, or to the first change before it.
-func (j *jumper) run(until api.Time) {
-	for j.fell < fallsMax {
-		j.fell++
-		if at, _ := j.nextAt(); at > until {
-			j.passTo(until)
-			return
-		}
-		known := len(j.events)
-		j.fall()
-		fresh := slices.DeleteFunc(j.events[known:], j.repeated)
-		j.events = j.events[:known+len(fresh)]
-		if len(fresh) > 0 {
-			j.changedAt = j.w.Now
-			j.countLosses()
+// runToChange advances to a time, or to the first event before it.
+func (s *step) runToChange(until api.Time) {
+	for known := len(s.events); len(s.events) == known; {
+		if _, isDue := s.advance(until); !isDue {
+			s.passTo(until)
 			return
 		}
 	}
-}
-
-// repeated reports whether an event is a failure that the jump has already seen, and remembers it.
-func (j *jumper) repeated(e event.Event) bool {
-	switch e.Kind {
-	case event.MirrorState: // a write that timed out is retried with the same state
-		if e.From != e.To {
-			return false
-		}
-	case event.SendDone, event.ClientFailed:
-		return false
-	default:
-		if e.Code == errcode.None && !e.Kind.Has(trait.Retried) {
-			return false
-		}
-	}
-	failure := event.Event{Kind: e.Kind, Node: e.Node, Peer: e.Peer, Topic: e.Topic, Part: e.Part,
-		Why: e.Why, Code: e.Code}
-	if slices.Contains(j.failures, failure) {
-		return true
-	}
-	j.failures = append(j.failures, failure)
-	return false
 }

@@ -99,6 +99,7 @@ func endureWith(t require.TestingT, r *sim.Run, broken []string, lines ...string
 				require.Contains(t, broken, violation.Name, "%s: %v", text, violation)
 			}
 		}
+		require.NoError(t, r.Err, text)
 	}
 }
 
@@ -131,13 +132,4 @@ func TestAJumpThatIsThinnedToNoTimeKeepsAllTheTraffic(t *testing.T) {
 	endure(t, r, "cluster brokers=1", "topic t", "producer p", "traffic p t every=2s", "wait 1s",
 		"jump 1m thin=0s")
 	require.EqualValues(t, 1+30, r.W.Traffic[0].Sent)
-}
-
-func TestAThinnedJumpThatStopsEarlyLeavesItsNextRecordAhead(t *testing.T) {
-	r := sim.NewRun()
-	endure(t, r, "cluster brokers=3", "topic t replicas=3", "producer p", "traffic p t every=2s")
-	start := r.W.Now
-	endure(t, r, "jump 7d thin=2s")
-	require.Less(t, r.W.Now, start.Add(7*api.Day))
-	require.GreaterOrEqual(t, r.W.Traffic[0].NextAt, r.W.Now)
 }

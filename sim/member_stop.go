@@ -11,8 +11,7 @@ import (
 )
 
 // closeApplications shuts members and their copy readers down cleanly. An application notices the
-// request at its next poll, so time passes until each has processed its batch. One that is still at
-// work when the step reaches its limit is killed, as a supervisor would kill it.
+// request at its next poll, so time passes until each has processed its batch.
 func (s *step) closeApplications(members ...*world.Member) {
 	var processes []*world.Member
 	for _, m := range members {
@@ -38,9 +37,7 @@ func (s *step) closeApplications(members ...*world.Member) {
 	s.runUntil(end)
 	s.at, s.closing = at, nil
 	for _, m := range processes {
-		if m.Busy() {
-			s.crashMember(m)
-		} else if m.Running { // a copy reader that has started meanwhile
+		if m.Running { // a copy reader that has started meanwhile
 			s.closeMember(m)
 		}
 	}

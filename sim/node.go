@@ -22,9 +22,6 @@ func (s *step) broker(id api.NodeID, call func(*broker.Broker, *effect.Effects))
 	b := s.w.EditBroker(id)
 	told := b.Image
 	call(b, e)
-	if s.retriesAt != 0 {
-		moveFetchBackoffs(b, s.w.Now, s.retriesAt)
-	}
 	if len(e.Events) > 0 {
 		b.Stirred(s.w.Now)
 	}
@@ -154,10 +151,6 @@ func (s *step) wake(id api.NodeID) (api.Time, event.TimerKind) {
 			return t.CheckAt, event.TimerMaintenance
 		}
 		return c.Controller.Wake(), event.TimerSession
-	case s.retriesAt != 0:
-		isolated := s.w.Net.IsCut(id, api.Controller(id.Cluster())) ||
-			s.noQuorum(id.Cluster()) && s.w.Broker(id).Life.GiveUpAt == 0
-		return s.w.Broker(id).WakeHoldingRetries(s.w.Now, s.retriesAt, isolated)
 	default:
 		return s.w.Broker(id).Wake(s.w.Now)
 	}

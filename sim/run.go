@@ -13,6 +13,9 @@ import (
 type Run struct {
 	W    *world.World
 	Wait Wait
+	// Err says that a command was cut short by its limit. The world is then no result, and the run
+	// cannot go on.
+	Err error
 	// Steps made so far, and the chain of their hashes.
 	Steps int
 	Chain uint64
@@ -41,6 +44,7 @@ type Wait struct {
 	Line string
 	// Fell counts what has fallen due since it began.
 	Fell int
+	lull lull
 }
 
 // NewRun is a run before its first step.

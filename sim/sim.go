@@ -36,10 +36,14 @@ type step struct {
 	armed bool
 	// draining is the producer whose application waits for its results.
 	draining api.NodeID
-	// retriesAt is the time to which a jump postpones retries, or 0.
+	// retriesAt is the time to which a jump postpones producers' retries, or 0.
 	retriesAt api.Time
-	// jumping says that the step is a jump, whose end does not date its events.
-	jumping bool
+	// jumpEnd is when the step ends if it is a jump, or 0.
+	jumpEnd api.Time
+	// dated says that the end of the step does not date its events.
+	dated bool
+	lull  lull
+	watch watch
 	// thinning slows the background traffic of a jump that keeps it on.
 	thinning thinning
 	// uncounted leaves the counters alone, to keep searches fast.
@@ -59,12 +63,16 @@ type step struct {
 	worked   *int64         // Run.Work, which is up to date at each pulse
 }
 
-// Do carries out one command. An error says why it cannot be done; then nothing has changed.
+// Do carries out one command. An error says why it cannot be done; then nothing has changed,
+// unless it is the run's Err.
 func Do(r *Run, c world.Command) (event.Step, error) {
+	if r.Err != nil {
+		return event.Step{}, r.Err
+	}
 	if len(r.W.Clusters) == 0 && c.Verb != world.MakeCluster {
 		return event.Step{}, &line.Error{Key: line.ErrFirst, Want: "cluster brokers=1"}
 	}
-	s := step{w: r.W, sent: &r.Sent, jumping: c.Verb == world.Jump,
+	s := step{w: r.W, sent: &r.Sent, dated: c.Verb == world.Jump,
 		observer: r.Observer, pulse: r.Pulse, worked: &r.Work}
 	if c.Verb == world.WaitFor {
 		if err := r.beginWait(c); err != nil {
@@ -72,7 +80,7 @@ func Do(r *Run, c world.Command) (event.Step, error) {
 		}
 		s.rearm()
 		made, _ := Next(r)
-		return made, nil
+		return made, r.Err
 	}
 	sent, notables := r.Sent, *r.W.Notables()
 	if err := s.locate(&c); err != nil {
@@ -91,7 +99,8 @@ func Do(r *Run, c world.Command) (event.Step, error) {
 		s.stirMakers(i)
 	}
 	s.scheduleMembers()
-	return r.finish(&s, event.Cause{Kind: event.CauseLine, Line: line.Format(c)}), nil
+	made := r.finish(&s, event.Cause{Kind: event.CauseLine, Line: line.Format(c)})
+	return made, r.Err
 }
 
 // rearm lets what goes to and fro without saying anything new be played again, since a command may
@@ -222,6 +231,11 @@ func (s *step) exhibit(c *world.Command) error {
 
 // finish closes a step: number, clock, invariants, hash.
 func (r *Run) finish(s *step, cause event.Cause) event.Step {
+	if s.fell >= fallsMax {
+		r.Wait = Wait{}
+		r.Err = &line.Error{Key: line.ErrManySteps}
+		return event.Step{}
+	}
 	s.sample()
 	s.countLosses()
 	r.reportWaits(s)
@@ -241,7 +255,7 @@ func (r *Run) finish(s *step, cause event.Cause) event.Step {
 // emit adds an event, unless it is the traffic of a burst, or what goes on in the log of an
 // internal topic or between the clients of a MirrorMaker: of that is told what it means.
 func (s *step) emit(e event.Event) {
-	if s.jumping && (e.Kind == event.Appended || e.Kind == event.BrokerDown) {
+	if s.dated && (e.Kind == event.Appended || e.Kind == event.BrokerDown) {
 		e.Time = s.w.Now
 	}
 	s.count(&e)

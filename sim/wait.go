@@ -3,7 +3,6 @@ package sim
 import (
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/why"
 	"highwater/sim/line"
 	"highwater/sim/network"
 	"highwater/sim/world"
@@ -12,9 +11,11 @@ import (
 // quietLimit is how long a wait for quiet or for a change lasts at most.
 const quietLimit = 30 * api.Day
 
-// fallsMax is how many things may fall due in one wait or burst before it gives up, and says so.
-// Tests give up earlier.
-var fallsMax = 200_000
+// fallsMax is how many messages and timers one command may take. Tests give up earlier.
+var fallsMax = 1_000_000
+
+// waitRecordsMax is how many records of background traffic the rest of a wait may send.
+const waitRecordsMax = 20_000
 
 func (r *Run) beginWait(c world.Command) error {
 	span := c.Span
@@ -29,19 +30,35 @@ func (r *Run) beginWait(c world.Command) error {
 }
 
 // Next lets time run to the next step of the wait that is going on. There is none when the world
-// stands still.
-func Next(r *Run) (event.Step, bool) {
+// stands still, or when the run has got its Err.
+func Next(r *Run) (event.Step, bool) { return r.next(false) }
+
+// Rest is Next for all that is left of the wait. Like a burst, its step hides the traffic.
+func Rest(r *Run) (event.Step, bool) {
+	var records int64
+	for _, t := range r.W.Traffic {
+		if r.Wait.Kind == world.WaitTime && !(&step{w: r.W}).client(t.Producer).Client.Closed {
+			records += int64(api.Span(r.Wait.Until-r.W.Now) / t.Every)
+		}
+	}
+	if records > waitRecordsMax {
+		r.Wait.Fell = fallsMax // which refuses it at once
+	}
+	return r.next(true)
+}
+
+func (r *Run) next(isWhole bool) (event.Step, bool) {
 	if r.Wait.Kind == world.WaitNone {
 		return event.Step{}, false
 	}
-	s := step{w: r.W, fell: r.Wait.Fell, observer: r.Observer, pulse: r.Pulse, worked: &r.Work}
-	for ; s.fell < fallsMax && !r.waitOver(&s); s.fell++ {
-		at, ok := s.nextAt()
-		if !ok || at > r.Wait.Until {
+	s := step{w: r.W, fell: r.Wait.Fell, lull: r.Wait.lull, quiet: isWhole, dated: isWhole,
+		observer: r.Observer, pulse: r.Pulse, worked: &r.Work}
+	for !r.waitOver(&s) {
+		cause, isDue := s.advance(r.Wait.Until)
+		if !isDue {
 			break
 		}
-		cause := s.fall()
-		if len(s.events) == 0 {
+		if len(s.events) == 0 || isWhole {
 			s.countLosses() // or the moment of a loss would depend on where the wait ends
 			continue
 		}
@@ -49,14 +66,15 @@ func Next(r *Run) (event.Step, bool) {
 			s.deliverSilentMarkers()
 		}
 		// A step costs more the more there is on the wire: its invariants look at all of it.
-		r.Wait.Fell = s.fell + 1 + len(r.W.Net.Conns)*len(r.W.Net.Messages)/64
+		r.Wait.Fell, r.Wait.lull = s.fell+len(r.W.Net.Conns)*len(r.W.Net.Messages)/64, s.lull
 		made := r.finish(&s, cause)
 		if r.Wait.Kind == world.WaitChange || r.waitOver(&s) {
 			r.Wait = Wait{}
 		}
-		return made, true
+		return made, r.Err == nil
 	}
-	return r.endWait(&s), true
+	made := r.endWait(&s)
+	return made, r.Err == nil
 }
 
 // waitOver tells whether what the wait is for has come.
@@ -65,16 +83,12 @@ func (r *Run) waitOver(s *step) bool {
 }
 
 // endWait makes the step in which the rest of a wait passes. A wait for time always ends with one,
-// so that whether a wait is over is a fact of the run and never has to be tried out. A wait in
-// which too much happened ends where it is: nothing that is due is passed over.
+// so that whether a wait is over is a fact of the run and never has to be tried out.
 func (r *Run) endWait(s *step) event.Step {
 	wait := r.Wait
 	r.Wait = Wait{}
 	e := plain(event.Waited, 0)
-	switch {
-	case s.fell >= fallsMax:
-		e.Why, e.A = why.TooMuchHappened, int64(s.fell)
-	case wait.Kind != world.WaitQuiet || !s.calm():
+	if wait.Kind != world.WaitQuiet || !s.calm() {
 		s.passTo(wait.Until)
 	}
 	s.observer.Resume()
@@ -85,18 +99,24 @@ func (r *Run) endWait(s *step) event.Step {
 
 // runUntil lets everything fall due up to a moment, as part of the step that is being made.
 func (s *step) runUntil(t api.Time) {
-	for ; s.fell < fallsMax; s.fell++ {
-		at, ok := s.nextAt()
-		if !ok || at > t {
-			s.passTo(t)
-			return
-		}
-		s.fall()
+	for isDue := true; isDue; {
+		_, isDue = s.advance(t)
 	}
-	s.observer.Resume()
-	e := plain(event.Waited, 0)
-	e.Why, e.A, e.From, e.To = why.TooMuchHappened, int64(s.fell), int64(s.w.Now), int64(s.w.Now)
-	s.emit(e)
+	s.passTo(t)
+}
+
+// advance lets happen what is due first, unless that is after a time or the command is past its
+// limit. It returns the cause of what followed.
+func (s *step) advance(until api.Time) (cause event.Cause, isDue bool) {
+	s.skipRetries(max(until, s.jumpEnd))
+	if at, _ := s.nextAt(); at > until || s.fell >= fallsMax {
+		return event.Cause{}, false
+	}
+	s.fell++
+	known := len(s.events)
+	cause = s.fall()
+	s.followLull(cause, known)
+	return cause, true
 }
 
 // firstAlarm is the alarm that rings first, -1 if there is none.

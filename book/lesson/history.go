@@ -61,7 +61,7 @@ func (l *Lesson) SkipImpossible() { l.skips = l.History != nil }
 
 // skip notes the problems of a history that has played to its end as lines left out.
 func (r *runner) skip(found *problems) {
-	if !r.Lesson.skips || len(found.list) == 0 || slices.ContainsFunc(found.list, isPastLimit) {
+	if !r.Lesson.skips || len(found.list) == 0 || found.isPastLimit() {
 		return
 	}
 	r.Skipped, r.Refusal = r.failedLines, r.Lesson.withOffers(found)

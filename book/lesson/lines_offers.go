@@ -2,11 +2,9 @@ package lesson
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"strings"
 
-	"highwater/sim/line"
 	"highwater/sim/proofread"
 )
 
@@ -31,7 +29,7 @@ func (l *Lesson) withOffers(found *problems) error {
 // offersFor has the remarks of withOffers, and is empty where that leaves the errors as they are.
 func (l *Lesson) offersFor(found *problems) *problems {
 	offered := &problems{file: l.Name}
-	if len(found.list) == 0 || l.isLong() || slices.ContainsFunc(found.list, isPastLimit) {
+	if len(found.list) == 0 || l.isLong() || found.isPastLimit() {
 		return offered
 	}
 	v := review{rehearsal: newRehearsal(l), causes: map[int]error{},
@@ -122,8 +120,6 @@ func (v *review) remarkOn(command scripted) (remark proofread.Remark) {
 	return remark
 }
 
-func isPastLimit(e *Error) bool {
-	refused, isLine := errors.AsType[*line.Error](e)
-	isFull := isLine && refused.Key == line.ErrManySteps || hasTooManyChanges(e)
-	return errors.Is(e, ErrTooSlow) || isFull
+func (p *problems) isPastLimit() bool {
+	return slices.ContainsFunc(p.list, func(e *Error) bool { return isPastLimit(e) })
 }

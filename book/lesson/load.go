@@ -8,7 +8,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/sim/line"
-	"highwater/sim/trace"
 )
 
 // Limits of a lesson opened with Load.
@@ -23,7 +22,7 @@ const (
 
 // ErrTooSlow is the error of a limited lesson whose simulation is too much work.
 var ErrTooSlow = errors.New("the lesson takes too long to simulate; " +
-	"use fewer or smaller records, or shorter waits")
+	"use fewer or smaller records, or jump in place of a long wait")
 
 // Load parses an untrusted lesson file for display. Unlike Parse it requires a stop, and it limits
 // the lesson's size and the cost of playing it.
@@ -98,8 +97,7 @@ func (r *runner) playBlocks() error {
 		exceeded := r.checkLimits()
 		found.add(b.At, exceeded)
 		// Without a cluster, or with no room left, every later command would fail too.
-		stuck := err != nil && (r.player.Len() == 0 || r.player.Len() >= trace.StepsMax ||
-			hasTooManyChanges(err))
+		stuck := err != nil && (r.player.Len() == 0 || isPastLimit(err))
 		arrived := r.until != "" && len(r.Stops) > 0 && r.Stops[len(r.Stops)-1].ID == r.until
 		if arrived {
 			r.resolveCasts()
@@ -148,8 +146,6 @@ func (l *Lesson) refusal(found *problems) error {
 func (r *runner) checkLimits() error {
 	switch {
 	case !r.Lesson.limited:
-	case r.player.Len() >= trace.StepsMax:
-		return &line.Error{Key: line.ErrManySteps}
 	case r.cost() > workMax:
 		return ErrTooSlow
 	case len(r.Stops) > 0:
@@ -159,9 +155,10 @@ func (r *runner) checkLimits() error {
 	return nil
 }
 
-func hasTooManyChanges(err error) bool {
+func isPastLimit(err error) bool {
 	refused, isLine := errors.AsType[*line.Error](err)
-	return isLine && refused.Key == line.ErrManyChanges
+	return errors.Is(err, ErrTooSlow) ||
+		isLine && (refused.Key == line.ErrManySteps || refused.Key == line.ErrManyChanges)
 }
 
 // cost is what counts towards workMax.

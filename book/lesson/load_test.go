@@ -103,7 +103,8 @@ func TestLoadEnforcesLimits(t *testing.T) {
 		"stopped after 50 errors": draft + numbered("\nwrong%d", 2*problemsMax),
 		"too long to simulate": draft + "\nalter orders segment.bytes=1048576 retention.ms=1\n" +
 			strings.Repeat("produce shop orders count=20 size=900000\nwait 10m\n", 100),
-		"too many steps": head + "cluster brokers=3\ntopic t replicas=3\ncut b2 b1\nwait 300d",
+		"with jump": head + "cluster brokers=3\ntopic t\nproducer p transactional.id=p\n" +
+			"traffic p t every=10ms\nwait 300d",
 	} {
 		_, err := loadAndPlay(src)
 		assert.ErrorContains(t, err, want)

@@ -175,7 +175,7 @@ func withFormerDefaults(l link.Link, earlier error) (link.Link, error) {
 	if len(j.Lines) == 0 {
 		return l.Without("j"), cmp.Or(earlier, damage)
 	}
-	return withLongerWaits(l, j), cmp.Or(earlier, damage)
+	return l.With("j", j.Link()), cmp.Or(earlier, damage)
 }
 
 // withFormerMoves is History for the commands that a player has typed into a game. The book's

@@ -17,6 +17,7 @@ const (
 	firstWithFullThrottle   = 7
 	firstWithPlainJournal   = 15
 	firstWithKafkasDefaults = 16
+	lastWithEveryRetry      = 16
 	sandbox                 = "sandbox"
 )
 

@@ -24,7 +24,8 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 	}
 	version, err := versionOf(l)
 	base := cmp.Or(find(l.Get("lesson")), find(Successor(l.Get("lesson"))))
-	if journal, isFormer := repacked(l.Get("j")); isFormer {
+	journal, isFormer := repacked(l.Get("j"))
+	if isFormer {
 		l = l.With("j", journal)
 		if err == nil && version < firstWithPlainJournal {
 			l, err = withJournal(l, version)
@@ -33,6 +34,9 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 	}
 	if version < firstWithKafkasDefaults {
 		l = withFormerMoves(l, base)
+	}
+	if isFormer || version == lastWithEveryRetry {
+		l = withTodaysSteps(l, isFormer)
 	}
 	l = withFormerHistory(l)
 	step, _ := strconv.Atoi(l.Get("at"))

@@ -7,12 +7,15 @@ import (
 	"strings"
 
 	"highwater/book/link"
+	"highwater/sim"
+	"highwater/sim/line"
+	"highwater/sim/network"
 	"highwater/sim/trace"
 	"highwater/sim/world"
 )
 
-// mayLengthenWaits finds the commands without which no wait takes longer.
-var mayLengthenWaits = regexp.MustCompile(`^(outage|kill|stop|mirrormaker) `)
+// mayChangeWaits finds the commands without which every wait takes the steps that it took.
+var mayChangeWaits = regexp.MustCompile(`^(outage|kill|stop|mirrormaker|cut|network|quorum) `)
 
 // takesMoreSteps reports whether a wait can take more steps than up to version 15. A producer
 // retries for longer while all its brokers are down, and MirrorMaker 2 commits for a group that
@@ -26,21 +29,28 @@ func takesMoreSteps(w *world.World) bool {
 
 func isWait(e trace.Entry) bool { return strings.HasPrefix(e.Command(), "wait ") }
 
-// untilLastDoubt is how many entries must be played to see every wait that may have got longer.
+// untilLastDoubt is how many entries must be played to see every one that may have changed.
 func untilLastDoubt(entries []trace.Entry) (count int) {
 	isPossible := false
 	for i, e := range entries {
-		isPossible = isPossible || mayLengthenWaits.MatchString(e.Text)
-		if isPossible && isWait(e) {
+		isPossible = isPossible || mayChangeWaits.MatchString(e.Text)
+		if isPossible && isWait(e) || strings.HasPrefix(e.Text, "drop-re") {
 			count = i + 1
 		}
 	}
 	return count
 }
 
-// withLongerWaits renumbers the steps after such a wait, whose stored end would cut it short. A
+// withTodaysSteps plays a journal, and makes its entries meet the moments that they met.
+//
+// It renumbers the steps after a wait that has got longer, whose stored end would cut it short. A
 // link does not say whether its wait was interrupted. One that has most of today's steps was not.
-func withLongerWaits(l link.Link, j trace.Journal) link.Link {
+// It also does so after a long wait, which up to version 16 had a step for every repeated failure.
+func withTodaysSteps(l link.Link, mayBeLonger bool) link.Link {
+	j, damage := trace.ParseLink(l.Get("j"))
+	if damage != nil || untilLastDoubt(j.Lines) == 0 { // the reader of links reports the damage
+		return l
+	}
 	const (
 		addedShare   = 3 // at most one step in so many is new
 		bytesPerWork = 32
@@ -52,7 +62,7 @@ func withLongerWaits(l link.Link, j trace.Journal) link.Link {
 		if i+1 < len(j.Lines) {
 			end = j.Lines[i+1].At
 		}
-		if isWait(j.Lines[i]) && takesMoreSteps(p.World()) {
+		if mayBeLonger && isWait(j.Lines[i]) && takesMoreSteps(p.World()) {
 			whole := trace.NewPlayer(p.Timeline(), p.Len())
 			err := whole.Again(j.Lines[i], trace.StepsMax)
 			added := whole.Len() - end
@@ -61,12 +71,38 @@ func withLongerWaits(l link.Link, j trace.Journal) link.Link {
 				l, end = withStepsAdded(l, j.Lines[i+1:], end, added), end+added
 			}
 		}
+		j.Lines[i].Text = withFormerDrop(p.World(), j.Lines[i].Text)
+		lullAt := p.World().Now.Add(sim.LullTime)
 		err := p.Again(j.Lines[i], end) // the reader of links reports it
+		if err == nil && p.Len() < end && end < trace.StepsMax && p.World().Now > lullAt {
+			l = withStepsAdded(l, j.Lines[i+1:], end, p.Len()-end)
+		}
 		if err != nil || p.Work()+p.Sent()/bytesPerWork+ahead > workMax {
 			break
 		}
 	}
 	return l.With("j", j.Link())
+}
+
+// withFormerDrop names the message in flight that drop-request or drop-response took up to
+// version 16, if there is one.
+func withFormerDrop(w *world.World, text string) string {
+	parsed, _ := line.Parse(text)
+	c, err := parsed.Command()
+	if err != nil || c.Verb != world.DropRequest && c.Verb != world.DropResponse ||
+		w.Producer(c.Who) == nil {
+		return text
+	}
+	net := w.Net.Clone()
+	fault := network.Pending{Client: w.Producer(c.Who).ID, Broker: c.Node,
+		IsRequest: c.Verb == world.DropRequest}
+	net.Await(fault)
+	for _, m := range net.Messages {
+		if met, _ := net.TakePending(m); met == fault {
+			return "drop " + network.MessageName(m.ID)
+		}
+	}
+	return text
 }
 
 // withStepsAdded moves the later entries, and the link's moment if it is not before a step.

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/book/link"
+	"highwater/core/api"
 	"highwater/sim/trace"
 )
 
@@ -23,7 +24,7 @@ func stepsAdded(t *testing.T, commands string, early int) int {
 	last := len(j.Lines) - 1
 	j.Lines[last].At -= early
 	stored := j.Lines[last].At
-	now, err := trace.ParseLink(withLongerWaits(link.Link{}, j).Get("j"))
+	now, err := trace.ParseLink(withTodaysSteps(link.Link{}.With("j", j.Link()), true).Get("j"))
 	require.NoError(t, err)
 	return now.Lines[last].At - stored
 }
@@ -37,6 +38,29 @@ func TestAWaitThatHasGotLongerRunsToItsEnd(t *testing.T) {
 	assert.Zero(t, stepsAdded(t, retry, 70), "its reader has interrupted it")
 	assert.Zero(t, stepsAdded(t, wrote+"cluster; outage begin on=2; traffic p t", 9),
 		"no producer is without brokers")
+}
+
+// The journals are those that version 16 wrote.
+func TestAJournalOfVersion16PlaysAsItDid(t *testing.T) {
+	const start = "highwater 2\n0 cluster brokers=2\n1 topic t replicas=2\n2 producer p acks=0\n"
+	open := func(entries string) *trace.Timeline {
+		stored, err := trace.ParseJournal(start + strings.ReplaceAll(entries, "; ", "\n") + "\n")
+		require.NoError(t, err)
+		l, err := Link(link.MustParse("lesson=x&v=16").With("j", stored.Link()), noLesson)
+		require.NoError(t, err)
+		j, err := trace.ParseLink(l.Get("j"))
+		require.NoError(t, err)
+		played, err := trace.Play(j)
+		require.NoError(t, err)
+		return played
+	}
+	dropped := open("3 produce p t count=1; 4 drop-request p; 5 drop-request p; 6 wait 1s")
+	assert.Equal(t, "drop m1", dropped.Journal().Lines[4].Text)
+	assert.Equal(t, "drop-request p", dropped.Journal().Lines[5].Text, "none is in flight")
+
+	waited := open("3 cut b1 b2; 4 wait 1h; 126 wait 1h; 128 heal b1 b2")
+	assert.InDelta(t, api.Hour.MS(), waited.Step(waited.Journal().Lines[6].At).At.Since().MS(),
+		60_000, "the second wait is interrupted after two steps")
 }
 
 func TestAStoredMirrorMakerStillCopies(t *testing.T) {

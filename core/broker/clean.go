@@ -21,7 +21,7 @@ func (b *Broker) cleanerWakes(now api.Time, e *effect.Effects) {
 		if r.config().Compact {
 			b.retain(now, i, e)
 			r = b.Replicas[i]
-			quiet = min(quiet, retentionFrom(r.Log), b.cleanableFrom(now, r))
+			quiet = min(quiet, ahead(now, retentionFrom(r.Log)), b.cleanableFrom(now, r))
 		}
 	}
 	if cleaned {
@@ -70,7 +70,7 @@ func (b *Broker) cleanableFrom(now api.Time, r *Replica) api.Time {
 	}
 	at := later(c.EvidenceFrom, 0)
 	if c.OldestDirty >= 0 && !c.MustCleanNow {
-		at = later(c.OldestDirty, r.Log.Config.MaxCompactionLagMs+1)
+		at = min(at, later(c.OldestDirty+1, r.Log.Config.MaxCompactionLagMs))
 	}
 	if c.BoundBy == why.BoundByMinCompactionLag {
 		for i := range r.Log.Segments {

@@ -213,6 +213,7 @@ func (b *Broker) fetched(now api.Time, r *Replica, got *api.FetchedPart, e *effe
 	switch a.Code {
 	case errcode.None:
 		b.hearLimits(now, r, got, e)
+		b.Stirred(now) // no event tells that a follower's high watermark has moved
 	case errcode.OffsetOutOfRange, errcode.OffsetMovedToTieredStorage:
 		r.Moved = a.Code == errcode.OffsetMovedToTieredStorage
 		f := b.fetcher(r.Leader)

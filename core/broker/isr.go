@@ -95,11 +95,10 @@ func (b *Broker) shrinkISR(now api.Time, r *Replica, e *effect.Effects) {
 	}
 }
 
-// lagging tells whether a leader waits for a follower in its ISR.
+// lagging tells whether a leader waits for a follower in its ISR, and may ask to remove it.
 func (r *Replica) lagging() bool {
-	return r.Role == Leader && slices.ContainsFunc(r.Books, func(f Book) bool {
-		return f.LEO != r.Log.EndOffset && slices.Contains(r.ISR, f.ID)
-	})
+	lags := func(f Book) bool { return f.LEO != r.Log.EndOffset && slices.Contains(r.ISR, f.ID) }
+	return r.Role == Leader && !r.Proposed.open() && slices.ContainsFunc(r.Books, lags)
 }
 
 // alterISR sends the next proposal, unless one is under way (AlterPartitionManager).

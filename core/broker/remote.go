@@ -74,15 +74,11 @@ func (b *Broker) manageCopies(now api.Time, r *Replica, e *effect.Effects) (quie
 			b.copyNext(now, r, r.Log.LastStableOffset(), e)
 		}
 	}
-	moved := b.expireRemote(now, r, e)
-	at := tier.ExpiresAt(r.Log)
-	switch {
-	case b.Store.Down && moved:
-		return now // copies that are still there may let more of the log go
-	case b.Store.Down || at >= api.Never.MS():
+	b.expireRemote(now, r, e)
+	if b.Store.Down {
 		return api.Never
 	}
-	return api.FromMS(at)
+	return ahead(now, later(tier.ExpiresAt(r.Log), 0))
 }
 
 // copyNext begins with the next segment of a run, if there is one.
@@ -139,15 +135,13 @@ func (b *Broker) finishCopies(now api.Time, e *effect.Effects) {
 	}
 }
 
-// expireRemote lets the retention of the whole log take copies, and tells whether the log start has
-// moved. It moves first, so that nobody reads what is about to go. The first copy that the store
-// does not delete ends the turn.
-func (b *Broker) expireRemote(now api.Time, r *Replica, e *effect.Effects) bool {
+// expireRemote lets the retention of the whole log take copies. The log start moves first, so that
+// nobody reads what is about to go. The first copy that the store does not delete ends the turn.
+func (b *Broker) expireRemote(now api.Time, r *Replica, e *effect.Effects) {
 	going := tier.Expired(r.Log, now.MS())
 	if len(going) == 0 {
-		return false
+		return
 	}
-	before := r.Log.LogStart
 	for i := len(going) - 1; i >= 0; i-- {
 		if g := &going[i].Removal; g.Why != why.CopyOfAnotherHistory {
 			b.startAt(now, r, g.Next, g, e)
@@ -161,7 +155,6 @@ func (b *Broker) expireRemote(now api.Time, r *Replica, e *effect.Effects) bool 
 	} else {
 		b.removeRemote(r, going, e)
 	}
-	return r.Log.LogStart > before
 }
 
 // removeRemote deletes copies.

@@ -154,6 +154,15 @@ func later(ms, plus int64) api.Time {
 	return api.FromMS(ms + plus)
 }
 
+// ahead is Never for a moment that has passed: what a task has left undone by then waits for a
+// change, and not for time.
+func ahead(now, at api.Time) api.Time {
+	if at.MS() < now.MS() {
+		return api.Never
+	}
+	return at
+}
+
 // retentionCheck is kafka-log-retention: every log without compact (LogManager.cleanupLogs). It
 // returns the earliest moment at which time alone gives it something to do.
 func (b *Broker) retentionCheck(now api.Time, e *effect.Effects) (quiet api.Time) {
@@ -161,7 +170,7 @@ func (b *Broker) retentionCheck(now api.Time, e *effect.Effects) (quiet api.Time
 	for i := range b.Replicas {
 		if !b.Replicas[i].config().Compact {
 			b.retain(now, i, e)
-			quiet = min(quiet, retentionFrom(b.Replicas[i].Log))
+			quiet = min(quiet, ahead(now, retentionFrom(b.Replicas[i].Log)))
 		}
 	}
 	return quiet
@@ -174,7 +183,7 @@ func retentionFrom(l *log.Log) api.Time {
 		len(l.Segments) == 1 && first.Size == 0 {
 		return api.Never
 	}
-	return later(first.LargestTimestamp(), ms+1)
+	return later(first.LargestTimestamp()+1, ms)
 }
 
 // retain runs UnifiedLog.deleteOldSegments on a replica and tells what came of it.
@@ -260,8 +269,8 @@ func (b *Broker) expireProducers(now api.Time, e *effect.Effects) (quiet api.Tim
 			e.Tell(x)
 		}
 		for j := range r.Log.Producers.Entries {
-			quiet = min(quiet, later(r.Log.Producers.Entries[j].LastTimestamp,
-				r.config().ProducerIDExpirationMs))
+			quiet = min(quiet, ahead(now, later(r.Log.Producers.Entries[j].LastTimestamp,
+				r.config().ProducerIDExpirationMs)))
 		}
 	}
 	return quiet

@@ -12,14 +12,7 @@ import (
 // Wake is when Tick has something to do if nothing else happens before, and what; api.Never if it
 // has not.
 func (b *Broker) Wake(now api.Time) (api.Time, event.TimerKind) {
-	return b.WakeHoldingRetries(now, 0, false)
-}
-
-// WakeHoldingRetries is Wake with the timers of retry loops postponed to a time. Heartbeats count
-// as retries only if the broker is isolated from the controller.
-func (b *Broker) WakeHoldingRetries(now, until api.Time,
-	isolated bool) (api.Time, event.TimerKind) {
-	w := waking{at: api.Never, retriesAt: until, isolated: isolated}
+	w := waking{at: api.Never}
 	if !b.Up || b.Paused {
 		return w.at, w.kind
 	}
@@ -30,7 +23,7 @@ func (b *Broker) WakeHoldingRetries(now, until api.Time,
 		w.consider(b.Fetches[i].Deadline, event.TimerFetchWait)
 	}
 	b.wakeFetchers(now, &w)
-	b.wakeTransactions(&w)
+	b.wakeTransactions(now, &w)
 	b.wakeController(&w)
 	for _, r := range b.Replicas {
 		if r.Coordinator != nil {
@@ -56,24 +49,9 @@ func (b *Broker) WakeHoldingRetries(now, until api.Time,
 type waking struct {
 	at   api.Time
 	kind event.TimerKind
-
-	retriesAt api.Time
-	isolated  bool
-}
-
-func (w *waking) isRetry(k event.TimerKind) bool {
-	switch k {
-	case event.TimerFetch, event.TimerRequest, event.TimerVerify, event.TimerTxn, event.TimerISR,
-		event.TimerCompaction, event.TimerMirror:
-		return true
-	}
-	return k == event.TimerLife && w.isolated
 }
 
 func (w *waking) consider(at api.Time, k event.TimerKind) {
-	if at < w.retriesAt && w.isRetry(k) {
-		at = w.retriesAt
-	}
 	if at < w.at {
 		w.at, w.kind = at, k
 	}
@@ -111,12 +89,12 @@ func (b *Broker) backoffEnds(now api.Time, f *Fetcher) bool {
 	})
 }
 
-func (b *Broker) wakeTransactions(w *waking) {
+func (b *Broker) wakeTransactions(now api.Time, w *waking) {
 	for i := range b.Verifies {
 		w.consider(b.Verifies[i].wakes(), event.TimerVerify)
 	}
 	if b.Txn != nil {
-		w.consider(b.Txn.Wake(), event.TimerTxn)
+		w.consider(b.Txn.Wake(now), event.TimerTxn)
 	}
 }
 
@@ -149,6 +127,34 @@ func (b *Broker) wakeController(w *waking) {
 	for _, r := range b.Replicas {
 		if r.Proposed.open() {
 			w.consider(b.Alter.RetryAt, event.TimerRequest)
+		}
+	}
+}
+
+// RetryTimers lets a caller read and move the times of all that the broker may try again and again.
+// The name and the number say whose they are.
+func (b *Broker) RetryTimers(visit func(name string, number int64, times ...*api.Time)) {
+	visit("heartbeat", 0, &b.Life.SentAt, &b.Life.Call.Deadline)
+	visit("controller", 0, &b.News.Deadline, &b.Alter.Deadline, &b.Alter.RetryAt)
+	visit("sources", 0, &b.Tasks.Topics)
+	if b.Txn != nil {
+		visit("transactions", 0, &b.Txn.RetryAt, &b.Txn.AbortAt, &b.Txn.ExpireAt)
+	}
+	for i := range b.Produces {
+		visit("write", int64(i), &b.Produces[i].Deadline)
+	}
+	for i := range b.Fetchers {
+		f := &b.Fetchers[i]
+		visit("fetcher", int64(f.Leader), &f.Call.Deadline, &f.Call.RetryAt)
+	}
+	for i := range b.Fetches {
+		visit("fetch", int64(b.Fetches[i].Replica), &b.Fetches[i].At, &b.Fetches[i].Deadline)
+	}
+	for i := range b.Replicas {
+		r := b.Own(i)
+		visit("replica", int64(i), &r.DelayedTo)
+		if m := r.Mirror; m != nil {
+			visit("mirror", int64(i), &m.Deadline, &m.RetryAt, &m.RefreshAt)
 		}
 	}
 }

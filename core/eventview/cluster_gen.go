@@ -70,16 +70,6 @@ func BrokerUp(e *event.Event) BrokerUpFields {
 	}
 }
 
-// WaitedFields are those of a Waited event that ends early, for the reason TooMuchHappened.
-type WaitedFields struct {
-	Happenings int64
-}
-
-// Put stores the fields in e, and leaves its others as they are.
-func (f WaitedFields) Put(e *event.Event) {
-	e.A = f.Happenings
-}
-
 // HighWatermarkMovedFields are those of a HighWatermarkMoved event.
 type HighWatermarkMovedFields struct {
 	LeaderEpoch int32

@@ -64,6 +64,15 @@ func (c *Client) wakeNodes(busy bool, consider func(api.Time)) {
 	}
 }
 
+// RetryTimers lets a caller read and move the times of the attempts to connect and to get metadata.
+func (c *Client) RetryTimers(visit func(name string, number int64, times ...*api.Time)) {
+	visit("metadata", 0, &c.Meta.TriedAt, &c.Meta.AllowedAt)
+	for i := range c.Nodes {
+		n := &c.Nodes[i]
+		visit("node", int64(n.ID), &n.TriedAt, &n.RetryAt, &n.SetupBy)
+	}
+}
+
 // lacksProducerID tells that the client asks for a producer id by itself; with a transactional.id
 // the application does, by initTransactions.
 func (c *Client) lacksProducerID() bool {

@@ -270,7 +270,7 @@ func TestTransactionsTimeOut(t *testing.T) {
 		due := api.FromMS(d.c.Txn("t").StartMS + 60000)
 		d.take(d.c.RunOnce(due))
 		assert.Equal(t, Ongoing, d.c.Txn("t").State, "not older than its timeout yet")
-		at := d.c.Wake()
+		at := d.c.Wake(d.now)
 		assert.Greater(t, at, due)
 		assert.LessOrEqual(t, at, due+1001*millisecond)
 		d.now = at
@@ -297,7 +297,7 @@ func TestTransactionsTimeOut(t *testing.T) {
 func TestUnusedIDsAreForgotten(t *testing.T) {
 	d, who := open(t, 2)
 	d.end(who, 2, true)
-	d.now = d.c.Wake()
+	d.now = d.c.Wake(d.now)
 	week := api.Time(d.c.Config.IDExpirationMS) * millisecond
 	assert.GreaterOrEqual(t, d.now, api.Start+week)
 	d.take(d.c.RunOnce(d.now))
@@ -339,7 +339,7 @@ func TestARecordThatIsNotWritten(t *testing.T) {
 	d.take(d.c.OnAppended(d.now, d.appends[0].ID, errcode.RequestTimedOut))
 	assert.Equal(t, "PrepareCommit pid=7000 pe=1 last=0 pending=CompleteCommit", d.state())
 	d.holdLog = false
-	d.take(d.c.RunOnce(d.c.Wake()))
+	d.take(d.c.RunOnce(d.c.Wake(d.now)))
 	assert.Equal(t, "CompleteCommit pid=7000 pe=1 last=0", d.state(), "the end is tried again")
 }
 

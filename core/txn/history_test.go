@@ -250,7 +250,7 @@ func play(t *testing.T, name string, lines []string) {
 			assert.Equal(t, seen, said, l)
 		case strings.Contains(l, "wait for the coordinator to abort"):
 			p.now += 4 * 1000 * millisecond
-			require.LessOrEqual(t, p.c.Wake(), p.now)
+			require.LessOrEqual(t, p.c.Wake(p.now), p.now)
 			p.take(p.c.RunOnce(p.now))
 		case strings.Contains(l, "election: __transaction_state to b2"):
 			p.failover()

@@ -56,7 +56,7 @@ func TestWhatLeadersAnswer(t *testing.T) {
 		d := committing(t)
 		d.answered(d.markers[0], code)
 		require.Len(t, d.markers, 1, code)
-		at := d.c.Wake()
+		at := d.c.Wake(d.now)
 		assert.Equal(t, d.now+retryMarkersMS*millisecond, at)
 		d.take(d.c.RunOnce(at))
 		require.Len(t, d.markers, 2, "%s comes again", code)
@@ -76,7 +76,7 @@ func TestWhatLeadersAnswer(t *testing.T) {
 	d = committing(t)
 	d.take(d.c.OnMarkers(d.now, d.markers[0].ID, nil))
 	require.Len(t, d.markers, 1, "the connection was lost: a moment later")
-	d.take(d.c.RunOnce(d.c.Wake()))
+	d.take(d.c.RunOnce(d.c.Wake(d.now)))
 	assert.Len(t, d.markers, 2)
 }
 

@@ -144,7 +144,7 @@ func (c *chance) settle(t *rapid.T) {
 			c.markers = c.markers[1:]
 			c.answered(m, errcode.None)
 		case len(c.c.Ends) > 0 || len(c.c.Appends) > 0:
-			c.now = max(c.now, c.c.Wake())
+			c.now = max(c.now, c.c.Wake(c.now))
 			c.take(c.c.RunOnce(c.now))
 		default:
 			return

@@ -34,25 +34,29 @@ func after(now, at api.Time, everyMS int64) api.Time {
 }
 
 // Wake is when RunOnce has something to do if nothing else happens before.
-func (c *Coordinator) Wake() api.Time {
+func (c *Coordinator) Wake(now api.Time) api.Time {
 	at := c.RetryAt
 	for i := range c.Shards {
 		for j := range c.Shards[i].Txns {
 			m := &c.Shards[i].Txns[j]
 			if m.State == Ongoing && !m.external() {
 				due := api.FromMS(m.StartMS + int64(m.TimeoutMS) + 1)
-				at = min(at, roundUp(due, c.AbortAt, c.Config.AbortIntervalMS))
+				at = min(at, roundUp(now, due, c.AbortAt, c.Config.AbortIntervalMS))
 			} else if m.State.Resting() {
 				due := api.FromMS(m.UpdateMS + c.Config.IDExpirationMS)
-				at = min(at, roundUp(due, c.ExpireAt, c.Config.ExpireIntervalMS))
+				at = min(at, roundUp(now, due, c.ExpireAt, c.Config.ExpireIntervalMS))
 			}
 		}
 	}
 	return at
 }
 
-// roundUp is the first moment of a rhythm that is not before due.
-func roundUp(due, at api.Time, everyMS int64) api.Time {
+// roundUp is the first moment of a rhythm that is not before due. A rhythm whose futile checks are
+// being skipped is Never, and hides only what is overdue.
+func roundUp(now, due, at api.Time, everyMS int64) api.Time {
+	if at == api.Never && due > now {
+		return due
+	}
 	if due <= at {
 		return at
 	}

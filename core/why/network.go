@@ -53,8 +53,6 @@ const (
 	AllowedByCommand
 	// ConnReset loses what a broker had not read when it found that its peer is gone.
 	ConnReset
-	// TooMuchHappened ends a wait before its time: more fell due in it than is played in one step.
-	TooMuchHappened
 	// ConfigFixed refuses a setting that a broker reads only when it starts.
 	ConfigFixed
 	// ResponseDropPending marks the next Produce response to a producer to be dropped.
@@ -91,7 +89,6 @@ var networkKeys = [...]string{
 	"denied-by-command",
 	"allowed-by-command",
 	"conn-reset",
-	"too-much-happened",
 	"config-fixed",
 	"response-drop-pending",
 	"request-drop-pending",

@@ -105,7 +105,7 @@ func (f Fault) Try(tl *trace.Timeline, last int) (*Branch, error) {
 	}
 	for _, entry := range rest {
 		err := with.Again(entry, trace.StepsMax)
-		if refusal := (*line.Error)(nil); errors.As(err, &refusal) {
+		if refusal, ok := errors.AsType[*line.Error](err); ok && refusal.Key != line.ErrManySteps {
 			b.SkipsCommands = true
 		} else if err != nil {
 			return nil, err

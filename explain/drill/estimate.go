@@ -50,11 +50,11 @@ func (w Workload) Estimate() (Estimate, error) {
 		if err == nil {
 			_, err = sim.Do(run, c)
 		}
+		for more := err == nil; more; err = run.Err {
+			_, more = sim.Next(run)
+		}
 		if err != nil {
 			return Estimate{}, fmt.Errorf("%s: %w", text, err)
-		}
-		for more := true; more; {
-			_, more = sim.Next(run)
 		}
 	}
 	risk := run.W.AtRisk(0)

@@ -55,7 +55,7 @@ func (c *commanded) After(choice int) Position {
 		return nil
 	}
 	violation, err := c.search.goal.say(next.state, &move.command)
-	if err != nil {
+	if err != nil && next.state.run.Err == nil {
 		return nil
 	}
 	if violation != nil {
@@ -66,4 +66,4 @@ func (c *commanded) After(choice int) Position {
 
 func (c *commanded) Sum(k *key.Key) key.Sum { return c.search.goal.key(k, c.state) }
 
-func (c *commanded) Broken() (string, error) { return c.violated, nil }
+func (c *commanded) Broken() (string, error) { return c.violated, c.state.run.Err }

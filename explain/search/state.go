@@ -67,6 +67,9 @@ func (g *goal) say(st *state, c *world.Command) (broken *event.Violation, err er
 			st.fates.Step(st.run.W)
 		}
 	}
+	if st.run.Err != nil {
+		return nil, st.run.Err
+	}
 	if g.fates && broken == nil {
 		broken = g.among(st.fates.Broken(st.run.W))
 	}

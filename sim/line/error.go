@@ -200,7 +200,8 @@ var sentences = [...]struct{ key, says string }{
 	{ErrManyReplicas, "too many replicas for this cluster: {n}"},
 	{ErrManyBytes, "too many bytes for one command: {n}"},
 	{ErrManySent, "the scenario would exceed its data limit: {n} bytes"},
-	{ErrManySteps, "this scenario has too many steps (shorten its waits, or send less often)"},
+	{ErrManySteps, "this takes more than 20000 background records or a million messages and " +
+		"timers (shorten it, or let the time pass with jump, which skips background traffic)"},
 	{ErrManyChanges, "this scenario changes its partitions' leaders and replicas too often " +
 		"(use fewer partitions, or fewer restarts and elections)"},
 	{ErrManyLines, "this scenario has too many commands"},

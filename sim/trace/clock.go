@@ -52,12 +52,15 @@ func (p *Player) addClockStep(span api.Span, toEvent bool) error {
 	switch {
 	case span <= 0:
 		return fmt.Errorf("the clock cannot run for %s: expected a positive duration", span)
-	case len(t.steps) >= StepsMax || len(t.journal.Lines) >= LinesMax ||
-		t.clockWork >= clockWorkMax:
+	case len(t.journal.Lines) >= LinesMax || t.clockWork >= clockWorkMax:
 		return ErrClockLimit
 	}
 	start, work := p.run.W.Now, p.run.Work
 	step := runClock(p.run, span, toEvent, clockWorkMax-t.clockWork)
+	if err := p.run.Err; err != nil {
+		p.takeBack(*p)
+		return err
+	}
 	passed := api.Span(step.At - start)
 	t.clockWork += p.run.Work - work
 	t.appendClock(step, passed)
@@ -83,7 +86,7 @@ func (t *Timeline) appendClock(step event.Step, span api.Span) {
 func runClock(r *sim.Run, span api.Span, toEvent bool, budget int64) event.Step {
 	start, end, work := r.W.Now, r.W.Now.Add(span), r.Work
 	merged := event.Step{N: r.Steps + 1, Cause: clockCause(span), Hash: r.Chain}
-	for r.W.Now < end && r.Work-work < budget {
+	for r.W.Now < end && r.Work-work < budget && r.Err == nil {
 		from := r.W.Now
 		r.Wait = sim.Wait{Kind: world.WaitTime, From: from, Until: min(end, from.Add(api.Second))}
 		for step, ok := sim.Next(r); ok; step, ok = sim.Next(r) {

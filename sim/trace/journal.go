@@ -8,8 +8,10 @@ import (
 
 // Limits of a journal and of a timeline.
 const (
-	// StepsMax is how many steps a timeline may have.
-	StepsMax = 20_000
+	// toldStepsMax is the length of a timeline from which the rest of a wait is a single step.
+	toldStepsMax = 20_000
+	// StepsMax is more steps than a timeline can have, since each later line adds at most two.
+	StepsMax = toldStepsMax + 2*LinesMax
 	// LinesMax is how many lines a journal may have.
 	LinesMax = 12_000
 	// JournalBytesMax bounds the text of a journal.

@@ -99,10 +99,18 @@ func (t *Timeline) advance(r *sim.Run, n, entry int) int {
 		}
 		return entry + 1
 	}
-	if _, ok := sim.Next(r); !ok {
+	if _, ok := continueWait(r, n); !ok {
 		panic("replay of step " + fmt.Sprint(n+1) + ": nothing happens")
 	}
 	return entry
+}
+
+// continueWait makes the step after n, if a wait goes on.
+func continueWait(r *sim.Run, n int) (event.Step, bool) {
+	if n >= toldStepsMax {
+		return sim.Rest(r)
+	}
+	return sim.Next(r)
 }
 
 func (t *Timeline) snapAt(i int) snap {
@@ -204,13 +212,26 @@ func (p *Player) give(c world.Command, e Entry, max int) error {
 	if len(p.t.journal.Lines) >= LinesMax {
 		return &line.Error{Key: line.ErrManyLines, Form: line.FormMost, High: LinesMax}
 	}
-	if len(p.t.steps) >= StepsMax {
-		return &line.Error{Key: line.ErrManySteps, Form: line.FormMost, High: StepsMax}
-	}
 	if err := checkMetadata(p.run.W); err != nil {
 		return err
 	}
 	e.At = len(p.t.steps)
+	before := *p
+	err := p.play(c, e, max)
+	if p.run.Err != nil {
+		p.takeBack(before)
+	}
+	return err
+}
+
+// takeBack returns to an earlier state of the player, after a command that was cut short.
+func (p *Player) takeBack(before Player) {
+	*p = before
+	p.run = p.t.run(p.Len())
+	p.run.Steps, p.run.Pulse = p.Len(), before.run.Pulse
+}
+
+func (p *Player) play(c world.Command, e Entry, max int) error {
 	if before := p.retracing; !p.takeOver(c, e, max) {
 		s, err := sim.Do(p.run, c)
 		if err != nil {
@@ -221,15 +242,15 @@ func (p *Player) give(c world.Command, e Entry, max int) error {
 		p.keep(s)
 		p.takeOverWait(before, max)
 	}
-	for len(p.t.steps) < min(max, StepsMax) {
-		s, ok := sim.Next(p.run)
+	for len(p.t.steps) < max {
+		s, ok := continueWait(p.run, p.Len())
 		if !ok {
 			break
 		}
 		p.retracing.earlier = nil
 		p.keep(s)
 	}
-	return nil
+	return p.run.Err
 }
 
 func (p *Player) keep(s event.Step) {

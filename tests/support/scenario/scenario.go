@@ -54,6 +54,7 @@ func Play(t *testing.T, run *sim.Run, commands string) *world.World {
 		for more := true; more; step, more = sim.Next(run) {
 			require.Empty(t, step.Broken, text)
 		}
+		require.NoError(t, run.Err, text)
 	}
 	return run.W
 }

@@ -194,15 +194,14 @@ func (p *playing) giveOrSkip(c *command) error {
 		return p.giveChanged(changed)
 	default:
 		err := p.within(commandWork, again)
-		if refusal, isRefusal := errors.AsType[*line.Error](err); !isRefusal || isLimit(refusal) {
+		if refusal, isRefusal := errors.AsType[*line.Error](err); !isRefusal ||
+			refusal.Key == line.ErrManyLines {
 			return err
 		}
 		skip(err)
 	}
 	return nil
 }
-
-func isLimit(e *line.Error) bool { return e.Key == line.ErrManySteps || e.Key == line.ErrManyLines }
 
 // span is the time that a wait asks for, or 0 if it waits for an event.
 func (c *command) span() api.Span {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"highwater/core/api"
+	"highwater/sim/line"
 	"highwater/sim/trace"
 )
 
@@ -42,7 +43,8 @@ func (p *playing) spend(player *trace.Player, work int64, give func() error) (er
 	goesOn := func(api.Time) bool { return player.Work() < limit && player.Len() < steps }
 	isFinished := player.While(goesOn, func() { err = give() })
 	p.spent += player.Work() - start
-	if !isFinished || player.Len() >= trace.StepsMax {
+	if refusal, ok := errors.AsType[*line.Error](err); !isFinished ||
+		ok && refusal.Key == line.ErrManySteps {
 		return ErrTooMuchWork
 	}
 	return err

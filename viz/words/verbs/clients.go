@@ -181,12 +181,3 @@ func commit(a *action) string {
 func resetOffsets(a *action) string {
 	return a.format("acted.reset-offsets", "to", a.command.Offset)
 }
-
-// closed tells of a crash if the member was still processing its batch at the limit of a wait.
-func closed(a *action) string {
-	if slices.ContainsFunc(a.step.Events,
-		func(e event.Event) bool { return e.Why == why.ConsumerCrashed }) {
-		return a.format("acted.close-killed")
-	}
-	return a.format("event.down")
-}

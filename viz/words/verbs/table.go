@@ -59,7 +59,7 @@ var table = map[string]row{
 	"flush":    {sentence: text("acted.flush"), lookAhead: roundTrips},
 	"txn":      {sentence: transaction, lookAhead: roundTrips, trial: withoutWaiting},
 	"crash":    {sentence: text("event.client-gone"), lookAhead: replicaLag},
-	"close":    {sentence: closed, lookAhead: brokerSession},
+	"close":    {sentence: text("event.down"), lookAhead: brokerSession},
 	"restart":  {sentence: restart, lookAhead: brokerSession},
 
 	"abort-transaction": {sentence: textAbout(event.Appended), lookAhead: roundTrips},
