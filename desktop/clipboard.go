@@ -56,7 +56,7 @@ func (a *App) paste() {
 		a.notify(a.say("desktop.too-long", "n", maxFieldLength))
 		return
 	}
-	f, trimmed := a.focusedField(), strings.TrimSpace(lesson.Normalize([]byte(text)))
+	f, trimmed := a.focusedField(), strings.TrimSpace(lesson.NormalizePaste([]byte(text)))
 	switch {
 	case a.dialog != nil && a.dialog.paste != nil:
 		a.dialog.paste(trimmed)

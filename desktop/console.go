@@ -8,7 +8,6 @@ import (
 	"highwater/sim/kafkacli"
 	"highwater/sim/trace"
 	"highwater/text/i18n"
-	"highwater/text/secret"
 	"highwater/viz/draw"
 	"highwater/viz/font"
 	"highwater/viz/story"
@@ -75,7 +74,7 @@ func (a *App) submitCommand() {
 
 // runCommand runs a command, shows its result and reports whether it succeeded.
 func (a *App) runCommand(command string) bool {
-	command = strings.TrimSpace(secret.Remove(command))
+	command = strings.TrimSpace(lesson.WithoutSecrets(command))
 	if command == "" {
 		return true
 	}

@@ -9,7 +9,6 @@ import (
 	"highwater/book/lessonfile"
 	"highwater/book/link"
 	"highwater/text/markup"
-	"highwater/text/secret"
 	"highwater/viz/app"
 	"highwater/viz/draw"
 	"highwater/viz/parts/scroll"
@@ -181,7 +180,7 @@ func (a *App) setLines(text string) {
 
 // keepDraft saves the lines as the latest draft.
 func (a *App) keepDraft() {
-	h, text := &a.history, secret.Remove(a.history.lines.String())
+	h, text := &a.history, lesson.WithoutSecrets(a.history.lines.String())
 	drafts := slices.DeleteFunc(slices.Clone(a.settings.Drafts),
 		func(draft string) bool { return draft == h.draft || draft == text })
 	h.draft = ""
@@ -327,6 +326,9 @@ func (a *App) takeOffers(notes ...lessonfile.Note) {
 	l := &a.history.lines
 	for _, note := range slices.Backward(notes) {
 		l.selectLine(note.Line)
+		first := l.anchor
+		l.selectLine(note.Line + note.More)
+		l.anchor = first
 		if !l.insert(note.Offer) {
 			a.notify(a.say("desktop.too-long", "n", l.maxLength()))
 			a.linesChanged()

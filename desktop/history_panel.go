@@ -239,12 +239,12 @@ func notesByLine(notes []lessonfile.Note, noted, edited string) map[int][]lesson
 	for _, note := range notes {
 		note.Line = min(max(note.Line, 1), len(before))
 		switch {
-		case note.Line <= head:
+		case note.Line+note.More <= head:
 		case note.Line > len(before)-tail:
 			note.Line += len(after) - len(before)
 		case len(before) != len(after):
 			continue
-		case before[note.Line-1] != after[note.Line-1]:
+		case note.More > 0, before[note.Line-1] != after[note.Line-1]:
 			note.Offer = ""
 		}
 		byLine[note.Line] = append(byLine[note.Line], note)

@@ -13,10 +13,10 @@ import (
 	"time"
 
 	"highwater/book/course"
+	"highwater/book/lesson"
 	"highwater/book/migrate"
 	"highwater/publish/savefile"
 	"highwater/text/charset"
-	"highwater/text/secret"
 )
 
 // settings are what the app remembers between runs.
@@ -110,7 +110,7 @@ func parseSettings(data []byte) (s settings, err error) {
 	s.Drafts = append(s.TakeDrafts(), s.Drafts...)
 	for _, texts := range [][]string{s.Drafts, s.History} {
 		for i, text := range texts {
-			texts[i] = secret.Remove(text)
+			texts[i] = lesson.WithoutSecrets(text)
 		}
 	}
 	s.Games = migrate.DesktopGames(s.Games)

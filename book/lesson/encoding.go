@@ -9,8 +9,14 @@ import (
 )
 
 // Normalize converts a file to UTF-8 with LF line endings, no byte order mark, no trailing spaces
-// and no secrets. Every user's text enters through it. Line numbers do not change.
-func Normalize(text []byte) string {
+// and no secrets. Every history and lesson enters through it. Line numbers do not change.
+func Normalize(text []byte) string { return WithoutSecrets(decode(text)) }
+
+// NormalizePaste is Normalize for a text that is read and then dropped, such as a config or a
+// tool's output. It hides only the secrets that it recognises, so that its reader sees all else.
+func NormalizePaste(text []byte) string { return secret.Remove(decode(text)) }
+
+func decode(text []byte) string {
 	src := charset.Decode(text)
 	separator := "\n"
 	if !strings.Contains(src, separator) {
@@ -20,7 +26,7 @@ func Normalize(text []byte) string {
 	for i, text := range lines {
 		lines[i] = strings.TrimRightFunc(text, unicode.IsSpace)
 	}
-	return secret.Remove(strings.Join(lines, "\n"))
+	return strings.Join(lines, "\n")
 }
 
 func linesOf(src string) []string { return strings.Split(Normalize([]byte(src)), "\n") }

@@ -8,6 +8,7 @@ import (
 
 	"highwater/sim/kafkacli"
 	"highwater/sim/line"
+	"highwater/sim/proofread"
 	"highwater/text/literal"
 )
 
@@ -55,9 +56,12 @@ func isProse(text string) bool {
 	return (!isVerb || verb.Group != line.OnWorld) && !kafkacli.Is(text)
 }
 
-// withoutComment cuts a comment off a command. A # in a list, in quotes or in JSON, or before a
-// digit, is part of a key.
-func withoutComment(text string) string {
+// withoutComment cuts a comment off a command.
+func withoutComment(text string) string { return strings.TrimSpace(text[:commentAt(text)]) }
+
+// commentAt is where a command's comment starts, or its length. A # in a list, in quotes or in
+// JSON, or before a digit, is part of a key.
+func commentAt(text string) int {
 	depth, quote, isTool, literalEnd := 0, rune(0), kafkacli.Is(text), 0
 	for i, r := range text {
 		if i >= literalEnd && quote == 0 {
@@ -77,10 +81,10 @@ func withoutComment(text string) string {
 			depth--
 		case depth <= 0 && strings.HasPrefix(text[i:], " #") &&
 			strings.IndexFunc(text[i+2:], unicode.IsDigit) != 0:
-			return strings.TrimSpace(text[:i])
+			return i
 		}
 	}
-	return text
+	return len(text)
 }
 
 // commandsIn returns the commands of clean lines, up to a number.
@@ -88,11 +92,36 @@ func commandsIn(lines []string, most int) (blocks []Block) {
 	for i := 0; i < len(lines) && len(blocks) < most; {
 		b, next := lineAt(lines, i)
 		i, b.Text = next, withoutComment(b.Text)
+		if pasted, end := propertiesAt(lines, b.At-1); end > 0 {
+			i, b.Text, b.more = end, pasted, end-b.At
+		}
 		if b.Text != "" {
 			blocks = append(blocks, b)
 		}
 	}
 	return blocks
+}
+
+// propertiesAt joins the lines of a pasted properties file into arguments, so that it gets one
+// error and one offer. end is the index after its last property, or 0 if none is Kafka's.
+func propertiesAt(lines []string, from int) (arguments string, end int) {
+	var list []string
+	isKafkas := false
+	// Each of these lines may be asked in turn, so the look ahead for one of Kafka's is short.
+	for i := from; i < len(lines) && (isKafkas || i < from+10); {
+		b, next := lineAt(lines, i)
+		argument, isKnown := proofread.AsArgument(withoutComment(b.Text))
+		if b.Text != "" && argument == "" || i == from && argument == "" {
+			break
+		} else if argument != "" {
+			list, end, isKafkas = append(list, argument), next, isKafkas || isKnown
+		}
+		i = next
+	}
+	if !isKafkas {
+		return "", 0
+	}
+	return strings.Join(list, " "), end
 }
 
 // Commands splits a pasted text into its commands, without checking them.

@@ -15,8 +15,11 @@ import (
 // command on several lines has no such place, so its offer becomes a sentence.
 func (l *Lesson) fitted(remark proofread.Remark, at int) *proofread.Remark {
 	typed := strings.TrimSpace(l.typed[at-1])
+	more := l.Blocks[slices.IndexFunc(l.Blocks, func(b Block) bool { return b.At == at })].more
 	switch last := len(remark.Offer) - 1; {
 	case last < 0:
+	case more > 0:
+		remark.More = more
 	case continues(typed):
 		remark.Text, remark.Offer = remark.Text.And(proofread.Try(remark.Offer)), nil
 	default:

@@ -10,6 +10,7 @@ import (
 	"highwater/sim/check"
 	"highwater/sim/kafkacli"
 	"highwater/sim/line"
+	"highwater/text/secret"
 )
 
 // Limits of a lesson file.
@@ -47,6 +48,9 @@ type Block struct {
 	Says []CaseSay
 	// Answers belong to a question.
 	Answers []Answer
+
+	// more counts the further lines of pasted properties, which are one block.
+	more int
 }
 
 // CaseSay is a text for the case that parameters have certain values. In a question, what a case
@@ -194,7 +198,8 @@ func (b *Block) answer(text string) error {
 // take puts what a block says about the lesson as a whole into it.
 func (l *Lesson) take(b *Block, i int) error {
 	if (i == 0) != (b.Verb == "lesson") {
-		return fmt.Errorf("%q: lesson id=NAME must come first, and only once", b.Verb)
+		return fmt.Errorf("%q: lesson id=NAME must come first, and only once",
+			secret.Quote(b.Verb))
 	}
 	text, err := l.fillExample(b)
 	if err != nil {

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"highwater/text/secret"
 )
 
 // Limits of a question and a task.
@@ -112,7 +114,7 @@ func (r *textReader) read(raw string) (err error) {
 		*r.last += " " + text
 	default:
 		return fmt.Errorf("%.40q: expected ru:, en:, when NAME=VALUE, because ru:, or an answer "+
-			"that begins with - or *", text)
+			"that begins with - or *", secret.Quote(text))
 	}
 	return err
 }

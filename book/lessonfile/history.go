@@ -94,6 +94,8 @@ type Note struct {
 	Text string `json:"text"`
 	// Offer is one or more lines that can replace that line.
 	Offer string `json:"offer,omitempty"`
+	// More counts the lines under that one which the offer replaces too.
+	More int `json:"more,omitempty"`
 	// Output is what the line has printed. It may be in columns, which wrapping would destroy.
 	Output string `json:"output,omitempty"`
 	// IsSkipped marks the error of a line that has been left out.

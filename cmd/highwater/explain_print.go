@@ -13,6 +13,7 @@ import (
 	"highwater/ops/logscan"
 	"highwater/ops/pasted"
 	"highwater/text/amount"
+	"highwater/text/secret"
 	"highwater/viz/form"
 )
 
@@ -36,7 +37,8 @@ func (e *explaining) print(out io.Writer) {
 }
 
 func printLocation(out io.Writer, heading string, at logscan.Location) {
-	fmt.Fprintf(out, "%s%s:\n%s\n\n", heading, inFile(at.File), inspect.Visible(at.Text))
+	fmt.Fprintf(out, "%s%s:\n%s\n\n", heading, inFile(at.File),
+		inspect.Visible(secret.Quote(at.Text)))
 }
 
 // printUnread lists the skipped files and the errors that were not recognised.
@@ -50,7 +52,7 @@ func (e *explaining) printUnread(out io.Writer) {
 	for _, u := range e.report.Unrecognised {
 		unlisted -= u.Count
 		place := strings.TrimPrefix(fmt.Sprintf("%s:%d", u.File, u.Line), ":")
-		fmt.Fprintf(out, "%7d × %s\n", u.Count, inspect.Visible(place+": "+u.Text))
+		fmt.Fprintf(out, "%7d × %s\n", u.Count, inspect.Visible(place+": "+secret.Quote(u.Text)))
 	}
 	if unlisted > 0 {
 		fmt.Fprintln(out, e.say("unlisted", "n", unlisted))
@@ -104,7 +106,8 @@ func (e *explaining) explain(out io.Writer, finding *logscan.Finding) {
 		paragraph("  ", words.OfKind(related, finding))
 	}
 	if finding.RootCause != "" {
-		fmt.Fprintf(out, "\n%s:\n  %s\n", e.say("root-cause"), inspect.Visible(finding.RootCause))
+		fmt.Fprintf(out, "\n%s:\n  %s\n", e.say("root-cause"),
+			inspect.Visible(secret.Quote(finding.RootCause)))
 	}
 	var numbers []string
 	for _, n := range f.Numbers {
@@ -248,7 +251,7 @@ func (e *explaining) object() any {
 		Incomplete: append([]logscan.Incomplete{}, e.report.Incomplete...)}
 	for _, u := range e.report.Unrecognised {
 		out.Unrecognised = append(out.Unrecognised,
-			jsonUnrecognised{File: u.File, Line: u.Line, Text: u.Text, Count: u.Count})
+			jsonUnrecognised{File: u.File, Line: u.Line, Text: secret.Quote(u.Text), Count: u.Count})
 	}
 	for _, c := range e.report.Findings {
 		out.Kinds = append(out.Kinds, e.explained(c))
@@ -261,7 +264,7 @@ func (e *explaining) explained(c *logscan.Finding) jsonExplained {
 	x := jsonExplained{Kind: c.Key, Weight: c.Weight.String(), Count: c.Count, Line: c.Line,
 		Numbers: []jsonNumber{}, Says: words.Meaning(c), Look: nextCommand(c),
 		Lesson: c.Lesson, Stop: c.Stop,
-		File: c.File, RootCause: c.RootCause, Link: e.lessonLink(c.Kind),
+		File: c.File, RootCause: secret.Quote(c.RootCause), Link: e.lessonLink(c.Kind),
 		Operation: e.operation(c), Related: []string{}}
 	if s := sceneOf(&c.Found); s != nil {
 		x.Scene = s.source

@@ -116,7 +116,7 @@ func TestTheAuthorIsToldOfARemovedSecret(t *testing.T) {
 	for _, args := range [][]string{{"run", file}, {"run", file, "-json"}} {
 		status, out, errs := runWith(args...)
 		require.Zero(t, status, errs)
-		assert.Contains(t, out, "A secret has been removed from this line", args)
+		assert.Contains(t, out, "A possible secret has been removed from this line", args)
 	}
 }
 
@@ -129,6 +129,8 @@ func statusJSON(t require.TestingT, s *app.Session) string {
 func TestExplainQuotesALogWithoutItsSecrets(t *testing.T) {
 	for _, line := range []string{
 		"ERROR Something odd happened with ssl.key.password=" + secretMark,
+		"ERROR Something odd happened with magic=" + secretMark,
+		"ERROR Value not specified for key '" + secretMark + "' in JAAS config",
 		"ERROR Request to https://app:" + secretMark + "@registry/ids failed",
 		"org.apache.kafka.common.config.ConfigException: Invalid value https://app:" + secretMark +
 			"@registry for configuration schema.registry.url: no such host",
@@ -137,7 +139,7 @@ func TestExplainQuotesALogWithoutItsSecrets(t *testing.T) {
 		_, object, _ := runWith("explain", line, "-json")
 		out := text + errs + object
 		assertNoSecret(t, line, out)
-		assert.Contains(t, out, secret.Hidden, line)
+		assert.Contains(t, out, "…", line)
 	}
 }
 

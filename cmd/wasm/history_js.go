@@ -10,7 +10,6 @@ import (
 	"highwater/book/lesson"
 	"highwater/book/lessonfile"
 	"highwater/book/migrate"
-	"highwater/text/secret"
 	"highwater/viz/app"
 )
 
@@ -20,8 +19,8 @@ func (b *bridge) refusal(file app.Source, err error) map[string]any {
 	if lessonfile.IsHistory(file.Name, src) {
 		var notes []any
 		for _, note := range b.session.LineErrors(err) {
-			notes = append(notes,
-				map[string]any{"line": note.Line, "text": note.Text, "offer": note.Offer})
+			notes = append(notes, map[string]any{"line": note.Line, "text": note.Text,
+				"offer": note.Offer, "more": note.More})
 		}
 		reply["draft"] = map[string]any{"text": lesson.Normalize(src), "errors": notes}
 	}
@@ -29,7 +28,9 @@ func (b *bridge) refusal(file app.Source, err error) map[string]any {
 }
 
 // withoutSecrets is for a text that is saved while it is being typed.
-func withoutSecrets(_ js.Value, args []js.Value) any { return secret.Remove(args[0].String()) }
+func withoutSecrets(_ js.Value, args []js.Value) any {
+	return lesson.WithoutSecrets(args[0].String())
+}
 
 // migrateHistory is for the drafts that the page has kept from an earlier release.
 func migrateHistory(_ js.Value, args []js.Value) any { return migrate.History(args[0].String()) }

@@ -68,7 +68,7 @@ func (b *Box) read(text string) (*reading, error) {
 	if len(text) > BytesMax {
 		return nil, refuse("page.box-too-long")
 	}
-	text = afterDiff(quotation.ReplaceAllString(lesson.Normalize([]byte(text)), ""))
+	text = afterDiff(quotation.ReplaceAllString(lesson.NormalizePaste([]byte(text)), ""))
 	if strings.TrimSpace(text) == "" || strings.Contains(text, "\x00") {
 		return nil, refuse("box.unknown")
 	}

@@ -10,12 +10,21 @@ import (
 
 	"highwater/core/configvalue"
 	"highwater/core/log"
+	"highwater/text/secret"
 )
 
 func (e *entry) assumed() bool { return e.line == 0 && e.file == SourceInternal }
 
 func (e *entry) invalid(err error) error {
-	return fmt.Errorf("%s %s=%.80s: %w", e.source(), e.key, e.value, err)
+	return fmt.Errorf("%s %s=%.80s: %w", e.source(), e.key, e.quoted(), err)
+}
+
+// quoted is the value as a message may repeat it. A paste may have joined a password to it.
+func (e *entry) quoted() string {
+	if e.expression {
+		return quoteExpression(e.value)
+	}
+	return secret.Quote(e.value)
 }
 
 // apply validates the value of a setting and stores it.

@@ -28,6 +28,17 @@ func hiddenName(text string) string {
 	return ""
 }
 
+// expressionName is the start of an expression, without a default or arguments.
+var expressionName = regexp.MustCompile(`^\W*[\w.]*( ?[})%!]+$)?`)
+
+// quoteExpression leaves out all but its name, because a default may be a password.
+func quoteExpression(text string) string {
+	if name := expressionName.FindString(text); name != text {
+		return name + "…"
+	}
+	return text
+}
+
 // isTopicExpression reports whether a topic's name is a variable, a pattern or a placeholder.
 func isTopicExpression(name string) bool { return strings.ContainsAny(name, "$`%!{*+?|<[^") }
 
@@ -42,7 +53,7 @@ func (e *entry) unreadable(topic string) error {
 	case other && !isTopicExpression(e.topic):
 		return nil
 	case e.action == actionHidden:
-		return fmt.Errorf("%s %.80s: %w", e.source(), e.value, errExpression)
+		return fmt.Errorf("%s %.80s: %w", e.source(), quoteExpression(e.value), errExpression)
 	case e.isAmbiguous:
 		return fmt.Errorf("%s: it is not clear which of the files is %.200s; pass it by that path",
 			e.source(), e.value)

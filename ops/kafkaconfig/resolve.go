@@ -211,7 +211,7 @@ func (r *resolver) delete(key string, deletion *entry) {
 			own = e.level >= levelInternalTopic && e.level != levelInherited
 		}
 		if own {
-			dropped = append(dropped, e.key+"="+e.value)
+			dropped = append(dropped, e.key+"="+e.quoted())
 		}
 		return own
 	})
@@ -256,10 +256,12 @@ func (r *resolver) decide(key string) error {
 			return fmt.Errorf("%s: %s differs between %s and %s; keep only the one that applies",
 				e.file, e.key, e.owner, winner.owner)
 		}
-		r.note(NoteOverridden, e.file, e.key+"="+e.value)
+		r.note(NoteOverridden, e.file, e.key+"="+e.quoted())
 	}
 	if err := r.apply(key, &winner); err != nil {
-		return winner.invalid(err)
+		quoted := winner // Kafka's words repeat the value
+		quoted.value = winner.quoted()
+		return winner.invalid(cmp.Or(r.apply(key, &quoted), err))
 	}
 	return nil
 }

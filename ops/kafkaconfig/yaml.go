@@ -43,8 +43,24 @@ type treeReader struct {
 }
 
 func (f *File) readYAML(text string) error {
-	r := treeReader{File: f}
-	return eachDocument(text, r.readDocument)
+	r, parts := treeReader{File: f}, separate(text, 0)
+	isScript := func(p part) bool { return p.documents == nil && toolStart.MatchString(p.text) }
+	if !slices.ContainsFunc(parts, isScript) {
+		return eachDocument(text, r.readDocument)
+	}
+	for _, p := range parts { // commands stand beside the documents
+		err := p.err
+		if p.documents == nil {
+			f.readLines(p.text, p.linesBefore, scope{})
+		}
+		for _, document := range p.documents {
+			err = cmp.Or(err, r.readDocument(document))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (r *treeReader) readDocument(document *yaml.Node) error {
@@ -66,7 +82,7 @@ func eachDocument(text string, visit func(*yaml.Node) error) error {
 			return nil
 		} else if at := template.FindStringIndex(text); err != nil && at != nil {
 			return fmt.Errorf("line %d, %.80s: %w", 1+strings.Count(text[:at[0]], "\n"),
-				text[at[0]:at[1]], errExpression)
+				quoteExpression(text[at[0]:at[1]]), errExpression)
 		} else if err != nil {
 			return fmt.Errorf("invalid YAML or JSON: %s", strings.TrimPrefix(err.Error(), "yaml: "))
 		}

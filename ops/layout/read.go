@@ -73,7 +73,7 @@ func Read(brokerMinISR int, files ...File) (*Layout, error) {
 		if size > BytesMax {
 			return nil, r.at.blame(refuse("layout.limit-bytes", "most", BytesMax>>20))
 		}
-		for text := range strings.SplitSeq(lesson.Normalize(file.Data), "\n") {
+		for text := range strings.SplitSeq(lesson.NormalizePaste(file.Data), "\n") {
 			r.at.line++
 			if err := cmp.Or(r.line(text), r.checkLimits()); err != nil {
 				return nil, r.at.blame(err)
@@ -106,7 +106,7 @@ const (
 // is about what its earlier lines were, or else about topics; Read reports the error.
 func (f File) Subject() Subject {
 	r := newReader()
-	for text := range strings.SplitSeq(lesson.Normalize(f.Data), "\n") {
+	for text := range strings.SplitSeq(lesson.NormalizePaste(f.Data), "\n") {
 		if cmp.Or(r.line(text), r.checkLimits()) != nil || len(r.topics) > 0 {
 			break
 		}

@@ -8,8 +8,10 @@ import (
 	"highwater/ops/advice"
 	"highwater/ops/inspect"
 	"highwater/ops/pasted"
+	"highwater/sim/settings"
 	"highwater/text/amount"
 	"highwater/text/i18n"
+	"highwater/text/secret"
 )
 
 // Words fills in the text explain.KEY of assets/explain.txt.
@@ -58,16 +60,19 @@ func (say Words) OfKind(k *pasted.Kind, f *Finding) string {
 func (say Words) rejectedSetting(line string) string {
 	line = inspect.Visible(line)
 	if m := invalidField.FindStringSubmatch(line); m != nil {
-		return say("field-rejected", "rule", m[1])
+		return say("field-rejected", "rule", secret.Quote(m[1]))
 	}
 	m := invalidValue.FindStringSubmatch(line)
 	switch {
 	case m == nil:
 		return ""
 	case strings.TrimSpace(m[1]) == "":
-		return say("setting-empty", "name", m[2], "rule", m[3])
+		return say("setting-empty", "name", m[2], "rule", secret.Quote(m[3]))
+	case !settings.IsPublic(m[2]):
+		m[1] = "…"
 	}
-	return say("setting-rejected", "name", m[2], "given", m[1], "rule", m[3])
+	return say("setting-rejected", "name", m[2], "given", secret.Quote(m[1]),
+		"rule", secret.Quote(m[3]))
 }
 
 // Meaning says what a message means, and what its details add to that.

@@ -9,6 +9,7 @@ import (
 	"highwater/sim/network"
 
 	"highwater/sim/world"
+	"highwater/text/secret"
 )
 
 // Parse reads a line of the table: the verb must be known, its arguments too, and their values
@@ -20,7 +21,7 @@ func Parse(text string) (Line, error) {
 	}
 	v, ok := Find(l.Verb)
 	if !ok {
-		e := &Error{Key: ErrUnknownVerb, Col: 1 + leading(text), Got: clip(l.Verb)}
+		e := &Error{Key: ErrUnknownVerb, Col: 1 + leading(text), Got: clip(secret.Quote(l.Verb))}
 		if e.Hint = Nearest(l.Verb, verbNames()); e.Hint == "" {
 			e.Form = FormVerb
 		}
@@ -82,8 +83,8 @@ func (v *Verb) match(a Arg, given []bool) (int, error) {
 		}
 	}
 	if a.Word() {
-		return 0, &Error{Key: ErrExtra, Col: a.Col, Got: clip(a.Key), Want: v.Usage(),
-			Hint: v.hint(a.Key)}
+		return 0, &Error{Key: ErrExtra, Col: a.Col, Got: clip(secret.Quote(a.Key)),
+			Want: v.Usage(), Hint: v.hint(a.Key)}
 	}
 	if v.Free || v.Settings && isSetting(a.Key) {
 		return -1, nil

@@ -8,6 +8,7 @@ import (
 	"highwater/sim/line"
 	"highwater/sim/quantity"
 	"highwater/text/literal"
+	"highwater/text/secret"
 )
 
 // otherKeys are names that people try for an argument. The verb decides which of them works.
@@ -235,5 +236,6 @@ func withRecords(w words) words {
 func (g *guesser) leaveOut(i int) {
 	p := g.instead(g.words.replace(i))
 	p.Cost = lastResort
-	p.Text = say("The offer leaves out %s.", "В предложенном варианте нет %s.", quoted(g.words[i]))
+	p.Text = say("The offer leaves out %s.", "В предложенном варианте нет %s.",
+		quoted(secret.Quote(g.words[i])))
 }

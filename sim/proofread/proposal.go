@@ -7,6 +7,7 @@ import (
 
 	"highwater/sim/line"
 	"highwater/sim/world"
+	"highwater/text/secret"
 )
 
 // Mistake is a refused command among all those of its history.
@@ -20,7 +21,7 @@ type Mistake struct {
 
 // Proposal is a guess at what a Mistake meant. It may not work, or reveal the next mistake.
 type Proposal struct {
-	// Changes are in the order of the commands, and none comes after the mistake.
+	// Changes are in the order of the commands. Only properties change one after the mistake.
 	Changes []Change
 	// Text explains the proposal, where the changes alone would not be clear.
 	Text Text
@@ -51,6 +52,10 @@ func Proposals(m Mistake) []Proposal {
 	if e, ok := errors.AsType[*line.Error](m.Err); ok {
 		g.err = *e
 	}
+	if isProperties(g.words) {
+		g.guessProperties()
+		return g.found
+	}
 	g.guessVerb()
 	if isCommand(g.words[0]) {
 		g.guessFromWorld()
@@ -75,8 +80,11 @@ func Explain(command string, err error, offer []string) Remark {
 	name := split(command)[0]
 	_, isKnown := line.Find(name)
 	switch {
+	case isProperties(split(command)):
+		return Remark{Text: pastedProperties, Offer: offer}
 	case isKnown && !isCommand(name), isLine && e.Key == line.ErrUnknownVerb && e.Want == "":
-		text := say("A history has no command %s.", "В истории нет команды %s.", quoted(name))
+		text := say("A history has no command %s.", "В истории нет команды %s.",
+			quoted(secret.Quote(name)))
 		if nearest := nearestVerb(name); len(offer) == 0 && nearest != "" {
 			text = text.And(say("Did you mean `%s`?", "Может быть, `%s`?", nearest))
 		} else if len(offer) == 0 {

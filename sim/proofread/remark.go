@@ -50,6 +50,8 @@ type Remark struct {
 	Offer []string
 	// IsOfEnd says that it holds only while no line follows.
 	IsOfEnd bool
+	// More counts the lines under that one which the offer replaces too.
+	More int
 }
 
 // Error is the whole remark in English, on one line.
@@ -95,5 +97,7 @@ func SeeLine(line int) Text {
 
 // SecretRemoved explains the mark that stands in the place of a password or a key.
 var SecretRemoved = Text{
-	EN: "A secret has been removed from this line, so that no link, draft or picture carries it.",
-	RU: "Из этой строки удалён секрет, чтобы он не попал в ссылку, черновик или картинку."}
+	EN: "A possible secret has been removed from this line, so that no link, draft or picture " +
+		"carries it.",
+	RU: "Из этой строки удалён возможный секрет, чтобы он не попал в ссылку, черновик или " +
+		"картинку."}

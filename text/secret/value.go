@@ -143,6 +143,9 @@ func lengthWithin(value string, isList bool) int {
 	if strings.HasPrefix(value, Hidden) && strings.Trim(value[len(Hidden):], "'\"`),;") == "" {
 		return len(Hidden)
 	}
+	if strings.HasSuffix(value, `"`) && strings.Count(value, `"`)%2 == 0 { // the quote is its own
+		return len(value)
+	}
 	if isList {
 		return len(strings.TrimRight(value, "'\"`,;"))
 	}

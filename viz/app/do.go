@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/book/lesson"
 	"highwater/book/migrate"
 	"highwater/sim/kafkacli"
 	"highwater/sim/line"
@@ -19,7 +20,7 @@ import (
 // sim/line's table, the world's verbs with or without a "do" before them. An error says what was
 // wrong in English; Status tells it in the session's language.
 func (s *Session) Do(typed string) error {
-	text := strings.TrimSpace(secret.Remove(typed))
+	text := strings.TrimSpace(lesson.WithoutSecrets(typed))
 	if text == "" {
 		return nil
 	}

@@ -7,7 +7,6 @@ import (
 	"highwater/book/lesson"
 	"highwater/book/link"
 	"highwater/sim/line"
-	"highwater/text/secret"
 	"highwater/viz/app/links"
 	"highwater/viz/app/player"
 	"highwater/viz/app/try"
@@ -291,7 +290,7 @@ func (s *snapshot) tryLink() link.Link {
 // openLinkedTry shows the end of a link's try. A link to a branch's step opens that instead.
 func (s *Session) openLinkedTry(keys link.Link, invalid func(key string), report links.Report) {
 	key, command := "again", line.Line{Verb: "again",
-		Args: []line.Arg{{Key: "do", Vals: []string{secret.Remove(keys.Get("again"))}}}}
+		Args: []line.Arg{{Key: "do", Vals: []string{lesson.WithoutSecrets(keys.Get("again"))}}}}
 	if name := keys.Get("whatif"); name != "" && keys.Get("steps") == "" {
 		key, command.Args[0] = "whatif", line.Arg{Key: "whatif", Vals: []string{name}}
 	}

@@ -74,12 +74,14 @@ function takeOffers(event) {
   /** @type {import("./history-notes.js").Note[]} */
   const notes = JSON.parse(button.dataset.offers ?? "");
   const lines = editor.input.value.split("\n");
-  const [first, last] = [notes[0].line, notes[notes.length - 1].line];
+  const end = (/** @type {typeof notes[0]} */ note) => note.line + (note.more ?? 0);
+  const [first, last] = [notes[0].line, Math.max(...notes.map(end))];
   const before = lines.slice(0, first - 1).reduce((length, text) => length + text.length + 1, 0);
   const replaced = lines.slice(first - 1, last);
+  const length = replaced.join("\n").length;
+  for (const note of notes.toReversed()) replaced.splice(note.line - first, end(note) - note.line + 1, note.offer ?? "");
   unfold(true);
-  editor.replace(before, before + replaced.join("\n").length,
-    replaced.map((text, i) => notes.find(({ line }) => line === first + i)?.offer ?? text).join("\n"));
+  editor.replace(before, before + length, replaced.join("\n"));
   keepEdits();
   run(editor.input.value, focusLines);
 }

@@ -2,7 +2,7 @@
 import { byID, el, part, setAttribute } from "./dom.js";
 import { t } from "./say.js";
 
-/** @typedef {{line: number, text: string, offer?: string, output?: string, skipped?: boolean}} Note */
+/** @typedef {{line: number, text: string, offer?: string, more?: number, output?: string, skipped?: boolean}} Note */
 
 /**
  * Moves notes to where their lines are after the reader's edits. A note whose line has changed
@@ -20,7 +20,9 @@ export function followEdits(notes, then, now) {
     const places = (/** @type {string[]} */ lines) => lines.flatMap((line, i) => line === text ? [i + 1] : []);
     const [old, present] = [places(before), places(after)];
     const line = old.length === present.length ? present[old.indexOf(note.line)] : undefined;
-    return line ? { ...note, line } : { ...note, offer: "" };
+    const replaced = (/** @type {string[]} */ lines, /** @type {number} */ at) =>
+      lines.slice(at, at + (note.more ?? 0)).join("\n");
+    return line && replaced(before, note.line) === replaced(after, line) ? { ...note, line } : { ...note, offer: "" };
   });
 }
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
+	"highwater/book/lesson"
 	"highwater/book/link"
 	"highwater/sim/trace"
-	"highwater/text/secret"
 	"highwater/viz/app/player"
 )
 
@@ -20,7 +20,7 @@ func ReadJournal(keys link.Link, report Report) trace.Journal {
 		report("link.journal", "error", err.Error())
 	}
 	for i, entry := range journal.Lines {
-		journal.Lines[i].Text = secret.Remove(entry.Text)
+		journal.Lines[i].Text = lesson.WithoutSecrets(entry.Text)
 	}
 	return journal
 }

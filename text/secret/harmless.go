@@ -1,0 +1,68 @@
+package secret
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+)
+
+// Names are matched as dotted words, whichever way they were spelt.
+var (
+	credential = regexp.MustCompile(`(^|\.)(pw|pwd|pin|psk|otp|salt|sig|sas|dsn|creds?)($|\.)|` +
+		`pass($|\.|w|phrase|code)|secret|token|credential|jaas|apikey|парол|токен|секрет|` +
+		`\.(keys?|auth|hash|code|cookie|seed|signature)$|(^|\.)(key|auth|private)\.`)
+	// descriptive names say where or what a thing is, in any product.
+	descriptive = regexp.MustCompile(`(^|\.)(name|namespace|kind|type|class|image|version|id|` +
+		`topics?|groups?|hosts?|ports?|servers?|brokers?|partitions?|replicas|leader|isr|offset|` +
+		`mechanisms?|protocol|level|location|file|dir|format|error|exception|status|state|` +
+		`(de)?serializer|converter|registry\.url)$`)
+	hump = regexp.MustCompile(`(\p{Ll}\d*)(\p{Lu})`)
+)
+
+var (
+	numberOrSwitch = regexp.MustCompile(`(?i)^([\[(]?-?\d[\d.,_*%]*([kmgt]i?b?|ms|min|[bshdl])?` +
+		`[\])]?|true|false|yes|no|on|off|(en|dis)abled|null|none|all|` +
+		`compact|delete|earliest|latest|read_(un)?committed)$`)
+	plainPart = regexp.MustCompile(`^(\pL*|\pL{0,2}\d+|\d+\pL{1,3}|\d+T\d+|\d+b\d)$`)
+	// longWord may be key material, or a password that no name introduces.
+	longWord    = regexp.MustCompile(`[^\s"'\x60<>()\[\]{},:;=|\\]{7,}=*`)
+	longHex     = regexp.MustCompile(`[[:xdigit:]]{48}`)
+	digitInside = regexp.MustCompile(`\d\pL`)
+)
+
+// dotted spells the name of a variable, a field or a constant as Kafka would.
+func dotted(name string) string {
+	name = hump.ReplaceAllString(strings.TrimSuffix(name, "_CONFIG"), "$1.$2")
+	return strings.ToLower(strings.NewReplacer("_", ".", "-", ".").Replace(name))
+}
+
+func suggestsCredential(name string) bool {
+	return isSecretName(name) || credential.MatchString(dotted(name))
+}
+
+// isPlain takes words, numbers and the likes of INC-42, b1 or /var/log, but not hunter2.
+func isPlain(text string) bool {
+	isJoint := func(r rune) bool { return strings.ContainsRune(" -_./:@,()'’…", r) }
+	parts := strings.FieldsFunc(strings.TrimRight(text, "!?;"), isJoint)
+	return !slices.ContainsFunc(parts, func(p string) bool { return !plainPart.MatchString(p) })
+}
+
+// withoutKeyMaterial hides the words that look generated. A sentence may name a class such as
+// Log4jAppender, so it needs more evidence.
+func withoutKeyMaterial(line string, isSentence bool) string {
+	isSign := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	isGenerated := func(run string) bool {
+		lower := strings.FieldsFunc(run, func(r rune) bool { return !unicode.IsLower(r) })
+		isMixed := len(lower) > 0 && strings.ToLower(run) != run && digitInside.MatchString(run)
+		hasNoWords := len(strings.Join(lower, "")) < 3*len(lower)
+		return isMixed && (len(run) >= 12 && hasNoWords || len(run) >= 7 && !isSentence) ||
+			len(run) >= 24 && hasNoWords || longHex.MatchString(run)
+	}
+	return longWord.ReplaceAllStringFunc(line, func(word string) string {
+		if slices.ContainsFunc(strings.FieldsFunc(word, isSign), isGenerated) {
+			return Hidden
+		}
+		return word
+	})
+}
