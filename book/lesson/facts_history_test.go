@@ -83,7 +83,7 @@ produce app t records=(ping=1)
 expect b1.newest=73 b1.bytes.none=73 b1.percent.gzip=none
 alter t compression.type=gzip
 produce app t records=(ping=1)
-expect b1.newest=97 b1.bytes.gzip=97 b1.percent.gzip=132`,
+expect b1.newest=94 b1.bytes.gzip=94 b1.percent.gzip=128`,
 }
 
 func TestStorageFacts(t *testing.T) {

@@ -27,7 +27,7 @@ func (b *Builder) gzip(raw []byte) {
 	if err != nil {
 		panic(err) // a bytes.Buffer takes everything
 	}
-	b.blob = endWithStoredBlock(out.Bytes())
+	b.blob = out.Bytes()
 }
 
 // gunzip reads members until the bytes end. What follows the first member and is not another
