@@ -26,7 +26,8 @@ reports each partition as consistent, diverged or not checked. Never changes the
 goes to standard error; Ctrl+C prints the results so far. See docs/audit.md.
 
 Needs the ACLs Read and DescribeConfigs on the topics and, to estimate their size, Describe on the
-cluster. Up to four partitions at a time are held in temporary files, under TMPDIR.
+cluster. From Kafka 4.5, a topic with tiered storage also needs ClusterAction on the cluster. Up to
+four partitions at a time are held in temporary files, under TMPDIR.
 
   -bootstrap-server HOST:PORT   brokers to connect to, separated by commas (required)
   -command-config FILE          client.properties with TLS and SASL settings

@@ -194,3 +194,30 @@ func TestAuditGivesUpOnLaggingAndUnreachableReplicas(t *testing.T) {
 	}
 	m.expect(exitNotChecked, `"reason": "unreachable", "broker": 2`, "-timeout", "3s", "-json")
 }
+
+// From Kafka 4.5, KafkaApis.handleListOffsetRequest demands ClusterAction from all but consumers.
+func TestAuditFindsTheLogStartsWithoutClusterAction(t *testing.T) {
+	m := healthyMock(t)
+	m.intercept = func(broker int32, req kmsg.Request, resp kmsg.Response) bool {
+		switch resp := resp.(type) {
+		case *kmsg.ListOffsetsResponse:
+			part, asked := &resp.Topics[0].Partitions[0], req.(*kmsg.ListOffsetsRequest)
+			if asked.ReplicaID != -1 {
+				part.ErrorCode = kerr.TopicAuthorizationFailed.Code
+			} else if assert.Equal(t, m.state.Leader, broker) &&
+				asked.Topics[0].Partitions[0].Timestamp == -1 {
+				part.Offset = 3
+			}
+		case *kmsg.FetchResponse:
+			part := &resp.Topics[0].Partitions[0]
+			part.LogStartOffset = map[int32]int64{3: 1}[broker]
+			if fetchOffset(req) < part.LogStartOffset {
+				part.ErrorCode = kerr.OffsetOutOfRange.Code
+			}
+		}
+		return true
+	}
+	m.expect(exitNotChecked, "broker 3: the log starts at 1")
+	m.configs["remote.storage.enable"] = "true"
+	m.expect(exitNotChecked, "ClusterAction on the cluster")
+}

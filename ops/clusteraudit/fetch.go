@@ -2,6 +2,7 @@ package clusteraudit
 
 import (
 	"context"
+	"errors"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
@@ -9,25 +10,59 @@ import (
 const (
 	// A leader would take a replica ID of 0 or more for that follower's progress.
 	consumerReplicaID = -1
-	// Followers answer ListOffsets only for this ID.
+	// Followers answer ListOffsets only for this ID. From Kafka 4.5, it needs ClusterAction.
 	debuggingReplicaID = -2
 
 	readCommitted = 1
 
+	latestTimestamp        = -1
 	earliestTimestamp      = -2
 	earliestLocalTimestamp = -4
 )
 
 // startOffset returns a replica's log start offset, or that of its local segments.
 func (a *Auditor) startOffset(ctx context.Context, p *Partition, broker int32, local bool,
-) (offset int64, err error) {
-	part := kmsg.NewListOffsetsRequestTopicPartition()
-	part.Partition, part.Timestamp = p.Index, earliestTimestamp
+) (int64, error) {
+	query := offsetQuery{broker: broker, replicaID: debuggingReplicaID,
+		timestamp: earliestTimestamp}
 	if local {
-		part.Timestamp = earliestLocalTimestamp
+		query.timestamp = earliestLocalTimestamp
 	}
+	offset, err := a.listOffset(ctx, p, query)
+	if refusal, ok := errors.AsType[*Problem](err); local || !ok || refusal.Reason != unauthorized {
+		return offset, err
+	}
+	// A Fetch response has the log start too, but only for an offset that the replica holds.
+	for _, timestamp := range []int64{latestTimestamp, earliestTimestamp} {
+		query = offsetQuery{broker: p.Leader, replicaID: consumerReplicaID, timestamp: timestamp}
+		if offset, err = a.listOffset(ctx, p, query); err != nil {
+			return 0, err
+		}
+		var response *fetched
+		response, err = a.fetch(ctx, p, &replica{broker: broker, next: offset}, false)
+		if err == nil {
+			return response.LogStartOffset, nil
+		}
+	}
+	return 0, err
+}
+
+// offsetQuery is a ListOffsets request, whose replica ID decides who answers it and with which ACL.
+type offsetQuery struct {
+	broker, replicaID int32
+	timestamp         int64
+}
+
+func (a *Auditor) listOffset(ctx context.Context, p *Partition, q offsetQuery,
+) (offset int64, err error) {
+	broker, acl := q.broker, "Describe on the topic"
+	if q.replicaID == debuggingReplicaID {
+		acl += " and, for a tiered topic from Kafka 4.5, ClusterAction on the cluster"
+	}
+	part := kmsg.NewListOffsetsRequestTopicPartition()
+	part.Partition, part.Timestamp = p.Index, q.timestamp
 	req := kmsg.NewPtrListOffsetsRequest()
-	req.ReplicaID = debuggingReplicaID
+	req.ReplicaID = q.replicaID
 	req.Topics = []kmsg.ListOffsetsRequestTopic{{Topic: p.Topic,
 		Partitions: []kmsg.ListOffsetsRequestTopicPartition{part}}}
 	err = a.client.retry(ctx, func() error {
@@ -40,7 +75,7 @@ func (a *Auditor) startOffset(ctx context.Context, p *Partition, broker int32, l
 			return problem(brokerError, broker, "the ListOffsets response omits the partition")
 		}
 		offset = topics[0].Partitions[0].Offset
-		return responseError(broker, topics[0].Partitions[0].ErrorCode, "Describe on the topic")
+		return responseError(broker, topics[0].Partitions[0].ErrorCode, acl)
 	})
 	if err == nil && offset < 0 {
 		err = problem(brokerError, broker, "the broker did not report a log start offset")
