@@ -87,15 +87,16 @@ func TestAPageTakesItsLinkedFilesAlongAndNamesThoseThatItCannot(t *testing.T) {
 	require.NoError(t, os.Mkdir("files", 0o755))
 	put(t, "files", "my config.txt", []byte("acks=all"))
 	_, log := finishedPage(t, "[A file](files/my%20config.txt#top).\n\n[None](gone.pdf).\n\n"+
-		"[Above](../up.txt).\n\n[A folder](files).\n\n[Here](#top), [there](/about/).\n",
-		"-site", "/kafka/")
+		"[Above](../up.txt).\n\n[A folder](files).\n\n[Here](#top), [there](/about/).\n\n"+
+		"![Ours](/assets/a.png) ![Theirs](//cdn.example/a.png)\n", "-site", "/kafka/")
 	copied, err := os.ReadFile("out/files/my config.txt")
 	require.NoError(t, err)
 	assert.Equal(t, "acks=all", string(copied))
 	assert.Contains(t, log, `post.md:3: "gone.pdf" is missing`)
 	assert.Contains(t, log, `post.md:5: "../up.txt" lies outside`)
 	assert.Contains(t, log, `post.md:7: "files" is not a file`)
-	assert.Equal(t, 3, strings.Count(log, "warning:"), log)
+	assert.Contains(t, log, `post.md:11: "/assets/a.png" starts at the root of a site`)
+	assert.Equal(t, 4, strings.Count(log, "warning:"), log)
 }
 
 func TestAPostBesideTheBookLinksToItsChapterByRelativeAddresses(t *testing.T) {

@@ -34,7 +34,7 @@ func (o ArticleOutput) pageFiles(doc *article.Document) (site, error) {
 	isInPlace := err == nil && isSameFile(outputDir, filepath.Dir(doc.Name))
 	for _, link := range doc.Addresses() {
 		name, isLocal := localPath(link.Address)
-		if !isLocal {
+		if !isLocal && !(link.IsImage && startsAtRoot(link.Address)) {
 			continue
 		}
 		body, err := o.readLinked(folder, name)
@@ -62,6 +62,11 @@ func localPath(address string) (name string, isLocal bool) {
 	return path.Clean(u.Path), isRelative && path.Clean(u.Path) != "."
 }
 
+// startsAtRoot tells a path on the post's own site, which a page by itself has left.
+func startsAtRoot(address string) bool {
+	return strings.HasPrefix(address, "/") && !strings.HasPrefix(address, "//")
+}
+
 // errMissing goes on after a file's name, as do the other errors of readLinked.
 type errMissing struct{}
 
@@ -73,6 +78,8 @@ func (o ArticleOutput) readLinked(folder *os.Root, name string) ([]byte, error) 
 	inAssets, _ := filepath.Rel(o.Assets, target) // without a relative path, it lies elsewhere
 	info, err := folder.Stat(name)
 	switch {
+	case path.IsAbs(name):
+		return nil, errors.New("starts at the root of a site, and not at the post's folder")
 	case !filepath.IsLocal(name):
 		return nil, errors.New("lies outside the post's folder")
 	case target == filepath.Clean(o.Markdown) || filepath.IsLocal(inAssets):
