@@ -20,11 +20,12 @@ func TestAnErrorGivesTheLineAndNothingThatWasJoinedToAValue(t *testing.T) {
 		"\nlog.retention.hours=24 ssl.key.password=swordfish",
 		"\ncleanup.policy=delete magic=swordfish",
 		"\nretention.ms=${MS:-swordfish}",
+		"environment:\n  A: *swordfish",
 		"environment:\n  A: ${PW:-swordfish}: [",
 	} {
 		_, err := resolveText(text)
 		require.Error(t, err, text)
-		assert.Regexp(t, `pasted:( line )?2\b`, err.Error())
+		assert.Regexp(t, `(pasted:|line )2\b`, err.Error())
 		assert.NotContains(t, err.Error(), "swordfish")
 	}
 }

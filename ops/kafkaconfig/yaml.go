@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // Aliases can make a small document cyclic or exponentially large.
@@ -24,6 +24,9 @@ var errTooLarge = errors.New("the YAML or JSON document is too large or too deep
 
 // template matches the expressions that keep a file from being valid YAML or JSON.
 var template = regexp.MustCompile(`\{[{%][^{}\n]*\}+|\$\{[^{}\n]*\}`)
+
+// anchorName is what the library's errors quote of a text, such as a password that starts with *.
+var anchorName = regexp.MustCompile(`'[^']{2,}'`)
 
 // configFields are the fields under which tools keep a topic's settings.
 var configFields = []string{"config", "configs", "configEntries", "configuration", "settings",
@@ -84,7 +87,8 @@ func eachDocument(text string, visit func(*yaml.Node) error) error {
 			return fmt.Errorf("line %d, %.80s: %w", 1+strings.Count(text[:at[0]], "\n"),
 				quoteExpression(text[at[0]:at[1]]), errExpression)
 		} else if err != nil {
-			return fmt.Errorf("invalid YAML or JSON: %s", strings.TrimPrefix(err.Error(), "yaml: "))
+			cause := anchorName.ReplaceAllString(strings.TrimPrefix(err.Error(), "yaml: "), "…")
+			return fmt.Errorf("invalid YAML or JSON: %s", cause)
 		}
 		if err := visit(&document); err != nil {
 			return err
