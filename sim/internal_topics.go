@@ -25,7 +25,7 @@ func internalTopicOf(k *metadata.Config, name string) internalTopic {
 			factor: k.OffsetsFactor}
 	case mirror.Topic:
 		return internalTopic{prefix: "mirror.state.topic.", parts: k.Mirror.Partitions,
-			factor: k.Mirror.Factor, minISR: 1}
+			factor: k.Mirror.Factor, minISR: k.Mirror.MinISR}
 	}
 	return internalTopic{prefix: "transaction.state.log.", parts: k.TxnLogPartitions,
 		factor: k.TxnLogFactor, minISR: k.TxnLogMinISR}

@@ -171,6 +171,7 @@ func (c *Config) numbers() []number {
 		{"mirror.failed.retry.max.attempts", &c.Mirror.Attempts, 0, 1000},
 		{"mirror.state.topic.num.partitions", &c.Mirror.Partitions, 1, 50},
 		{"mirror.state.topic.replication.factor", &c.Mirror.Factor, 1, 9},
+		{"mirror.state.topic.min.isr", &c.Mirror.MinISR, 1, 9},
 		{"mirror.replication.throttled.rate", &c.Mirror.Rate, 1, math.MaxInt64},
 		{"producer.id.expiration.ms", &c.Log.ProducerIDExpirationMs, 1, any},
 		{"transaction.max.timeout.ms", &c.Log.TransactionMaxTimeoutMs, 1, any},

@@ -13,6 +13,7 @@ type Config struct {
 	Attempts   int64 // mirror.failed.retry.max.attempts
 	Partitions int64 // mirror.state.topic.num.partitions
 	Factor     int64 // mirror.state.topic.replication.factor
+	MinISR     int64 // mirror.state.topic.min.isr
 	// Rate is mirror.replication.throttled.rate: how many bytes a second a broker copies.
 	Rate int64
 	// Level is the feature mirror.version: a cluster below 1 knows nothing of mirrors.
@@ -25,7 +26,7 @@ type Config struct {
 // of 50: a handful of copies needs no more coordinators.
 func DefaultConfig() Config {
 	return Config{RefreshMS: 60_000, RetryMS: 100, RetryMaxMS: 300_000, Attempts: 20, Partitions: 1,
-		Factor: 3, Rate: math.MaxInt64}
+		Factor: 3, MinISR: 2, Rate: math.MaxInt64}
 }
 
 // Rule is a rule that a cluster may do without, to show what breaks.
