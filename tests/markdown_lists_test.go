@@ -8,9 +8,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	mdtext "github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
 )
 
 // A wrapped line that begins with "1.", "-" or ">" cuts its sentence in two.
@@ -32,16 +31,17 @@ var sentenceEnd = regexp.MustCompile(`[.:?!]\**\s*$`)
 
 // cutSentences returns the unfinished lines of text that a list or a quote follows directly.
 func cutSentences(t *testing.T, source []byte) (lines []string) {
-	document := goldmark.DefaultParser().Parse(mdtext.NewReader(source))
+	document := parser.New().Parse(source)
 	require.NoError(t, ast.Walk(document, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		next := n.NextSibling()
-		isText := n.Kind() == ast.KindParagraph || n.Kind() == ast.KindTextBlock
-		if !entering || !isText || next == nil || next.HasBlankPreviousLines() ||
+		paragraph, isText := n.(*ast.Paragraph)
+		if !entering || !isText || next == nil || next.(ast.BlockNode).HasBlankPreviousLines() ||
 			next.Kind() != ast.KindList && next.Kind() != ast.KindBlockquote {
 			return ast.WalkContinue, nil
 		}
-		if last := n.Lines().At(n.Lines().Len() - 1); !sentenceEnd.Match(last.Value(source)) {
-			lines = append(lines, string(last.Value(source)))
+		all := paragraph.Source()
+		if last := all[len(all)-1]; !sentenceEnd.Match(last.Bytes(source)) {
+			lines = append(lines, last.Str(source))
 		}
 		return ast.WalkContinue, nil
 	}))

@@ -3,21 +3,21 @@ package article
 import (
 	"fmt"
 	"slices"
+	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
-// translatedAttribute holds the anchors that a heading has in another language, as a []string.
-const translatedAttribute = "translated"
+// translatedAttribute holds the anchors that a heading has in another language, a line for each.
+const translatedAttribute = "translated anchors"
 
 // aliasesOf returns the anchors that lead to a heading besides its id.
 func aliasesOf(heading ast.Node) (aliases []string) {
 	if former := attribute(heading, "was"); former != "" {
 		aliases = append(aliases, former)
 	}
-	value, _ := heading.AttributeString(translatedAttribute)
-	translated, _ := value.([]string)
-	return append(aliases, translated...)
+	return append(aliases, strings.FieldsFunc(attribute(heading, translatedAttribute),
+		func(r rune) bool { return r == '\n' })...)
 }
 
 func anchorsOf(heading ast.Node) []string {
@@ -47,8 +47,9 @@ func (d *Document) AdoptAnchors(translation *Document) error {
 		taken = append(taken, anchorsOf(heading)...)
 	}
 	for i, heading := range own {
-		heading.SetAttributeString(translatedAttribute, slices.DeleteFunc(anchorsOf(translated[i]),
-			func(anchor string) bool { return slices.Contains(taken, anchor) }))
+		free := slices.DeleteFunc(anchorsOf(translated[i]),
+			func(anchor string) bool { return slices.Contains(taken, anchor) })
+		setAttribute(heading, translatedAttribute, strings.Join(free, "\n"))
 	}
 	return nil
 }
@@ -57,7 +58,7 @@ func (d *Document) AdoptAnchors(translation *Document) error {
 func (d *Document) markAliases() {
 	for _, n := range d.headingNodes() {
 		for _, id := range aliasesOf(n) {
-			n.InsertBefore(n, n.FirstChild(), rawHTML(`<span id="`+escape(id)+`"></span>`))
+			n.InsertBefore(n.FirstChild(), rawHTML(`<span id="`+escape(id)+`"></span>`))
 		}
 	}
 }

@@ -3,7 +3,7 @@ package article
 import (
 	"net/url"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // anchorEdits are for the sites that take plain images. Those show a heading's braces as text, and
@@ -16,7 +16,7 @@ func (d *Document) anchorEdits() (edits []edit) {
 	var links []stopLink
 	d.eachNode(func(n ast.Node) {
 		links = append(links, d.fragmentLinks(n)...)
-		if braces, found := bracesOf(n); found {
+		if braces, found := placeOf(n, bracesAttribute); found {
 			edits = append(edits, edit{start: braces.Start, stop: braces.Stop})
 			hasAnchor := d.Habr && n.Parent() == d.root
 			lost[attribute(n, "id")] = !hasAnchor
@@ -34,13 +34,13 @@ func (d *Document) anchorEdits() (edits []edit) {
 // unlinkEdits leave only a link's words. If it has none and stands alone on a line, that line goes
 // too, since a blank one would split its paragraph.
 func (d *Document) unlinkEdits(l stopLink) (edits []edit) {
-	if l.node != nil && !l.node.HasChildren() && l.node.Parent().Type() == ast.TypeBlock {
+	if l.node != nil && !l.node.HasChildren() && isBlock(l.node.Parent()) {
 		start, stop := l.markup[0].Start, l.markup[1].Stop
-		lines := l.node.Parent().Lines()
-		for i := range lines.Len() - 1 {
-			line := lines.At(i)
+		lines := linesOf(l.node.Parent())
+		for i := range len(lines) - 1 {
+			line := lines[i]
 			if line.Start == start && stop <= line.Stop && isBlank(d.body[stop:line.Stop]) {
-				return []edit{{start: start, stop: lines.At(i + 1).Start}}
+				return []edit{{start: start, stop: lines[i+1].Start}}
 			}
 		}
 	}

@@ -1,16 +1,13 @@
 package article
 
 import (
-	"bytes"
 	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"highwater/book/lesson"
 	"highwater/book/link"
@@ -88,8 +85,8 @@ type option struct {
 func (f *Figure) value(key string) string { return f.options[key].value }
 
 func (d *Document) findBlocksAndLinks() {
-	context := parser.NewContext(parser.WithIDs(headingIDs{}))
-	d.root = markdown.Parser().Parse(text.NewReader(d.body), parser.WithContext(context))
+	d.root = markdown.Parse(d.body)
+	d.gatherFootnotes()
 	ids, aside := map[string]int{}, ""
 	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
 		if !entering {
@@ -102,8 +99,8 @@ func (d *Document) findBlocksAndLinks() {
 			}
 		}
 		d.findLinks(n, aside)
-		block, ok := n.(*ast.FencedCodeBlock)
-		if !ok || !bytes.EqualFold(bytes.TrimSpace(block.Language(d.body)), []byte("highwater")) {
+		block, ok := asFence(n)
+		if !ok || !strings.EqualFold(strings.TrimSpace(d.language(block)), "highwater") {
 			return ast.WalkContinue, nil
 		}
 		f := d.readBlock(block)
@@ -134,14 +131,13 @@ var (
 	figureID  = regexp.MustCompile(`^[\pL\d_-]+$`)
 )
 
-func (d *Document) readBlock(block *ast.FencedCodeBlock) *Figure {
-	f := &Figure{node: block, line: d.lineAt(block.Info.Segment.Start),
+func (d *Document) readBlock(block *ast.CodeBlock) *Figure {
+	f := &Figure{node: block, line: d.lineAt(block.Info.Index().Start),
 		options: map[string]option{}}
-	f.last = f.line + block.Lines().Len() + 1
+	f.last = f.line + len(linesOf(block)) + 1
 	var lines []string
-	for i := range block.Lines().Len() {
-		segment := block.Lines().At(i)
-		lines = append(lines, strings.TrimRight(string(segment.Value(d.body)), "\r\n"))
+	for _, segment := range linesOf(block) {
+		lines = append(lines, strings.TrimRight(segment.Str(d.body), "\r\n"))
 	}
 	fence := string(fenceLine.FindSubmatch(d.line(f.line))[2])
 	f.Source = fence + "highwater\n" + strings.Join(lines, "\n") + "\n" + fence
@@ -149,7 +145,7 @@ func (d *Document) readBlock(block *ast.FencedCodeBlock) *Figure {
 		f.problems.add(f.line, "the block has no closing %s", fence)
 		return f
 	}
-	if words := strings.Fields(string(block.Info.Segment.Value(d.body))); len(words) > 1 {
+	if words := strings.Fields(block.Info.Str(d.body)); len(words) > 1 {
 		f.problems.add(f.line, "unexpected %.40q after highwater; options go inside the block",
 			words[1])
 	}

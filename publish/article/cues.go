@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"highwater/viz/app"
 )
@@ -61,12 +61,12 @@ func (c *cueLink) read(d *Document) {
 	}
 	c.paragraph = c.node
 	isInImage := false
-	for c.paragraph.Type() != ast.TypeBlock {
+	for !isBlock(c.paragraph) {
 		isInImage = isInImage || c.paragraph.Kind() == ast.KindImage
 		c.paragraph = c.paragraph.Parent()
 	}
-	switch kind := c.paragraph.Kind(); {
-	case isInImage, kind != ast.KindParagraph && kind != ast.KindTextBlock:
+	switch {
+	case isInImage, c.paragraph.Kind() != ast.KindParagraph:
 		c.refuse("only a paragraph or an item of a list can have one")
 	case c.paragraph.ChildCount() == 1 && !c.node.HasChildren():
 		c.refuse("its paragraph has no words; put it right before the text that it belongs to")

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // A cue becomes an element at the end of its paragraph, which web/embed/cues.js follows. Its still
@@ -95,7 +95,7 @@ func (d *Document) replaceCues() error {
 			return err
 		}
 		c.unwrap("", "")
-		c.paragraph.AppendChild(c.paragraph, rawHTML(c.element(still)))
+		c.paragraph.AppendChild(rawHTML(c.element(still)))
 	}
 	return nil
 }
@@ -155,14 +155,14 @@ func (d *Document) plainMoment(f *Figure, index int, root string) []string {
 
 // endOfParagraph is the offset after its last word.
 func (d *Document) endOfParagraph(paragraph ast.Node) int {
-	lines := paragraph.Lines()
-	last := lines.At(lines.Len() - 1)
+	lines := linesOf(paragraph)
+	last := lines[len(lines)-1]
 	return last.Start + len(bytes.TrimRight(d.body[last.Start:last.Stop], " \t\r\n"))
 }
 
 // paragraphsAfter is the text that adds some at the end of a paragraph, in its quotes and lists.
 func (d *Document) paragraphsAfter(paragraph ast.Node, added []string) string {
-	start := paragraph.Lines().At(0).Start
+	start := linesOf(paragraph)[0].Start
 	first := d.lineAt(start)
 	marks := strings.TrimPrefix(string(d.source[d.lineStarts[first-1]:start]), byteOrderMark)
 	indent := strings.Map(func(r rune) rune {

@@ -1,9 +1,9 @@
 package article
 
 import (
-	"bytes"
+	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // endingMark stands in the book where the reader's designs are summed up. In an author's article it
@@ -25,7 +25,7 @@ func (d *Document) ending() ast.Node {
 
 func (d *Document) isEnding(n ast.Node) bool {
 	return n.Kind() == ast.KindHTMLBlock &&
-		string(bytes.TrimSpace(n.Lines().Value(d.body))) == endingMark
+		strings.TrimSpace(d.sourceOf(n)) == endingMark
 }
 
 // FillEnding replaces that mark, if there is one. It must be called before HTML.
@@ -35,6 +35,6 @@ func (d *Document) FillEnding(markup func() (string, error)) error {
 		return nil
 	}
 	html, err := markup()
-	d.root.ReplaceChild(d.root, mark, rawHTML(html+"\n"))
+	d.root.ReplaceChild(mark, rawHTML(html+"\n"))
 	return err
 }

@@ -6,8 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	extended "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // A heading with the class "folded" hides the text up to the next heading. Below the level of a
@@ -36,7 +35,7 @@ func (b *Block) IsAside() bool { return b.Folded && b.Level > sectionLevel }
 func lastUnder(heading ast.Node) ast.Node {
 	last := heading
 	for n := heading.NextSibling(); n != nil; n = n.NextSibling() {
-		if n.Kind() == ast.KindHeading || n.Kind() == extended.KindFootnoteList {
+		if n.Kind() == ast.KindHeading || n.Kind() == kindFootnotes {
 			break
 		}
 		last = n
@@ -60,9 +59,9 @@ func (d *Document) foldSections() {
 		if isAside(n) {
 			class, heading.Level = asideClass, min(heading.Level, level+1) // no level is skipped
 		}
-		d.root.InsertAfter(d.root, lastUnder(n), rawHTML("</details>\n"))
-		d.root.InsertBefore(d.root, n, rawHTML(`<details class="`+class+`"><summary>`))
-		d.root.InsertAfter(d.root, n, rawHTML("</summary>"))
+		d.root.InsertAfter(lastUnder(n), rawHTML("</details>\n"))
+		d.root.InsertBefore(n, rawHTML(`<details class="`+class+`"><summary>`))
+		d.root.InsertAfter(n, rawHTML("</summary>"))
 	}
 }
 
@@ -87,9 +86,9 @@ func (d *Document) foldingEdits(startTag func(*ast.Heading) string, endTag strin
 
 // linesOfFolded includes the line under a heading that is written without #.
 func (d *Document) linesOfFolded(heading ast.Node) (first, last int) {
-	braces, _ := bracesOf(heading)
+	braces, _ := placeOf(heading, bracesAttribute)
 	first, last = d.lineAt(heading.Pos()), d.lineAt(braces.Start)
-	if isUnderlined := heading.Pos() == heading.Lines().At(0).Start; isUnderlined {
+	if isUnderlined := heading.Pos() == linesOf(heading)[0].Start; isUnderlined {
 		last++
 	}
 	return first, last

@@ -3,8 +3,9 @@ package article
 import (
 	"bytes"
 	"regexp"
+	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // foldMark ends the first line of a fence that is published under a question.
@@ -12,22 +13,21 @@ var foldMark = regexp.MustCompile(`\s*\{fold="([^"]+)"\}$`)
 
 // foldedListing is such a fence. It stands at the top level, and has at least one line.
 type foldedListing struct {
-	*ast.FencedCodeBlock
+	*ast.CodeBlock
 	question  string
 	markStart int // in the source
 }
 
 func (d *Document) foldedListings() (list []foldedListing) {
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
-		block, isFence := n.(*ast.FencedCodeBlock)
-		if !isFence || block.Info == nil || block.Lines().Len() == 0 {
+		block, isFence := asFence(n)
+		if !isFence || block.Info.IsEmpty() || len(linesOf(block)) == 0 {
 			continue
 		}
-		info := block.Info.Segment
-		if m := foldMark.FindSubmatch(info.Value(d.body)); m != nil &&
-			!bytes.EqualFold(block.Language(d.body), []byte("highwater")) {
-			list = append(list, foldedListing{FencedCodeBlock: block, question: string(m[1]),
-				markStart: info.Stop - len(m[0])})
+		if m := foldMark.FindSubmatch(block.Info.Bytes(d.body)); m != nil &&
+			!strings.EqualFold(d.language(block), "highwater") {
+			list = append(list, foldedListing{CodeBlock: block, question: string(m[1]),
+				markStart: block.Info.Index().Stop - len(m[0])})
 		}
 	}
 	return list
@@ -47,12 +47,12 @@ func (d *Document) tagsOf(l foldedListing) (start, end string) {
 func (d *Document) foldListings() {
 	for _, l := range d.foldedListings() {
 		if d.leavesOut(l) {
-			d.root.ReplaceChild(d.root, l.FencedCodeBlock, rawHTML(""))
+			d.root.ReplaceChild(l.CodeBlock, rawHTML(""))
 			continue
 		}
 		start, end := d.tagsOf(l)
-		d.root.InsertBefore(d.root, l.FencedCodeBlock, rawHTML(start))
-		d.root.InsertAfter(d.root, l.FencedCodeBlock, rawHTML(end))
+		d.root.InsertBefore(l.CodeBlock, rawHTML(start))
+		d.root.InsertAfter(l.CodeBlock, rawHTML(end))
 	}
 }
 
@@ -61,14 +61,14 @@ func (d *Document) listingEdits() (edits []edit) {
 	for _, l := range d.foldedListings() {
 		start, end := d.tagsOf(l)
 		first := d.lineAt(l.markStart)
-		last := min(first+l.Lines().Len()+1, len(d.lineStarts))
+		last := min(first+len(linesOf(l.CodeBlock))+1, len(d.lineStarts))
 		from := d.lineStarts[first-1]
 		to := d.lineStarts[last-1] + len(bytes.TrimRight(d.line(last), "\r\n"))
 		if d.leavesOut(l) {
 			edits = append(edits, edit{start: from, stop: to})
 			continue
 		}
-		edits = append(edits, edit{start: from, stop: l.Info.Segment.Stop,
+		edits = append(edits, edit{start: from, stop: l.Info.Index().Stop,
 			text: start + "\n\n" + string(d.source[from:l.markStart])},
 			edit{start: to, stop: to, text: "\n\n" + end + "\n"})
 	}

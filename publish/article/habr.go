@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/yuin/goldmark/ast"
-	extended "github.com/yuin/goldmark/extension/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	extended "github.com/yuin/goldmark/v2/extension/ast"
 
 	"highwater/text/i18n"
 )
@@ -35,7 +35,7 @@ func (d *Document) habrEdits() (edits []edit) {
 	}, spoilerEnd)...)
 	linked := d.linkedIDs()
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
-		_, hasBraces := bracesOf(n)
+		_, hasBraces := placeOf(n, bracesAttribute)
 		if (hasBraces || linked[attribute(n, "id")]) && !isFolded(n) {
 			start := d.lineStarts[d.lineAt(n.Pos())-1]
 			edits = append(edits, edit{start: start, stop: start, text: "\n" + habrAnchors(n)})
@@ -62,7 +62,7 @@ func (d *Document) habrWarnings() (list []string) {
 	}
 	d.eachNode(func(n ast.Node) {
 		switch n := n.(type) {
-		case *extended.Footnote:
+		case *extended.FootnoteDefinition:
 			list = append(list, d.at(d.lineAt(n.Pos()), "%s", d.say("author.habr-footnote")))
 		case *ast.Heading:
 			if n.Level > habrHeadingLevels && !isFolded(n) {

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 var (
@@ -22,9 +22,9 @@ const foldingAdvice = "nothing is folded here; write a heading such as " +
 func (d *Document) headingWarnings() (list []string) {
 	prose, warnings := map[int][]byte{}, map[int]string{}
 	d.eachNode(func(n ast.Node) {
-		if words, isText := n.(*ast.Text); isText && n.Parent().Kind() != ast.KindCodeSpan {
-			line := d.lineAt(words.Segment.Start)
-			prose[line] = append(prose[line], words.Value(d.body)...)
+		if words, isText := n.(*ast.Text); isText {
+			line := d.lineAt(words.Value.Index().Start)
+			prose[line] = append(prose[line], words.Value.Bytes(d.body)...)
 		}
 		if d.images == "" && d.failsToFold(n) {
 			warnings[d.lineAt(n.Pos())] = foldingAdvice

@@ -7,8 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // HTML renders the document without the tags of its raw HTML. The result of figure replaces each
@@ -30,7 +29,7 @@ func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 			return "", err
 		}
 		element := rawHTML(markup + "\n")
-		f.node.Parent().ReplaceChild(f.node.Parent(), f.node, element)
+		f.node.Parent().ReplaceChild(f.node, element)
 		f.node = element
 	}
 	if d.IsPage {
@@ -49,22 +48,15 @@ func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 	}
 	d.foldListings()
 	var out bytes.Buffer
-	err := markdown.Renderer().Render(&out, d.body, d.root)
+	err := pageRenderer.Render(&out, d.body, d.root)
 	return out.String(), err
-}
-
-// rawHTML is a node that is written as it is.
-func rawHTML(html string) ast.Node {
-	n := ast.NewString([]byte(html))
-	n.SetCode(true)
-	return n
 }
 
 // markRowsOfLinks gives the class "links" to each paragraph that has nothing else.
 func (d *Document) markRowsOfLinks() {
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
 		if d.isRowOfLinks(n) {
-			n.SetAttributeString("class", []byte("links"))
+			setAttribute(n, "class", "links")
 		}
 	}
 }
@@ -74,15 +66,9 @@ func (d *Document) isRowOfLinks(n ast.Node) bool {
 	for part := n.FirstChild(); part != nil && isRow; part = part.NextSibling() {
 		words, isText := part.(*ast.Text)
 		isRow = part.Kind() == ast.KindLink && !d.isCue(part) ||
-			isText && len(bytes.TrimSpace(words.Value(d.body))) == 0
+			isText && len(bytes.TrimSpace(words.Value.Bytes(d.body))) == 0
 	}
 	return isRow
-}
-
-func attribute(n ast.Node, name string) string {
-	value, _ := n.AttributeString(name)
-	text, _ := value.([]byte)
-	return string(text)
 }
 
 // Address is where a link or an image of the author leads.
@@ -95,22 +81,21 @@ type Address struct {
 // Addresses returns all those that are written in Markdown.
 func (d *Document) Addresses() (list []Address) {
 	d.eachNode(func(n ast.Node) {
-		if address := destinationOf(n); len(address) > 0 {
+		if address := destinationOf(n); !address.IsEmpty() {
 			o := d.originOf(d.lineAt(n.Pos()))
-			list = append(list, Address{Address: string(util.UnescapePunctuations(address)),
+			list = append(list, Address{Address: address.Value(d.body),
 				Place: fmt.Sprintf("%s:%d", o.file, o.line), IsImage: n.Kind() == ast.KindImage})
 		}
 	})
 	return list
 }
 
-// headingIDs makes ids as goldmark does, but keeps the letters of every alphabet. It counts the
-// uses of each id.
-type headingIDs map[string]int
+// headingIDs makes ids as goldmark does, but keeps the letters of every alphabet.
+type headingIDs struct{}
 
-// Generate returns an unused id for a heading.
-func (used headingIDs) Generate(heading []byte, _ ast.NodeKind) []byte {
-	base := cmp.Or(strings.Map(func(r rune) rune {
+// Generate returns the id of a heading, which the parser numbers if it is in use.
+func (headingIDs) Generate(heading []byte, _ ast.NodeKind) []byte {
+	return []byte(cmp.Or(strings.Map(func(r rune) rune {
 		switch {
 		case unicode.IsLetter(r) || unicode.IsDigit(r):
 			return unicode.ToLower(r)
@@ -118,14 +103,5 @@ func (used headingIDs) Generate(heading []byte, _ ast.NodeKind) []byte {
 			return '-'
 		}
 		return -1
-	}, string(bytes.TrimSpace(heading))), "heading")
-	id := base
-	for ; used[id] > 0; used[base]++ {
-		id = fmt.Sprint(base, "-", used[base])
-	}
-	used[id] = 1
-	return []byte(id)
+	}, string(bytes.TrimSpace(heading))), "heading"))
 }
-
-// Put reserves an id.
-func (used headingIDs) Put(id []byte) { used[string(id)]++ }

@@ -6,9 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/text"
 
 	"highwater/book/link"
 )
@@ -42,7 +41,7 @@ func (l stopLink) query() link.Link {
 func (l *stopLink) lead(keys link.Link) {
 	l.fragment, l.isLed = keys.Readable(), true
 	if n, isMarkdown := l.node.(*ast.Link); isMarkdown {
-		n.Destination = []byte(l.fragment)
+		n.Destination = text.NewSingleLineValueFromString(l.fragment, text.IdentityDecoder)
 	}
 }
 
@@ -79,9 +78,8 @@ func (d *Document) findLinks(n ast.Node, aside string) {
 
 // fragmentLinks returns the links of a node that stay on the page.
 func (d *Document) fragmentLinks(n ast.Node) (links []stopLink) {
-	add := func(destination []byte, markup ...text.Segment) {
-		l := stopLink{fragment: string(util.ResolveEntityNames(destination)),
-			line: d.lineAt(markup[0].Start), markup: markup}
+	add := func(destination string, markup ...text.Segment) {
+		l := stopLink{fragment: destination, line: d.lineAt(markup[0].Start), markup: markup}
 		if n.Kind() == ast.KindLink {
 			l.node = n
 		}
@@ -89,23 +87,18 @@ func (d *Document) fragmentLinks(n ast.Node) (links []stopLink) {
 			links = append(links, l)
 		}
 	}
-	html := text.NewSegments()
-	switch n := n.(type) {
-	case *ast.Link:
-		tail, _ := n.AttributeString(tailAttribute)
-		add(util.UnescapePunctuations(n.Destination), text.NewSegment(n.Pos(), n.Pos()+len("[")),
-			tail.(text.Segment))
-	case *ast.RawHTML:
-		html = n.Segments
-	case *ast.HTMLBlock:
-		if holdsMarkup(n) {
-			html = n.Lines()
-		}
+	if link, isLink := n.(*ast.Link); isLink {
+		tail, _ := placeOf(n, tailAttribute)
+		add(link.Destination.Value(d.body), text.NewSegment(n.Pos(), n.Pos()+len("[")), tail)
 	}
-	for _, segment := range html.Sliced(0, html.Len()) {
+	if n.Kind() == ast.KindHTMLBlock && !holdsMarkup(n) {
+		return nil
+	}
+	for _, segment := range rawSegments(n) {
 		if line := d.body[segment.Start:segment.Stop]; !strings.HasPrefix(string(line), "<!--") {
 			for _, m := range htmlFragment.FindAllSubmatchIndex(line, -1) {
-				add(line[m[4]:m[5]], text.NewSegment(segment.Start+m[2], segment.Start+m[3]))
+				add(string(text.NewDecoder().Decode(line[m[4]:m[5]])),
+					text.NewSegment(segment.Start+m[2], segment.Start+m[3]))
 			}
 		}
 	}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"highwater/text/stems"
 )
@@ -73,14 +73,12 @@ var (
 func (d *Document) warnOfNearTerms(n ast.Node) {
 	const advice = "%.80q does not point into a figure; write [words](#object=NAME), " +
 		"[words](#at=STOP) or [](#cue=STOP), without spaces in the address"
-	if link, isLink := n.(*ast.Link); isLink && !stopFragment.Match(link.Destination) {
+	address := destinationOf(n).Bytes(d.body)
+	if n.Kind() == ast.KindLink && !stopFragment.Match(address) {
 		// Only a cue is a link without words.
-		if nearTerm.Match(link.Destination) || !link.HasChildren() {
-			d.warn(d.lineAt(n.Pos()), advice, link.Destination)
+		if nearTerm.Match(address) || !n.HasChildren() {
+			d.warn(d.lineAt(n.Pos()), advice, address)
 		}
-	}
-	if n.Kind() == ast.KindCodeSpan {
-		return
 	}
 	var words []byte // the parser cuts a line's text at brackets
 	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
@@ -88,12 +86,12 @@ func (d *Document) warnOfNearTerms(n ast.Node) {
 		if !isText {
 			continue
 		}
-		words = append(words, piece.Value(d.body)...)
+		words = append(words, piece.Value.Bytes(d.body)...)
 		if _, goesOn := child.NextSibling().(*ast.Text); goesOn && !piece.SoftLineBreak() {
 			continue
 		}
 		for _, broken := range brokenTerm.FindAll(words, -1) {
-			d.warn(d.lineAt(piece.Segment.Start), advice, broken[bytes.IndexAny(broken, "([{"):])
+			d.warn(d.lineAt(piece.Value.Index().Start), advice, broken[bytes.IndexAny(broken, "([{"):])
 		}
 		words = nil
 	}

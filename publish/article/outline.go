@@ -3,7 +3,7 @@ package article
 import (
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // Outline is what a table of contents needs of a document. It takes no playing.
@@ -40,15 +40,16 @@ func (d *Document) Outline() (o Outline) {
 		if !entering {
 			return ast.WalkContinue, nil
 		}
-		switch n := n.(type) {
-		case *ast.Text:
-			if !inAside {
-				o.Words += len(strings.Fields(string(n.Value(d.body))))
+		if !inAside {
+			for _, words := range wordsIn(n) {
+				o.Words += len(strings.Fields(words.Str(d.body)))
 			}
+		}
+		switch n := n.(type) {
 		case *ast.Link:
-			o.Links = append(o.Links, string(n.Destination))
+			o.Links = append(o.Links, n.Destination.Str(d.body))
 		case *ast.Heading:
-			current, inAside = o.begin(n, string(n.Lines().Value(d.body))), isAside(n)
+			current, inAside = o.begin(n, d.sourceOf(n)), isAside(n)
 		}
 		if f := figures[n]; f != nil && f.Scene() != "" {
 			current.Scenes = append(current.Scenes, f.Scene())

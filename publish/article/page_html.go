@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // A finished page runs none of its author's HTML, but keeps the words in it. What only looks like a
@@ -27,13 +27,9 @@ var (
 func rawSegments(n ast.Node) []text.Segment {
 	switch n := n.(type) {
 	case *ast.RawHTML:
-		return n.Segments.Sliced(0, n.Segments.Len())
+		return segmentsOf(n.Value)
 	case *ast.HTMLBlock:
-		segments := append([]text.Segment{}, n.Lines().Sliced(0, n.Lines().Len())...)
-		if n.HasClosure() {
-			segments = append(segments, n.ClosureLine)
-		}
-		return segments
+		return linesOf(n)
 	}
 	return nil
 }
@@ -60,7 +56,7 @@ func (d *Document) wordsOfHTML(n ast.Node) (string, []int) {
 	segments := rawSegments(n)
 	var source []byte
 	for _, segment := range segments {
-		source = append(source, segment.Value(d.body)...)
+		source = append(source, segment.Bytes(d.body)...)
 	}
 	words := func(raw []byte) string { return html.EscapeString(html.UnescapeString(string(raw))) }
 	copied, linesAbove := 0, 0
@@ -77,7 +73,7 @@ func (d *Document) wordsOfHTML(n ast.Node) (string, []int) {
 		case d.isNoTag(piece):
 			markup.WriteString(words(piece))
 		default:
-			if n.Type() == ast.TypeBlock {
+			if isBlock(n) {
 				markup.WriteString(" ") // two cells or items are not one word
 			}
 			for i := range bytes.Count(bytes.TrimSpace(piece), []byte("\n")) + 1 {
@@ -91,7 +87,7 @@ func (d *Document) wordsOfHTML(n ast.Node) (string, []int) {
 // unclosedComment returns the line of a comment that a node opens and never closes, or else 0.
 func (d *Document) unclosedComment(n ast.Node) (line int) {
 	for _, segment := range rawSegments(n) {
-		source := segment.Value(d.body)
+		source := segment.Bytes(d.body)
 		opens := bytes.LastIndex(source, []byte("<!--"))
 		closes := bytes.LastIndex(source, []byte("-->"))
 		if closes > opens {
@@ -114,9 +110,9 @@ func (d *Document) replaceRawHTML() {
 	for _, n := range nodes {
 		markup, _ := d.wordsOfHTML(n)
 		markup = strings.TrimSpace(markup)
-		if markup != "" && n.Type() == ast.TypeBlock {
+		if markup != "" && isBlock(n) {
 			markup = "<p>" + markup + "</p>\n"
 		}
-		n.Parent().ReplaceChild(n.Parent(), n, rawHTML(markup))
+		n.Parent().ReplaceChild(n, rawHTML(markup))
 	}
 }

@@ -8,21 +8,21 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // diagramLanguages are those of listings that other tools draw.
 var diagramLanguages = []string{"mermaid", "plantuml", "puml", "graphviz", "dot", "d2"}
 
-func (d *Document) isDiagram(block *ast.FencedCodeBlock) bool {
-	return slices.Contains(diagramLanguages, strings.ToLower(string(block.Language(d.body))))
+func (d *Document) isDiagram(block *ast.CodeBlock) bool {
+	return slices.Contains(diagramLanguages, strings.ToLower(d.language(block)))
 }
 
 // leavesOut reports whether a listing is not published. A fold promises a picture, which neither a
 // finished page nor Habr can draw.
 func (d *Document) leavesOut(l foldedListing) bool {
-	return (d.IsPage || d.Habr) && d.isDiagram(l.FencedCodeBlock)
+	return (d.IsPage || d.Habr) && d.isDiagram(l.CodeBlock)
 }
 
 // diagramWarnings names each diagram that stays source text, or is left out.
@@ -32,17 +32,17 @@ func (d *Document) diagramWarnings() (list []string) {
 	}
 	folded := d.foldedListings()
 	d.eachNode(func(n ast.Node) {
-		block, isFence := n.(*ast.FencedCodeBlock)
+		block, isFence := asFence(n)
 		if !isFence || !d.isDiagram(block) {
 			return
 		}
 		key := "author.diagram-as-text"
-		isThis := func(l foldedListing) bool { return l.FencedCodeBlock == block }
+		isThis := func(l foldedListing) bool { return l.CodeBlock == block }
 		if slices.ContainsFunc(folded, isThis) {
 			key = "author.diagram-left-out"
 		}
-		list = append(list, d.at(d.lineAt(block.Info.Segment.Start), "%s",
-			d.say(key, "language", string(block.Language(d.body)))))
+		list = append(list, d.at(d.lineAt(block.Info.Index().Start), "%s",
+			d.say(key, "language", d.language(block))))
 	})
 	return list
 }
@@ -89,7 +89,7 @@ func (d *Document) unpublishedWords() map[int]string {
 		for _, s := range d.publishedBy(n) {
 			copy(rest[s.Start:s.Stop], bytes.Repeat([]byte(" "), s.Stop-s.Start))
 		}
-		addresses[string(destinationOf(n))] = true
+		addresses[destinationOf(n).Str(d.body)] = true
 	})
 	for _, m := range linkDefinition.FindAllSubmatchIndex(rest, -1) {
 		if addresses[string(rest[m[2]:m[3]])] {
@@ -110,29 +110,40 @@ func (d *Document) unpublishedWords() map[int]string {
 
 // publishedBy returns the source that a node itself shows or uses.
 func (d *Document) publishedBy(node ast.Node) []text.Segment {
-	if tail, isLink := node.AttributeString(tailAttribute); isLink {
-		return []text.Segment{tail.(text.Segment)}
+	if tail, isLink := placeOf(node, tailAttribute); isLink {
+		return []text.Segment{tail}
 	}
-	if braces, hasBraces := bracesOf(node); hasBraces {
+	if braces, hasBraces := placeOf(node, bracesAttribute); hasBraces {
 		return []text.Segment{braces}
 	}
 	switch n := node.(type) {
-	case *ast.Text:
-		return []text.Segment{n.Segment}
+	case *ast.Text, *ast.CodeSpan:
+		return wordsIn(n)
 	case *ast.AutoLink:
-		return []text.Segment{text.NewSegment(n.Pos(), n.Pos()+len("<")+len(n.Label(d.body)))}
-	case *ast.FencedCodeBlock, *ast.CodeBlock:
-		return n.Lines().Sliced(0, n.Lines().Len())
+		return segmentsOf(n.Label)
+	case *ast.CodeBlock:
+		return linesOf(n)
 	}
 	return rawSegments(node)
 }
 
-func destinationOf(node ast.Node) []byte {
+// wordsIn is the source of a piece of text or of code in a line.
+func wordsIn(node ast.Node) []text.Segment {
+	switch n := node.(type) {
+	case *ast.Text:
+		return segmentsOf(n.Value)
+	case *ast.CodeSpan:
+		return segmentsOf(n.Value)
+	}
+	return nil
+}
+
+func destinationOf(node ast.Node) text.SingleLineValue {
 	switch n := node.(type) {
 	case *ast.Link:
 		return n.Destination
 	case *ast.Image:
 		return n.Destination
 	}
-	return nil
+	return text.SingleLineValue{}
 }

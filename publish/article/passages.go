@@ -3,7 +3,7 @@ package article
 import (
 	"slices"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // passage is the text under one heading that has exactly one figure, which is a scene. On a wide
@@ -103,8 +103,8 @@ func (s stretch) nodes() (list []ast.Node) {
 
 func (s stretch) wrap(startTags, endTags string) {
 	parent := s.first.Parent()
-	parent.InsertBefore(parent, s.first, rawHTML(startTags))
-	parent.InsertAfter(parent, s.last, rawHTML(endTags+"\n"))
+	parent.InsertBefore(s.first, rawHTML(startTags))
+	parent.InsertAfter(s.last, rawHTML(endTags+"\n"))
 }
 
 // wrap begins with the whole, since a later pair of tags stands nearer to its nodes.

@@ -8,7 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
 
 	"highwater/publish/sections"
 )
@@ -31,13 +32,12 @@ var (
 // readOutline returns the parts that a plan's blocks with the language "outline" name.
 func (d *Document) readOutline() (parts []sections.Part) {
 	d.eachNode(func(n ast.Node) {
-		block, isFence := n.(*ast.FencedCodeBlock)
-		if !isFence ||
-			!bytes.EqualFold(bytes.TrimSpace(block.Language(d.body)), []byte("outline")) {
+		block, isFence := asFence(n)
+		if !isFence || !strings.EqualFold(strings.TrimSpace(d.language(block)), "outline") {
 			return
 		}
-		for _, segment := range block.Lines().Sliced(0, block.Lines().Len()) {
-			line := strings.TrimSpace(string(segment.Value(d.body)))
+		for _, segment := range linesOf(block) {
+			line := strings.TrimSpace(segment.Str(d.body))
 			if m := outlineLine.FindStringSubmatch(line); m != nil && sections.HasWords(m[3]) {
 				parts = append(parts, sections.Part{Words: strings.TrimSpace(m[3]),
 					Level: outlineLevels[m[1]], Language: m[2]})
@@ -138,7 +138,7 @@ func (w *markWriter) write(places []sections.Place) {
 		w.text = []byte(byteOrderMark)
 	}
 	w.anchors = map[string]string{}
-	ids := headingIDs{}
+	ids := parser.NewIDs(parser.WithIDGenerator(headingIDs{}))
 	for _, at := range places {
 		if at.Level > sections.TitleLevel {
 			heading := strings.TrimSpace(w.written(at.First))

@@ -9,7 +9,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"highwater/publish/sections"
 )
@@ -183,10 +183,10 @@ func (d *Document) readSections() *sections.Text {
 		}
 	}
 	for n := d.root.FirstChild(); n != nil; n = n.NextSibling() {
-		if n.Kind() != ast.KindHeading || n.Lines().Len() == 0 {
+		if n.Kind() != ast.KindHeading || len(linesOf(n)) == 0 {
 			continue
 		}
-		last := d.lineAt(n.Lines().At(n.Lines().Len()-1).Start) - 1
+		last := d.lineAt(linesOf(n)[len(linesOf(n))-1].Start) - 1
 		lines[last].Kind, lines[last].Level = sections.Heading, n.(*ast.Heading).Level
 		isUnderlined := !strings.HasPrefix(strings.TrimSpace(lines[last].Text), "#")
 		if isUnderlined && last+1 < len(lines) {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // A block of a plan with the key "under" stands right under one sentence, so the paragraph is split
@@ -75,11 +75,11 @@ func (d *Document) isInPlainText(offset int) bool {
 		open := 0 // elements of raw HTML
 		for n := block.FirstChild(); n != nil; n = n.NextSibling() {
 			if tag, isTag := n.(*ast.RawHTML); isTag {
-				open += 1 - 2*strings.Count(string(tag.Segments.Value(d.body)), "</")
+				open += 1 - 2*strings.Count(tag.Value.Str(d.body), "</")
 			}
 			words, isText := n.(*ast.Text)
-			if isText && words.Segment.Start <= offset && offset <= words.Segment.Stop {
-				return open == 0 && (offset < words.Segment.Stop || n.NextSibling() != nil)
+			if isText && words.Value.Index().Start <= offset && offset <= words.Value.Index().Stop {
+				return open == 0 && (offset < words.Value.Index().Stop || n.NextSibling() != nil)
 			}
 		}
 	}

@@ -4,46 +4,44 @@ import (
 	"bytes"
 	"regexp"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
+	"github.com/yuin/goldmark/v2/util"
 )
 
-// markdown is CommonMark with tables and footnotes, and the parsers of this package.
-var markdown = goldmark.New(goldmark.WithParser(newParser()),
-	goldmark.WithExtensions(extension.Strikethrough, extension.Footnote,
-		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignNone))))
+// markdown is CommonMark with tables and footnotes, and the parsers of this package. The priorities
+// are those of parser.NewCommonMark.
+var markdown = parser.New(parser.WithDefaultParsers(false), parser.WithIDGenerator(headingIDs{}),
+	parser.WithBlockParsers([]util.PrioritizedValue[parser.BlockParser]{
+		{Value: headings{parser.NewSetextHeadingParser()}, Priority: 100},
+		{Value: parser.NewThematicBreakParser(), Priority: 200},
+		{Value: parser.NewListParser(), Priority: 300},
+		{Value: parser.NewListItemParser(), Priority: 400},
+		{Value: parser.NewCodeBlockParser(), Priority: 500},
+		{Value: headings{parser.NewATXHeadingParser()}, Priority: 600},
+		{Value: parser.NewFencedCodeBlockParser(), Priority: 700},
+		{Value: parser.NewBlockquoteParser(), Priority: 800},
+		{Value: htmlBlocks{parser.NewHTMLBlockParser()}, Priority: 900},
+		{Value: admonitions{}, Priority: 950},
+		{Value: parser.NewParagraphParser(), Priority: 1000}}...),
+	parser.WithInlineParsers([]util.PrioritizedValue[parser.InlineParser]{
+		{Value: parser.NewCodeSpanParser(), Priority: 100},
+		{Value: linksWithTails{parser.NewLinkParser().(linkParser)}, Priority: 200},
+		{Value: parser.NewAutoLinkParser(), Priority: 300},
+		{Value: parser.NewRawHTMLParser(), Priority: 400},
+		{Value: parser.NewEmphasisParser(), Priority: 500}}...),
+	parser.WithParagraphTransformers(
+		util.Prioritized(parser.LinkReferenceParagraphTransformer, 100)),
+	parser.WithExtensions(extension.NewStrikethroughParser(), extension.NewFootnoteParser(),
+		extension.NewTableParser()))
 
-func newParser() parser.Parser {
-	const beforeParagraphs = 950
-	blocks := append(parser.DefaultBlockParsers(),
-		util.Prioritized(admonitions{}, beforeParagraphs))
-	for i, p := range blocks {
-		if p.Value == parser.NewHTMLBlockParser() {
-			blocks[i].Value = htmlBlocks{parser.NewHTMLBlockParser()}
-		}
-		if block := p.Value.(parser.BlockParser); readsHeadings(block) {
-			blocks[i].Value = headings{block}
-		}
-	}
-	inlines := parser.DefaultInlineParsers()
-	for i, p := range inlines {
-		if p.Value == parser.NewLinkParser() {
-			inlines[i].Value = linksWithTails{p.Value.(linkParser)}
-		}
-	}
-	return parser.NewParser(parser.WithBlockParsers(blocks...),
-		parser.WithInlineParsers(inlines...),
-		parser.WithParagraphTransformers(parser.DefaultParagraphTransformers()...))
-}
-
-func readsHeadings(p parser.BlockParser) bool {
-	return bytes.Equal(p.Trigger(), parser.NewATXHeadingParser().Trigger()) ||
-		bytes.Equal(p.Trigger(), parser.NewSetextHeadingParser().Trigger())
-}
+var pageRenderer = html.New(html.WithNodeRenderer(kindMarkup, html.NodeRendererFunc(writeMarkup)),
+	html.WithExtensions(extension.NewStrikethroughHTMLRenderer(),
+		extension.NewFootnoteHTMLRenderer(), extension.NewTableHTMLRenderer(
+			extension.WithTableCellAlignMethod(extension.TableCellAlignNone))))
 
 // admonitions reads an admonition or a tab of MkDocs as a quote. CommonMark would take its body for
 // indented code.
@@ -105,15 +103,15 @@ var (
 // Continue closes the block before a figure.
 func (p htmlBlocks) Continue(n ast.Node, r text.Reader, c parser.Context) parser.State {
 	line, _ := r.PeekLine()
-	if holdsMarkup(n) && figureFence.Match(line) && n.Lines().Len() <= htmlLinesMax &&
-		!verbatimHTML.Match(n.Lines().Value(r.Source())) {
+	if holdsMarkup(n) && figureFence.Match(line) && len(linesOf(n)) <= htmlLinesMax &&
+		!verbatimHTML.Match(n.(*ast.HTMLBlock).Value.Bytes(r.Source())) {
 		return parser.Close
 	}
 	return p.BlockParser.Continue(n, r, c)
 }
 
 // holdsMarkup is false for an HTML block that is a comment, a script or preformatted text.
-func holdsMarkup(n ast.Node) bool { return n.(*ast.HTMLBlock).HTMLBlockType >= ast.HTMLBlockType6 }
+func holdsMarkup(n ast.Node) bool { return n.(*ast.HTMLBlock).HTMLBlockKind >= ast.HTMLBlockKind6 }
 
 type linkParser interface {
 	parser.InlineParser
@@ -123,8 +121,8 @@ type linkParser interface {
 // linksWithTails notes where the part of a link after its words lies, such as "](#at=x)".
 type linksWithTails struct{ linkParser }
 
-// tailAttribute holds a text.Segment. The renderer leaves out attributes that HTML does not have.
-const tailAttribute = "tail"
+// tailAttribute holds a place. No author can write a name with a space, and HTML has none.
+const tailAttribute = "link tail"
 
 // Parse returns a link when it has read the link's end.
 func (p linksWithTails) Parse(parent ast.Node, r text.Reader, c parser.Context) ast.Node {
@@ -132,9 +130,17 @@ func (p linksWithTails) Parse(parent ast.Node, r text.Reader, c parser.Context) 
 	n := p.linkParser.Parse(parent, r, c)
 	if n != nil && (n.Kind() == ast.KindLink || n.Kind() == ast.KindImage) {
 		_, after := r.Position()
+		start := before.Start
+		// A link with plain words is read in one call, and has a text even without words.
+		if words, isText := n.FirstChild().(*ast.Text); isText {
+			start = max(start, words.Value.Index().Stop)
+			if words.Value.IsEmpty() && n.ChildCount() == 1 {
+				n.RemoveChild(words)
+			}
+		}
 		// The reader skips a line ending, and the marks of the quotes after it.
-		end := before.Start + bytes.LastIndexAny(r.Source()[before.Start:after.Start], ")]") + 1
-		n.SetAttributeString(tailAttribute, text.NewSegment(before.Start, end))
+		end := start + bytes.LastIndexAny(r.Source()[start:after.Start], ")]") + 1
+		setPlace(n, tailAttribute, start, end)
 	}
 	return n
 }

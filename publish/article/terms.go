@@ -84,11 +84,11 @@ func (d *Document) replaceTerms() {
 // unwrap replaces the link in the document's tree with its words between two tags.
 func (l stopLink) unwrap(startTag, endTag string) {
 	parent := l.node.Parent()
-	parent.InsertBefore(parent, l.node, rawHTML(startTag))
+	parent.InsertBefore(l.node, rawHTML(startTag))
 	for l.node.HasChildren() {
-		parent.InsertBefore(parent, l.node, l.node.FirstChild())
+		parent.InsertBefore(l.node, l.node.FirstChild())
 	}
-	parent.ReplaceChild(parent, l.node, rawHTML(endTag))
+	parent.ReplaceChild(l.node, rawHTML(endTag))
 }
 
 // figureOf returns the figure that a term points into, or nil: the one that it names, or else the

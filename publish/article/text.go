@@ -1,15 +1,13 @@
 package article
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	extended "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	extended "github.com/yuin/goldmark/v2/extension/ast"
 
 	"highwater/publish/inventory"
 	"highwater/text/markup"
@@ -126,7 +124,7 @@ func (r blockReader) children(parent ast.Node) (blocks []Block) {
 func (r blockReader) blocksOf(node ast.Node) []Block {
 	var b Block
 	switch n := node.(type) {
-	case *ast.Paragraph, *ast.TextBlock:
+	case *ast.Paragraph:
 		b.Spans = r.spans(n, Span{})
 		if b.Spans == nil { // it held only link definitions
 			return nil
@@ -143,13 +141,13 @@ func (r blockReader) blocksOf(node ast.Node) []Block {
 		b = Block{Kind: Quote, Blocks: r.children(n)}
 	case *ast.List:
 		return r.items(n, n.IsOrdered(), n.Start)
-	case *extended.FootnoteList:
+	case *ownNode: // before HTML is called, only the footnotes
 		return append([]Block{{Kind: Rule}}, r.items(n, true, 1)...)
 	case *ast.ThematicBreak:
 		b.Kind = Rule
 	case *extended.Table:
 		b = r.table(n)
-	case *ast.FencedCodeBlock, *ast.CodeBlock, *ast.HTMLBlock:
+	case *ast.CodeBlock, *ast.HTMLBlock:
 		return r.verbatim(n)
 	default:
 		return r.children(n)
@@ -169,8 +167,11 @@ func (r blockReader) items(list ast.Node, numbered bool, number int) (items []Bl
 }
 
 func (r blockReader) table(table ast.Node) Block {
-	b := Block{Kind: Table}
-	for row := table.FirstChild(); row != nil; row = row.NextSibling() {
+	b, rows := Block{Kind: Table}, []ast.Node{table.FirstChild()}
+	if body := table.FirstChild().NextSibling(); body != nil {
+		rows = slices.AppendSeq(rows, body.Children())
+	}
+	for _, row := range rows {
 		var cells []Cell
 		for cell := row.FirstChild(); cell != nil; cell = cell.NextSibling() {
 			cells = append(cells, r.spans(cell, Span{}))
@@ -194,14 +195,9 @@ func (r blockReader) verbatim(n ast.Node) []Block {
 	if r.isEnding(n) {
 		return []Block{{Kind: Ending, ID: EndingID}}
 	}
-	text := string(n.Lines().Value(r.body))
-	if html, isHTML := n.(*ast.HTMLBlock); isHTML {
-		if html.HasClosure() {
-			text += string(html.ClosureLine.Value(r.body))
-		}
-		if html.HTMLBlockType == ast.HTMLBlockType2 {
-			_, text, _ = strings.Cut(text, "-->")
-		}
+	text := r.sourceOf(n)
+	if html, isHTML := n.(*ast.HTMLBlock); isHTML && html.HTMLBlockKind == ast.HTMLBlockKind2 {
+		_, text, _ = strings.Cut(text, "-->")
 	}
 	text = strings.NewReplacer("\r", "", "\t", "    ").Replace(strings.TrimRight(text, " \r\n"))
 	if text == "" {
@@ -227,26 +223,27 @@ func (r blockReader) spans(parent ast.Node, style Span) (spans []Span) {
 		span := style
 		switch n := node.(type) {
 		case *ast.Text:
-			span.Text = r.words(n, style.Code)
+			span.Text = r.words(n)
 		case *ast.CodeSpan:
-			span.Code = true
-		case *ast.Emphasis:
+			span.Text, span.Code = n.Value.Value(r.body), true
+		case *ast.Emphasis, *ast.Strong:
 			span.Emphasis = true
 		case *extended.Strikethrough:
 			span.Struck = true
 		case *ast.Link:
 			span.Link = r.link(n)
 		case *ast.AutoLink:
-			span.Text = string(n.Label(r.body))
-			span.Link = &Link{Address: string(n.URL(r.body)), Figure: -1}
+			span.Text = n.Label.Value(r.body)
+			span.Link = &Link{Address: n.Destination.Value(r.body), Figure: -1}
 		case *ast.Image:
-			span.Text = fmt.Sprintf("[%s: %s]", PlainText(r.spans(n, style)), n.Destination)
+			span.Text = fmt.Sprintf("[%s: %s]", PlainText(r.spans(n, style)),
+				n.Destination.Value(r.body))
 			span.isImage = true
-		case *extended.FootnoteLink:
+		case *extended.FootnoteReference:
 			span.Text = fmt.Sprintf("[%d]", n.Index)
 		case *ast.RawHTML:
-			if html := n.Segments.Value(r.body); !bytes.HasPrefix(html, []byte("<!--")) {
-				span.Text = strings.Join(strings.Fields(string(html)), " ")
+			if html := n.Value.Str(r.body); !strings.HasPrefix(html, "<!--") {
+				span.Text = strings.Join(strings.Fields(html), " ")
 			}
 		}
 		if span.Text != "" {
@@ -258,21 +255,15 @@ func (r blockReader) spans(parent ast.Node, style Span) (spans []Span) {
 	return spans
 }
 
-var codeBreaks = strings.NewReplacer("\r\n", " ", "\n", " ")
-
-func (r blockReader) words(n *ast.Text, isCode bool) string {
-	value := n.Value(r.body)
-	if isCode {
-		return codeBreaks.Replace(string(value))
-	}
-	value = util.ResolveEntityNames(util.ResolveNumericReferences(util.UnescapePunctuations(value)))
+func (r blockReader) words(n *ast.Text) string {
+	value := n.Value.Value(r.body)
 	switch {
 	case n.HardLineBreak():
-		return string(value) + "\n"
+		return value + "\n"
 	case n.SoftLineBreak():
-		return string(value) + " "
+		return value + " "
 	}
-	return string(value)
+	return value
 }
 
 func (r blockReader) link(n *ast.Link) *Link {
@@ -281,7 +272,7 @@ func (r blockReader) link(n *ast.Link) *Link {
 	}
 	l, points := r.pointers[n]
 	if !points {
-		return &Link{Address: string(util.UnescapePunctuations(n.Destination)), Figure: -1}
+		return &Link{Address: n.Destination.Value(r.body), Figure: -1}
 	}
 	term, f := l.query().Get("object"), r.figureOf(l)
 	stop := l.query().Get("at")

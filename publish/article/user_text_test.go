@@ -10,9 +10,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
-	goldmarkhtml "github.com/yuin/goldmark/renderer/html"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	goldmarkhtml "github.com/yuin/goldmark/v2/renderer/html"
 )
 
 // looksLikeMarkup are texts that Markdown or HTML would take for more than words.
@@ -23,8 +23,9 @@ var looksLikeMarkup = []string{"List<String> and <img src=x>", "[a](b) &amp; ~~c
 func shownText(t *testing.T, markdown []byte) string {
 	t.Helper()
 	var page bytes.Buffer
-	require.NoError(t, goldmark.New(goldmark.WithExtensions(extension.GFM),
-		goldmark.WithRendererOptions(goldmarkhtml.WithUnsafe())).Convert(markdown, &page))
+	require.NoError(t, goldmarkhtml.New(goldmarkhtml.WithUnsafe(),
+		goldmarkhtml.WithExtensions(extension.NewGFMHTMLRenderer())).Render(&page, markdown,
+		parser.New(parser.WithExtensions(extension.NewGFMParser())).Parse(markdown)))
 	return html.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(page.String(), ""))
 }
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"highwater/book/lesson"
 	"highwater/book/link"
@@ -220,18 +220,18 @@ func (d *Document) warnOfSkippedBlocks() {
 func (d *Document) quotedLines() (inFence map[int][]byte, inComment map[int]bool) {
 	inFence, inComment = map[int][]byte{}, map[int]bool{}
 	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering || n.Type() != ast.TypeBlock || n.Lines().Len() == 0 {
+		if !entering || len(linesOf(n)) == 0 {
 			return ast.WalkContinue, nil
 		}
-		first := d.lineAt(n.Lines().At(0).Start)
-		switch n.Kind() {
-		case ast.KindFencedCodeBlock:
+		first := d.lineAt(linesOf(n)[0].Start)
+		switch _, isFence := asFence(n); {
+		case isFence:
 			fence := fenceLine.FindSubmatch(d.line(first - 1))[2]
-			for i := range n.Lines().Len() {
+			for i := range len(linesOf(n)) {
 				inFence[first+i] = fence
 			}
-		case ast.KindHTMLBlock:
-			for i := range n.Lines().Len() {
+		case n.Kind() == ast.KindHTMLBlock:
+			for i := range len(linesOf(n)) {
 				inComment[first+i] = !holdsMarkup(n)
 			}
 		}
@@ -265,8 +265,8 @@ func (d *Document) isCyrillic() bool {
 		prose.WriteString(f.value("caption") + f.value("alt"))
 	}
 	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if words, ok := n.(*ast.Text); ok && entering && n.Parent().Kind() != ast.KindCodeSpan {
-			prose.Write(words.Value(d.body))
+		if words, ok := n.(*ast.Text); ok && entering {
+			prose.Write(words.Value.Bytes(d.body))
 		}
 		return ast.WalkContinue, nil
 	})

@@ -15,8 +15,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/renderer/html"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
 )
 
 // colourAt returns the colour on screen at a point of the viewport.
@@ -36,8 +36,8 @@ func convertArticle(t testing.TB, markdown string, serve func(dir string) string
 	source, err := os.ReadFile(w.path("out/index.md"))
 	require.NoError(t, err)
 	var body strings.Builder
-	renderer := goldmark.New(goldmark.WithRendererOptions(html.WithUnsafe()))
-	require.NoError(t, renderer.Convert(source, &body))
+	renderer := html.New(html.WithUnsafe())
+	require.NoError(t, renderer.Render(&body, source, parser.New().Parse(source)))
 	return body.String()
 }
 

@@ -8,8 +8,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/extension"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	renderer "github.com/yuin/goldmark/v2/renderer/html"
 
 	"highwater/book/lesson"
 	"highwater/book/lessonfile"
@@ -185,8 +186,9 @@ func TestAStrangersWordsStayTextInMarkdown(t *testing.T) {
 		"produce p t records=(`<i>=*v*, ![a]|(b)=``, ![a](b)=1)")
 	assert.Equal(t, title, s.Status().Title)
 	var html bytes.Buffer
-	require.NoError(t, goldmark.New(goldmark.WithExtensions(extension.GFM)).
-		Convert([]byte(s.HistoryMarkdown("https://example.org/")), &html))
+	source := []byte(s.HistoryMarkdown("https://example.org/"))
+	require.NoError(t, renderer.New(renderer.WithExtensions(extension.NewGFMHTMLRenderer())).Render(
+		&html, source, parser.New(parser.WithExtensions(extension.NewGFMParser())).Parse(source)))
 	assert.NotRegexp(t, "<(em|img|!--)", html.String())
 	assert.Equal(t, 1, strings.Count(html.String(), "<a "))
 	assert.Equal(t, 9, strings.Count(html.String(), "<td>"))
