@@ -15,6 +15,7 @@ import (
 	"highwater/ops/symptom"
 	"highwater/text/amount"
 	"highwater/text/i18n"
+	"highwater/text/secret"
 	"highwater/viz/form"
 )
 
@@ -89,7 +90,7 @@ func (l *logReading) answer(lang amount.Lang) *form.Answer {
 		add("related", words.OfKind(related, f))
 	}
 	if f.RootCause != "" {
-		add("root-cause", code(f.RootCause))
+		add("root-cause", code(secret.Quote(f.RootCause)))
 	}
 	var causes []string
 	for _, cause := range f.LikelyCauses() {
