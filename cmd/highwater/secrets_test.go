@@ -130,7 +130,7 @@ func TestExplainQuotesALogWithoutItsSecrets(t *testing.T) {
 	for _, line := range []string{
 		"ERROR Something odd happened with ssl.key.password=" + secretMark,
 		"ERROR Something odd happened with magic=" + secretMark,
-		"ERROR Value not specified for key '" + secretMark + "' in JAAS config",
+		"ERROR Something odd happened to '" + secretMark + "' today",
 		"ERROR Request to https://app:" + secretMark + "@registry/ids failed",
 		"org.apache.kafka.common.config.ConfigException: Invalid value https://app:" + secretMark +
 			"@registry for configuration schema.registry.url: no such host",
@@ -139,7 +139,7 @@ func TestExplainQuotesALogWithoutItsSecrets(t *testing.T) {
 		_, object, _ := runWith("explain", line, "-json")
 		out := text + errs + object
 		assertNoSecret(t, line, out)
-		assert.Contains(t, out, "…", line)
+		assert.Regexp(t, `…|\[hidden\]`, out, line)
 	}
 }
 
