@@ -215,7 +215,8 @@ async function search(settled) {
   notify(byID("nothing").dataset[lack] ?? "");
   if (isQuestion) offerKinds(true);
   else byID("taken").hidden = true;
-  if (data && query && !isQuestion && !isOversized(query)) await offerMessage(query);
+  const mayBeError = query !== "" && !isQuestion && !query.includes("="); // a config waits for Enter
+  if (data && mayBeError && !isOversized(query)) await offerMessage(query);
 }
 
 /** @param {string} query gets its explanation as the only result, if it is a known log message */
