@@ -2,12 +2,15 @@ import java.nio.file.*;
 import java.time.*;
 import java.util.*;
 import java.util.concurrent.*;
+import java.util.function.*;
 import java.util.stream.*;
 import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.clients.producer.*;
 import org.apache.kafka.common.*;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.*;
+import org.apache.kafka.tools.consumer.group.ConsumerGroupCommand;
 
 /**
  * Plays histories side by side, each on a new cluster with Kafka's defaults, and writes
@@ -20,7 +23,7 @@ public class Histories {
   final Path file;
   final List<String> lines;
   final Nodes nodes;
-  final Map<String, KafkaProducer<String, String>> producers = new HashMap<>();
+  final Map<String, Sender> senders = new HashMap<>();
   final Map<String, Member> members = new HashMap<>();
   final Map<String, KafkaConsumer<String, String>> readers = new HashMap<>();
   final Set<String> groups = new TreeSet<>();
@@ -29,9 +32,15 @@ public class Histories {
   final Set<String> assigned = new TreeSet<>();
 
   final List<String> sentKeys = new ArrayList<>();
-  final List<String> recorded = new ArrayList<>();
+
+  /** The lines to write. That of a send is known only at the end. */
+  final List<Supplier<String>> recorded = new ArrayList<>();
+
   final Map<String, Queue<String>> got = new TreeMap<>();
   final Queue<String> thrown = new ConcurrentLinkedQueue<>();
+
+  List<String> splitOff = List.of();
+  Instant began;
 
   Histories(Path file, Path directory, int firstPort) throws Exception {
     this.file = file;
@@ -39,7 +48,9 @@ public class Histories {
     lines.removeIf(text -> text.startsWith("#"));
     var cluster = new Line(lines.removeFirst());
     nodes = new Nodes(directory.resolve(file.getFileName()), firstPort,
-        Integer.parseInt(cluster.take("brokers").orElseThrow()), cluster.takeSettings());
+        Integer.parseInt(cluster.take("brokers").orElseThrow()), cluster.takeSettings(),
+        broker -> lines.contains("kill " + broker) || lines.contains("outage begin"));
+    cluster.takeWord();
     cluster.requireAllTaken();
   }
 
@@ -69,59 +80,66 @@ public class Histories {
   }
 
   void play() throws Exception {
+    began = Instant.now();
     for (String text : lines) {
       log(text);
       var line = new Line(text);
       run(line);
       line.requireAllTaken();
     }
-    recorded.addAll(thrown);
-    got.forEach((name, keys) -> recorded.add(name + " got:" + inOrderOfSends(keys)));
+    var text = new ArrayList<>(recorded.stream().map(Supplier::get).toList());
+    text.addAll(thrown);
+    got.forEach((name, keys) -> text.add(name + " got:" + inOrderOfSends(keys)));
     for (String group : groups) {
-      recorded.add(group + " committed:" + committed(group));
+      text.add(committed(group));
     }
-    recorded.add("topics:" + topics());
-    Files.write(Path.of(file.toString().replace(".history", ".recorded")), recorded);
+    text.add("topics:" + topics());
+    Files.write(Path.of(file.toString().replace(".history", ".recorded")), text);
     log("recorded");
   }
 
-  void close() throws InterruptedException {
-    for (Member member : members.values()) {
-      member.close();
-    }
+  void close() throws Exception {
+    members.values().forEach(Member::abandon);
     readers.values().forEach(KafkaConsumer::close);
-    producers.values().forEach(KafkaProducer::close);
+    senders.values().forEach(Sender::abandon);
     nodes.close();
   }
 
   void log(String text) {
-    System.err.println(LocalTime.now() + " " + file.getFileName() + ": " + text);
+    System.err.printf("%s %6.1f %s%n", file.getFileName(),
+        Duration.between(began, Instant.now()).toMillis() / 1000.0, text);
+  }
+
+  void record(String text) {
+    recorded.add(() -> text);
   }
 
   void run(Line line) throws Exception {
-    String name = line.words.size() > 1 ? line.words.get(1) : "";
-    switch (line.words.getFirst()) {
-      case "topic" -> nodes.admin.createTopics(List.of(newTopic(name, line))).all().get();
-      case "delete-topic" -> nodes.admin.deleteTopics(List.of(name)).all().get();
+    String verb = line.takeWord();
+    String name = line.hasWord() ? line.takeWord() : "";
+    switch (verb) {
+      case "topic" -> nodes.admin(a -> a.createTopics(List.of(newTopic(name, line))).all());
+      case "alter" -> alter(name, line);
+      case "delete-topic" -> adminCall(a -> a.deleteTopics(List.of(name)).all());
+      case "delete-records" -> adminCall(a -> a.deleteRecords(Map.of(partition(name, line),
+          RecordsToDelete.beforeOffset(Long.parseLong(line.take("before").orElseThrow())))).all());
       case "add-broker" -> nodes.addBroker();
-      case "stop" -> nodes.stop(line.broker());
-      case "start" -> nodes.start(line.broker());
-      case "producer" -> producers.put(name, new KafkaProducer<>(config(name, line),
-          new StringSerializer(), new StringSerializer()));
-      case "produce" -> produce(producers.get(name), line);
-      case "txn" -> call(name, transactionCall(producers.get(name), line.words.get(2)));
-      case "consumer" -> {
-        var config = consumerConfig(name, line);
-        Queue<String> keys = got.get(name);
-        members.put(name, new Member(line, config, r -> keys.add(r.key()), e -> threw(name, e),
-            partitions -> log(name + " has " + partitions)));
-        members.get(name).start();
-      }
+      case "stop" -> nodes.stop(name);
+      case "kill" -> nodes.kill(name);
+      case "start" -> start(name, line.takeFlag("async"));
+      case "outage", "quorum" -> switchNodes(verb + " " + name);
+      case "cut", "heal" -> setLinks(verb, List.of(name), List.of(line.takeWord()));
+      case "network" -> setLinks(name, List.of(line.takeWord()),
+          line.hasWord() ? List.of(line.takeWord()) : everyone());
+      case "split" -> split(line.takeList("brokers").orElseThrow());
+      case "producer" -> senders.put(name, new Sender(config(name, line)));
+      case "send" -> send(senders.get(name), line);
+      case "produce" -> send(senders.get(name), line).forEach(CompletableFuture::join);
+      case "txn" -> call(name, transactionCall(senders.get(name).producer, line.takeWord()));
+      case "consumer" -> addMember(name, line);
       case "close" -> members.get(name).close();
-      case "restart" -> {
-        members.get(name).close();
-        members.get(name).start();
-      }
+      case "crash" -> crash(name);
+      case "restart" -> restart(name);
       case "consume" -> consume(name, line);
       case "commit" -> call(name, readers.get(name)::commitSync);
       case "reset-offsets" -> resetOffsets(name, line);
@@ -129,7 +147,92 @@ public class Histories {
         Thread.sleep(Line.duration(name));
         recordLeaders();
       }
-      default -> throw new IllegalArgumentException("unknown command " + line.words);
+      default -> throw new IllegalArgumentException("unknown command " + verb);
+    }
+  }
+
+  void start(String broker, boolean isAsync) throws Exception {
+    var startup = nodes.start(broker).thenRun(() -> log(broker + " has started"));
+    if (!isAsync) {
+      startup.join();
+    }
+  }
+
+  void switchNodes(String command) throws Exception {
+    switch (command) {
+      case "outage begin" -> nodes.killBrokers();
+      case "outage end" -> nodes.startBrokers();
+      case "quorum down" -> nodes.stop(Nodes.CONTROLLER);
+      case "quorum up" -> nodes.start(Nodes.CONTROLLER).join();
+      default -> throw new IllegalArgumentException("unknown command " + command);
+    }
+  }
+
+  /** The nodes and the clients whose links can be cut. */
+  List<String> everyone() {
+    return Stream.of(List.of(Nodes.CONTROLLER), nodes.brokers, senders.keySet(), members.keySet())
+        .flatMap(Collection::stream).toList();
+  }
+
+  void setLinks(String action, List<String> near, List<String> far) {
+    if (!everyone().containsAll(near) || !everyone().containsAll(far)) {
+      throw new IllegalArgumentException("no link between " + near + " and " + far);
+    }
+    BiConsumer<String, String> set = switch (action) {
+      case "cut" -> nodes.network::cut;
+      case "heal" -> nodes.network::heal;
+      default -> throw new IllegalArgumentException("unknown action " + action);
+    };
+    near.forEach(a -> far.stream().filter(b -> !near.contains(b)).forEach(b -> set.accept(a, b)));
+  }
+
+  /** Replaces the split, if there is one. Clients reach both sides. */
+  void split(List<String> brokers) {
+    var cluster = Stream.concat(Stream.of(Nodes.CONTROLLER), nodes.brokers.stream()).toList();
+    setLinks("heal", splitOff, cluster);
+    setLinks("cut", brokers, cluster);
+    splitOff = brokers;
+  }
+
+  void addMember(String name, Line line) {
+    var config = consumerConfig(name, line);
+    Queue<String> keys = got.get(name);
+    members.put(name, new Member(line, config, r -> keys.add(r.key()), e -> threw(name, e),
+        partitions -> log(name + " has " + partitions)));
+    members.get(name).start();
+  }
+
+  void crash(String name) {
+    nodes.network.crash(name,
+        members.containsKey(name) ? members.get(name)::abandon : senders.get(name)::abandon);
+  }
+
+  /** A member that runs is closed first, and a producer crashes. */
+  void restart(String name) {
+    if (members.containsKey(name)) {
+      members.get(name).close();
+      members.get(name).start();
+    } else {
+      crash(name);
+      senders.put(name, new Sender(senders.get(name).config));
+    }
+  }
+
+  static TopicPartition partition(String topic, Line line) {
+    return new TopicPartition(topic, Integer.parseInt(line.take("partition").orElse("0")));
+  }
+
+  void alter(String topic, Line line) throws InterruptedException {
+    var count = line.take("partitions").map(Integer::valueOf).map(NewPartitions::increaseTo);
+    if (count.isPresent()) {
+      adminCall(a -> a.createPartitions(Map.of(topic, count.get())).all());
+    }
+    var changes = line.takeSettings().entrySet().stream().map(e ->
+        new AlterConfigOp(new ConfigEntry(e.getKey(), e.getValue()), AlterConfigOp.OpType.SET))
+        .toList();
+    if (!changes.isEmpty()) {
+      adminCall(a -> a.incrementalAlterConfigs(
+          Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), changes)).all());
     }
   }
 
@@ -167,29 +270,29 @@ public class Histories {
     return config;
   }
 
-  void produce(KafkaProducer<String, String> producer, Line line) throws Exception {
-    List<String> records = line.take("records").map(list -> List.of(list.split(",")))
+  List<CompletableFuture<String>> send(Sender sender, Line line) {
+    String topic = line.takeWord();
+    Integer partition = line.take("partition").map(Integer::valueOf).orElse(null);
+    var timestamps = line.takeList("timestamps").orElse(List.of()).stream()
+        .map(time -> began.plus(Line.duration(time.replace("-", ""))
+            .multipliedBy(time.startsWith("-") ? -1 : 1)).toEpochMilli()).iterator();
+    List<String> records = line.takeList("records")
         .orElseGet(() -> IntStream.range(0, Integer.parseInt(line.take("count").orElseThrow()))
             .mapToObj((line.take("key").orElseThrow() + "=value")::formatted).toList());
-    var results = new LinkedHashMap<String, Future<RecordMetadata>>();
+    var results = new ArrayList<CompletableFuture<String>>();
     for (String record : records) {
       String[] pair = record.split("=");
       if (sentKeys.contains(pair[0])) {
         throw new IllegalArgumentException("the key " + pair[0] + " names two records");
       }
       sentKeys.add(pair[0]);
-      results.put(pair[0],
-          producer.send(new ProducerRecord<>(line.words.get(2), pair[0], pair[1])));
+      var result = sender.send(new ProducerRecord<>(topic, partition,
+          timestamps.hasNext() ? timestamps.next() : null, pair[0], pair[1]));
+      result.thenAccept(told -> log(pair[0] + " told: " + told));
+      recorded.add(() -> pair[0] + " told: " + result.getNow("waiting"));
+      results.add(result);
     }
-    for (var result : results.entrySet()) {
-      String answer;
-      try {
-        answer = result.getValue().get().toString();
-      } catch (ExecutionException e) {
-        answer = e.getCause().getClass().getSimpleName();
-      }
-      recorded.add(result.getKey() + " told: " + answer);
-    }
+    return results;
   }
 
   static Runnable transactionCall(KafkaProducer<String, String> producer, String action) {
@@ -202,15 +305,16 @@ public class Histories {
     };
   }
 
-  /** A new consumer reads partition 0 to its end. It stays open for a later commit. */
+  /** A new consumer reads one partition to its end. It stays open for a later commit. */
   void consume(String name, Line line) {
     var config = consumerConfig(name, line);
+    line.take("isolation").ifPresent(level -> config.put("isolation.level", level));
     config.putIfAbsent("auto.offset.reset", "earliest");
     config.put("enable.auto.commit", false);
     Optional.ofNullable(readers.get(name)).ifPresent(KafkaConsumer::close);
     var consumer = new KafkaConsumer<String, String>(config);
     readers.put(name, consumer);
-    var partition = new TopicPartition(line.words.get(2), 0);
+    var partition = partition(line.takeWord(), line);
     consumer.assign(List.of(partition));
     call(name, () -> {
       long end = consumer.endOffsets(List.of(partition)).get(partition);
@@ -220,11 +324,18 @@ public class Histories {
     });
   }
 
-  void resetOffsets(String group, Line line) throws InterruptedException {
-    var offsets = Map.of(new TopicPartition(line.words.get(2), 0),
-        new OffsetAndMetadata(Long.parseLong(line.take("to").orElseThrow())));
+  void resetOffsets(String group, Line line) throws Exception {
+    var partition = partition(line.takeWord(), line);
+    ConsumerGroupCommand.main(new String[] {"--bootstrap-server", nodes.adminBootstrap(),
+        "--reset-offsets", "--execute", "--group", group,
+        "--topic", partition.topic() + ":" + partition.partition(),
+        "--to-offset", line.take("to").orElseThrow()});
+    record(committed(group));
+  }
+
+  void adminCall(Function<Admin, KafkaFuture<Void>> call) throws InterruptedException {
     try {
-      nodes.admin.alterConsumerGroupOffsets(group, offsets).all().get();
+      nodes.admin(call);
     } catch (ExecutionException e) {
       threw("admin", e.getCause());
     }
@@ -244,8 +355,11 @@ public class Histories {
   }
 
   void recordLeaders() throws Exception {
+    if (nodes.informed().isEmpty()) {
+      return;
+    }
     for (String name : assigned) {
-      recorded.add(name + " leaders:" + describe(name).stream()
+      record(name + " leaders:" + describe(name).stream()
           .map(p -> p.leader() == null ? " none" : " b" + p.leader().id())
           .collect(Collectors.joining()));
     }
@@ -262,14 +376,16 @@ public class Histories {
   }
 
   String committed(String group) throws Exception {
-    return nodes.admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get()
+    return group + " committed:"
+        + nodes.admin(a -> a.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())
         .entrySet().stream().map(e -> " " + e.getKey() + "@" + e.getValue().offset())
         .sorted().collect(Collectors.joining());
   }
 
   String topics() throws Exception {
     var text = new StringBuilder();
-    for (String name : new TreeSet<>(nodes.admin.listTopics().names().get())) {
+    Set<String> names = nodes.admin(a -> a.listTopics().names());
+    for (String name : new TreeSet<>(names)) {
       var partitions = describe(name);
       text.append(" %s(partitions=%d replicas=%d)"
           .formatted(name, partitions.size(), partitions.getFirst().replicas().size()));
@@ -278,6 +394,7 @@ public class Histories {
   }
 
   List<TopicPartitionInfo> describe(String topic) throws Exception {
-    return nodes.admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions();
+    return nodes.admin(a -> a.describeTopics(List.of(topic)).allTopicNames()).get(topic)
+        .partitions();
   }
 }

@@ -1,5 +1,6 @@
 import java.time.Duration;
 import java.util.*;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.common.*;
@@ -14,7 +15,9 @@ final class Member {
   private final Consumer<Throwable> threw;
   private final Consumer<Set<TopicPartition>> assigned;
   private volatile boolean closing;
+  private volatile boolean abandoned;
   private Thread thread;
+  private CompletableFuture<Void> ended;
 
   Member(Line line, Map<String, Object> config, Consumer<ConsumerRecord<String, String>> got,
       Consumer<Throwable> threw, Consumer<Set<TopicPartition>> assigned) {
@@ -22,7 +25,7 @@ final class Member {
     this.got = got;
     this.threw = threw;
     this.assigned = assigned;
-    topic = line.words.get(2);
+    topic = line.takeWord();
     processing = line.take("processing").map(Line::duration).orElse(Duration.ZERO);
     String commit = line.take("commit").orElse("");
     commitsAfter = commit.equals("after");
@@ -35,27 +38,45 @@ final class Member {
 
   void start() {
     closing = false;
-    thread = Thread.ofPlatform().start(this::run);
+    abandoned = false;
+    ended = CompletableFuture.runAsync(this::run,
+        task -> thread = Thread.ofPlatform().start(task));
   }
 
   /** The application finishes its batch first. */
-  void close() throws InterruptedException {
+  void close() {
     closing = true;
-    thread.join();
+    ended.join();
+  }
+
+  /** Ends the application in the middle of its work. */
+  void abandon() {
+    abandoned = true;
+    thread.interrupt();
+    close();
   }
 
   private void run() {
-    try (var consumer = new KafkaConsumer<String, String>(config)) {
-      consumer.subscribe(List.of(topic));
-      while (!closing) {
-        try {
-          work(consumer);
-        } catch (KafkaException e) {
+    var consumer = new KafkaConsumer<String, String>(config);
+    consumer.subscribe(List.of(topic));
+    while (!closing && !abandoned) {
+      try {
+        work(consumer);
+      } catch (KafkaException | InterruptedException e) {
+        if (!abandoned) {
           threw.accept(e);
         }
       }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+    }
+    if (!abandoned) {
+      consumer.close();
+      return;
+    }
+    Thread.interrupted();
+    try {
+      consumer.close(CloseOptions.timeout(Duration.ZERO));
+    } catch (KafkaException unheard) {
+      // Its last commit and its request to leave cannot succeed.
     }
   }
 

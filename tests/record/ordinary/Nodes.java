@@ -1,18 +1,18 @@
-import java.io.IOException;
+import java.io.*;
 import java.nio.file.*;
+import java.time.Duration;
 import java.util.*;
-import kafka.server.*;
+import java.util.concurrent.*;
+import java.util.function.*;
+import java.util.stream.*;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.utils.*;
+import org.apache.kafka.common.*;
 
-/**
- * A controller and its brokers, with Kafka's defaults. Every history needs a cluster of its own,
- * and a process for each node would be too many, so these run in the recorder's process.
- */
+/** A controller, "ctl", and its brokers, "b1" and so on, with Kafka's defaults. */
 final class Nodes {
-  static final int PORTS = 10;
-  private static final int CONTROLLER = 0;
+  /** Half of a cluster's ports are advertised, and its nodes listen on the others. */
+  static final int PORTS = 20;
+  static final String CONTROLLER = "ctl";
 
   /** What Kafka's config/server.properties sets for its one broker. */
   private static final Map<String, String> SAMPLE_CONFIG = Map.of(
@@ -20,87 +20,162 @@ final class Nodes {
       "transaction.state.log.replication.factor", "1",
       "transaction.state.log.min.isr", "1");
 
-  final Admin admin;
+  final Network network = new Network();
+  final List<String> brokers = new ArrayList<>();
   private final Path directory;
   private final int firstPort;
+  private final Predicate<String> isKilled;
   private final Uuid clusterId = Uuid.randomUuid();
   private final Map<String, String> settings = new TreeMap<>();
-  private final TreeMap<Integer, KafkaRaftServer> servers = new TreeMap<>();
-  private int brokers;
+  private final Map<String, Server> servers = new HashMap<>();
 
-  Nodes(Path directory, int firstPort, int count, Map<String, String> given) throws Exception {
+  /** The nodes that are up, each with the end of its startup. */
+  private final Map<String, CompletableFuture<Void>> up = new ConcurrentHashMap<>();
+
+  Nodes(Path directory, int firstPort, int count, Map<String, String> given,
+      Predicate<String> isKilled) throws IOException {
     this.directory = Files.createDirectory(directory);
     this.firstPort = firstPort;
+    this.isKilled = isKilled;
     if (count == 1) {
       settings.putAll(SAMPLE_CONFIG);
     }
     settings.putAll(given);
     format(CONTROLLER);
-    start(CONTROLLER);
-    while (brokers < count) {
-      addBroker();
+    while (brokers.size() < count) {
+      formatBroker();
     }
-    admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
+    start(CONTROLLER).join();
+    startBrokers();
   }
 
   void addBroker() throws IOException {
-    format(++brokers);
-    start(brokers);
+    formatBroker();
+    start(brokers.getLast()).join();
   }
 
   String bootstrap() {
-    var addresses = new StringJoiner(",");
-    for (int id = 1; id <= brokers; id++) {
-      addresses.add(address(id));
+    return addresses(brokers);
+  }
+
+  /** The brokers that have started, and hear from the controller unless that is down. */
+  List<String> informed() {
+    return brokers.stream().filter(b -> up.containsKey(b) && up.get(b).isDone())
+        .filter(b -> !network.isCut(b, CONTROLLER)).toList();
+  }
+
+  String adminBootstrap() {
+    return informed().isEmpty() ? bootstrap() : addresses(informed());
+  }
+
+  /** Makes a call with a new client, as a tool does. An old one may remember a dead broker. */
+  <T> T admin(Function<Admin, KafkaFuture<T>> call)
+      throws ExecutionException, InterruptedException {
+    var admin = Admin.create(Map.of("bootstrap.servers", adminBootstrap(), "client.id", "admin"));
+    try {
+      return call.apply(admin).get();
+    } finally {
+      admin.close(Duration.ZERO);
     }
-    return addresses.toString();
   }
 
-  /** Returns once the broker is unfenced. */
-  void start(int id) throws IOException {
-    var config = KafkaConfig.fromProps(Utils.loadProps(file(id).toString()), false);
-    servers.put(id, new KafkaRaftServer(config, Time.SYSTEM));
-    servers.get(id).startup();
+  CompletableFuture<Void> start(String node) throws IOException {
+    network.open(node, port(node), port(node) + PORTS / 2);
+    up.put(node, CompletableFuture.runAsync(servers.get(node)::start,
+        Thread.ofPlatform()::start));
+    return up.get(node);
   }
 
-  /** Does what Kafka's shutdown hook does at a SIGTERM. */
-  void stop(int id) {
-    servers.get(id).shutdown();
-    servers.remove(id).awaitShutdown();
+  /** Starts all brokers that are down at once, and waits for them. */
+  void startBrokers() throws IOException {
+    var startups = new ArrayList<CompletableFuture<Void>>();
+    for (String broker : brokers) {
+      if (!up.containsKey(broker)) {
+        startups.add(start(broker));
+      }
+    }
+    startups.forEach(CompletableFuture::join);
+  }
+
+  void stop(String node) throws IOException {
+    up.remove(node).join();
+    servers.get(node).stop();
+    network.close(node);
+  }
+
+  void kill(String node) throws IOException {
+    up.remove(node);
+    servers.get(node).kill();
+    network.close(node);
+  }
+
+  void killBrokers() throws IOException {
+    for (String broker : brokers) {
+      if (up.containsKey(broker)) {
+        kill(broker);
+      }
+    }
   }
 
   /** Stops the controller last, since the brokers need it to stop. */
-  void close() {
-    admin.close();
-    List.copyOf(servers.descendingKeySet()).forEach(this::stop);
+  void close() throws IOException {
+    if (!up.containsKey(CONTROLLER)) {
+      start(CONTROLLER).join();
+    }
+    for (String broker : brokers) {
+      network.heal(broker, CONTROLLER);
+    }
+    for (String broker : brokers) {
+      if (!isKilled.test(broker) && up.containsKey(broker)) {
+        stop(broker);
+      }
+    }
+    killBrokers();
+    stop(CONTROLLER);
   }
 
-  private void format(int id) throws IOException {
+  private void formatBroker() throws IOException {
+    brokers.add("b" + (brokers.size() + 1));
+    format(brokers.getLast());
+  }
+
+  private void format(String node) throws IOException {
+    boolean isController = node.equals(CONTROLLER);
     var text = new StringBuilder("""
-        node.id=%d
-        process.roles=%s
-        listeners=%s://%s
+        node.id=%1$d
+        process.roles=%2$s
+        listeners=%3$s://127.0.0.1:%4$d
+        advertised.listeners=%3$s://%5$s
         controller.listener.names=CONTROLLER
-        controller.quorum.voters=%d@%s
-        log.dirs=%s
+        controller.quorum.voters=0@%6$s
+        log.dirs=%7$s
         log.cleaner.dedupe.buffer.size=4194304
         metrics.jmx.exclude=.*
-        """.formatted(id, id == CONTROLLER ? "controller" : "broker",
-            id == CONTROLLER ? "CONTROLLER" : "PLAINTEXT", address(id),
-            CONTROLLER, address(CONTROLLER), directory.resolve(id + ".data")));
+        """.formatted(id(node), isController ? "controller" : "broker",
+            isController ? "CONTROLLER" : "PLAINTEXT", port(node) + PORTS / 2, address(node),
+            address(CONTROLLER), directory.resolve(node + ".data")));
     settings.forEach((key, value) -> text.append(key + "=" + value + "\n"));
-    Files.writeString(file(id), text);
-    String[] command = {"format", "--cluster-id=" + clusterId, "-c", file(id).toString()};
+    Path file = Files.writeString(directory.resolve(node + ".properties"), text);
+    String[] command = {"format", "--cluster-id=" + clusterId, "-c", file.toString()};
     if (kafka.tools.StorageTool.execute(command, System.err) != 0) {
-      throw new IOException("cannot format " + file(id));
+      throw new IOException("cannot format " + file);
     }
+    servers.put(node, new Server(file, !isController && isKilled.test(node)));
   }
 
-  private Path file(int id) {
-    return directory.resolve(id + ".properties");
+  private static int id(String node) {
+    return node.equals(CONTROLLER) ? 0 : Integer.parseInt(node.substring(1));
   }
 
-  private String address(int id) {
-    return "127.0.0.1:" + (firstPort + id);
+  private int port(String node) {
+    return firstPort + id(node);
+  }
+
+  private String address(String node) {
+    return "127.0.0.1:" + port(node);
+  }
+
+  private String addresses(List<String> nodes) {
+    return nodes.stream().map(this::address).collect(Collectors.joining(","));
   }
 }
