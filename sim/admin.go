@@ -162,15 +162,46 @@ func (s *step) configure(c *world.Command) error {
 	return nil
 }
 
-// deleteRecords is Admin.deleteRecords on one partition.
+// adminTimeout is the admin client's default.api.timeout.ms.
+const adminTimeout = api.Minute
+
+// deleteRecords is Admin.deleteRecords on one partition. Time runs until the leader answers. That
+// checks again which followers are alive only when its high watermark moves, so one that has just
+// died fails the call on an idle partition (Partition.tryCompleteDelayedRequests).
 func (s *step) deleteRecords(c *world.Command) error {
 	b, r, err := s.replica(c.Topic, c.Part)
 	if err != nil {
 		return err
 	}
-	s.broker(b.ID, func(b *broker.Broker, e *effect.Effects) {
-		b.DeleteRecords(s.w.Now, r.TP(), c.Offset, e)
+	id, tp, hw, offset := b.ID, r.TP(), r.Log.HW, c.Offset
+	if offset == -1 {
+		offset = hw
+	}
+	var isAccepted bool
+	s.broker(id, func(b *broker.Broker, e *effect.Effects) {
+		isAccepted = b.DeleteRecords(s.w.Now, tp, offset, e)
 	})
+	awaited, limit := b.LiveFollowers(r), s.w.Now.Add(adminTimeout)
+	isAnswered := func() bool {
+		b = s.w.Broker(id)
+		r = b.Replica(tp.Topic, tp.Partition)
+		if b.Leads(tp) && r.Log.HW != hw {
+			awaited, hw = b.LiveFollowers(r), r.Log.HW
+		}
+		return !b.Leads(tp) || r.HasDeleted(awaited, offset)
+	}
+	switch {
+	case !isAccepted:
+	case !s.runFor(limit, isAnswered):
+		s.runUntil(limit)
+		s.emit(event.Event{Kind: event.Refused, Node: id, Topic: tp.Topic, Part: tp.Partition,
+			From: -1, To: -1, Code: errcode.RequestTimedOut, Why: why.DeletionUnconfirmed})
+	case !b.Leads(tp):
+		s.awaitLeader(tp)
+		if s.deleteRecords(c) != nil { // the client asks the next leader, if there is one
+			s.emit(notLeader(id, tp))
+		}
+	}
 	return nil
 }
 

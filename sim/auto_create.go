@@ -75,7 +75,7 @@ func (s *step) reserveTopic(name string, topic int32) {
 func (s *step) autoCreate(client api.NodeID, cluster int, name string) {
 	c := &s.w.Clusters[cluster]
 	isReached := func(b *broker.Broker) bool {
-		return b.Life.Phase == broker.Running && b.Up && !b.Paused && !s.w.Net.IsCut(client, b.ID)
+		return b.Life.Phase == broker.Running && s.answers(b, client)
 	}
 	if !c.Config.AutoCreateTopics || c.Image().TopicIndex(name) >= 0 || s.noQuorum(cluster) ||
 		!slices.ContainsFunc(c.Brokers, isReached) || !c.Controller.CanPlace() {

@@ -212,6 +212,9 @@ func (s *step) warm(id api.NodeID, topic int32) {
 	isNew := len(p.Client.Nodes) == 0
 	bootstrapping := !isNew && p.Client.Meta.UpdatedAt == 0
 	s.endIdling(p)
+	if s.reachesBroker(p) {
+		p.Client.ForgetIdleTopics(s.w.Now)
+	}
 	s.followRecreated(p, topic)
 	s.refreshIdle(p, topic)
 	// A topic with partitions that is not known was forgotten in a rebootstrap.
@@ -225,7 +228,7 @@ func (s *step) warm(id api.NodeID, topic int32) {
 	}
 	topics, leaders, active := s.metadata(p.Cluster)
 	var up []int32
-	if !p.Client.Config.Cold {
+	if !p.Client.Config.Cold && s.reachesBroker(p) {
 		up = s.openConnections(id, active)
 	}
 	if isNew {
@@ -241,6 +244,9 @@ func (s *step) warm(id api.NodeID, topic int32) {
 		return
 	}
 	p.Client.Warm(s.w.Now, topics, leaders, up)
+	if !s.getsProducerID(id) {
+		return
+	}
 	c := s.w.EditController(p.Cluster)
 	if e := p.Client.Identify(c.NextProducerID); !e.None() {
 		c.NextProducerID++
@@ -260,21 +266,30 @@ func (s *step) loseCluster(cluster int) {
 	}
 }
 
-// endIdling comes before each use of a producer, which may have sat idle through an outage.
-func (s *step) endIdling(p *world.Producer) {
-	if idle(&p.Client) {
-		p.Client.EndIdling(s.w.Now, p.ID.IsClient() && s.hasLostCluster(p))
+// loseLink tells an idle producer at one end of a link that it is about to be cut.
+func (s *step) loseLink(x, y api.NodeID) {
+	for i, p := range s.w.Producers {
+		if (p.ID == x || p.ID == y) && !p.Client.Closed && idle(&p.Client) && s.reachesBroker(p) {
+			s.w.EditProducer(i).Client.LoseLink(s.w.Now)
+		}
 	}
 }
 
-// hasLostCluster reports whether all brokers are down, or a producer whose attempts to connect have
-// timed out still reaches none.
-func (s *step) hasLostCluster(p *world.Producer) bool {
-	answers := func(b *broker.Broker) bool {
-		return b.Up && !b.Paused && !s.w.Net.IsCut(p.ID, b.ID)
+// endIdling comes before each use of a producer, which may have sat idle through an outage.
+func (s *step) endIdling(p *world.Producer) {
+	if idle(&p.Client) {
+		p.Client.EndIdling(s.w.Now, p.ID.IsClient() && !s.reachesBroker(p))
 	}
-	return !slices.ContainsFunc(s.w.Clusters[p.Cluster].Brokers, answers) &&
-		(s.w.IsDark(p.Cluster) || p.Client.HasSetupTimedOut())
+}
+
+// reachesBroker reports whether any broker would answer a producer.
+func (s *step) reachesBroker(p *world.Producer) bool {
+	return slices.ContainsFunc(s.w.Clusters[p.Cluster].Brokers,
+		func(b *broker.Broker) bool { return s.answers(b, p.ID) })
+}
+
+func (s *step) answers(b *broker.Broker, client api.NodeID) bool {
+	return b.Up && !b.Paused && !s.w.Net.IsCut(client, b.ID)
 }
 
 // followRecreated lets a producer's unfinished sends go to a topic that has their topic's name now.

@@ -53,12 +53,17 @@ func (s *step) consume(c *world.Command) error {
 		b, r, err = s.replica(c.Topic, c.Part)
 	}
 	if err != nil {
-		s.emit(event.Event{Kind: event.Refused, Node: id, Topic: tp.Topic, Part: tp.Partition,
-			From: -1, To: -1, Code: errcode.NotLeaderOrFollower, Why: why.NotTheLeader})
+		s.emit(notLeader(id, tp))
 		return nil
 	}
 	s.readToEnd(c, id, b, r)
 	return nil
+}
+
+// notLeader says that no broker serves a partition to a node.
+func notLeader(node api.NodeID, tp api.TP) event.Event {
+	return event.Event{Kind: event.Refused, Node: node, Topic: tp.Topic, Part: tp.Partition,
+		From: -1, To: -1, Code: errcode.NotLeaderOrFollower, Why: why.NotTheLeader}
 }
 
 // hearsOfElection reports whether the elected leader runs, and the controller can tell it so.
@@ -72,15 +77,10 @@ func (s *step) hearsOfElection(tp api.TP) bool {
 // that learns of its election and its high watermark catches up.
 func (s *step) awaitLeader(tp api.TP) {
 	s.rearm()
-	limit := s.w.Now.Add(10 * s.w.Net.Latency)
-	for s.fell < fallsMax {
+	s.runFor(s.w.Now.Add(10*s.w.Net.Latency), func() bool {
 		_, r := s.w.ActiveLeader(s.at, tp)
-		at, isDue := s.nextAt()
-		if r != nil && r.Log.HW >= r.EpochStart || !isDue || at > limit {
-			return
-		}
-		s.runUntil(at)
-	}
+		return r != nil && r.Log.HW >= r.EpochStart
+	})
 }
 
 // readToEnd is the read of consume, from a leader that serves it.
@@ -260,7 +260,8 @@ func (s *step) commitFor(group string, e event.Event, epoch int32) error {
 	return nil
 }
 
-// resetOffsets is kafka-consumer-groups --reset-offsets --to-offset.
+// resetOffsets is kafka-consumer-groups --reset-offsets --to-offset. Once it has found the group
+// without members, it asks the leader how far the log reaches.
 func (s *step) resetOffsets(c *world.Command) error {
 	tp, err := s.tp(c.Topic, c.Part)
 	if err != nil {
@@ -268,7 +269,21 @@ func (s *step) resetOffsets(c *world.Command) error {
 	}
 	s.rearm()
 	s.useInternal(metadata.ConsumerOffsets, c.Group)
-	return s.setOffset(s.speaker(), c.Group, api.TxnOffset{TP: tp, CommittedOffset: c.Offset,
+	offset := c.Offset
+	if !s.w.HasMembers(s.at, c.Group) {
+		_, r := s.w.ActiveLeader(s.at, tp)
+		if r == nil {
+			s.emit(notLeader(s.speaker(), tp))
+			return nil
+		}
+		var code errcode.Code
+		offset, code = r.OffsetInLog(offset)
+		if code != errcode.None {
+			s.emit(offsetNotAvailable(r.Leader, r))
+			return nil
+		}
+	}
+	return s.setOffset(s.speaker(), c.Group, api.TxnOffset{TP: tp, CommittedOffset: offset,
 		CommittedLeaderEpoch: -1}, why.None)
 }
 

@@ -42,6 +42,7 @@ func (s *step) setLink(x, y api.NodeID, sever bool) {
 	e := plain(event.Faulted, x)
 	e.Peer, e.Why = y, why.LinkCutByCommand
 	if s.rearm(); sever {
+		s.loseLink(x, y)
 		s.w.Net.Sever(cut)
 		s.emit(e)
 		return
@@ -129,6 +130,7 @@ func (s *step) crashClient(c *world.Command) error {
 		s.client(id).Client = producer.New(c.Who, cfg, s.w.Rand.Next())
 		s.client(id).Cluster = s.at
 		s.emit(plain(event.ClientMade, id))
+		s.getsProducerID(id)
 		if p.Sends.IsOutbox {
 			s.w.EditAudit().Resends(s.w.Now, id)
 			s.sendOutbox(id)

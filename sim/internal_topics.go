@@ -97,7 +97,7 @@ func (s *step) createInternal(name, firstKey string) (isCreated bool) {
 // at work.
 func (s *step) giveProducerIDs() {
 	for _, b := range s.home().Brokers {
-		if b.Txn == nil || b.Txn.HasPIDs() {
+		if b.Txn == nil || b.Txn.HasPIDs() || !s.hasProducerIDs(b.ID) {
 			continue
 		}
 		ids := s.w.EditController(s.at).AllocateProducerIDs()

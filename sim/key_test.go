@@ -26,8 +26,8 @@ func twoRequests(t *testing.T, more ...string) *world.World {
 	n := &network{run: sim.NewRun()}
 	for _, text := range append([]string{"cluster brokers=1 latency=1ms", "topic t",
 		"producer p acks=1 linger.ms=0 enable.idempotence=false",
-		"producer q acks=1 linger.ms=0 enable.idempotence=false"},
-		append(more, "send p t value=x", "send q t value=y")...) {
+		"producer q acks=1 linger.ms=0 enable.idempotence=false",
+		"send p t value=x", "send q t value=y"}, more...) {
 		require.NoError(t, n.do(text), text)
 	}
 	return n.run.W

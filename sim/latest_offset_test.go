@@ -36,13 +36,14 @@ func TestAMemberWaitsForTheLatestOffset(t *testing.T) {
 	}{
 		{"no committed offset", "wait 1s", member + "latest", true, 0},
 		{"read_committed", "wait 1s", member + "latest isolation.level=read_committed", true, 0},
-		{"out of range", "reset-offsets g t to=99", member + "latest", true, 0},
+		{"out of range", "reset-offsets g t to=0;delete-records t before=1", member + "latest",
+			true, 0},
 		{"seek to the end", "wait 1s", member + "earliest;wait 5s;poll a skip", true, 2},
 		{"earliest", "wait 1s", member + "earliest", false, 5},
 		{"a valid committed offset", "reset-offsets g t to=1", member + "latest", false, 4},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			r := staleHighWatermark(t, c.before)
+			r := staleHighWatermark(t, strings.Split(c.before, ";")...)
 			endure(t, r, strings.Split(c.after+";wait 20s", ";")...)
 			require.Equal(t, c.waits, r.W.MemberWait(r.W.Member("a")) == consumer.NoLatestOffset)
 			endure(t, r, "start b1", "wait 20s")

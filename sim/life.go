@@ -104,7 +104,7 @@ func (s *step) stop(id api.NodeID) {
 func (s *step) shutdownAwaitsSkippedHeartbeat(id api.NodeID) bool {
 	sessions, wanted := s.w.Of(id).Controller.Sessions, int64(0)
 	for _, session := range sessions {
-		if session.Broker == id && !session.Closed {
+		if session.Broker == id {
 			wanted = session.ShutdownOffset
 		}
 	}
@@ -117,17 +117,30 @@ func (s *step) shutdownAwaitsSkippedHeartbeat(id api.NodeID) bool {
 }
 
 // start begins a new life of a broker and lets time run until it may lead. While its former life
-// still has a session at the controller, it is left to try again.
+// still has a session at the controller, it is refused. After a clean stop that is waited out, and
+// after a crash the broker is left to try again.
 func (s *step) start(id api.NodeID) {
+	s.rearm()
+	c, limit := s.w.Of(id), s.w.Now
+	if end := c.Controller.SessionEnd(id); s.w.Broker(id).Clean && end > limit {
+		limit = min(end.Add(api.Span(c.Config.HeartbeatMS)*api.Millisecond),
+			limit.Add(registrationLimit))
+	}
 	s.broker(id, func(b *broker.Broker, e *effect.Effects) { b.Start(s.w.Now, e) })
-	limit := s.w.Now.Add(10 * s.w.Net.Latency)
-	for !s.mayLead(id) && s.fell < fallsMax {
-		at, ok := s.nextAt()
-		if !ok || at > limit {
-			return
+	s.runFor(limit.Add(10*s.w.Net.Latency), func() bool { return s.mayLead(id) })
+}
+
+// runFor lets things fall due until a condition holds, or nothing more does up to a limit. It
+// reports whether the condition holds.
+func (s *step) runFor(limit api.Time, holds func() bool) bool {
+	for !holds() {
+		at, isDue := s.nextAt()
+		if !isDue || at > limit || s.fell >= fallsMax {
+			return false
 		}
 		s.runUntil(at)
 	}
+	return true
 }
 
 // mayLead tells whether a broker runs and has heard that it is unfenced.

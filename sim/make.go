@@ -58,7 +58,7 @@ func (s *step) makeCluster(c *world.Command) error {
 	}
 	shared := k.Frozen()
 	ctl := controller.New(api.Controller(len(s.w.Clusters)), shared)
-	ctl.StartRebalancing(s.w.Now)
+	ctl.StartTasks(s.w.Now)
 	var store *tier.Store
 	if shared.Log.TieredStorage {
 		store = tier.New()
@@ -288,6 +288,7 @@ func (s *step) makeProducer(c *world.Command) error {
 		Client: producer.New(c.Who, cfg, s.w.Rand.Next()),
 		Sends:  ledger.Sends{IsKept: c.Keep != "", IsOutbox: c.Keep == "outbox"}})
 	s.emit(plain(event.ClientMade, s.w.NextClient))
+	s.getsProducerID(s.w.NextClient)
 	s.warnIgnored(c.Settings)
 	s.w.NextClient++
 	return nil

@@ -223,13 +223,7 @@ func (s *step) handle(m network.Message) {
 		return
 	}
 	if m.Request.Kind == api.InitProducerID && m.Request.Body == nil {
-		// A broker hands out ids of a block that it has from the controller; here all brokers have
-		// the same one.
-		c := s.w.EditController(m.To.Cluster())
-		s.reply(&effect.Reply{Msg: m.ID, Response: api.Response{Request: m.Request.ID,
-			Kind: m.Request.Kind, Node: m.To.Local(),
-			ProducerID: api.PIDEpoch{PID: c.NextProducerID}}})
-		c.NextProducerID++
+		s.initProducerID(&m)
 		return
 	}
 	in := broker.Incoming{Msg: m.ID, From: m.From, Request: m.Request}

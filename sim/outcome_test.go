@@ -163,7 +163,8 @@ func TestOutcomeMatchesKafkaWithoutAQuorum(t *testing.T) {
 				for _, earlier := range r.W.Producers {
 					endure(t, other, "crash "+earlier.Client.Name)
 				}
-				endure(t, other, "producer new acks="+acks, "send new t", "wait 6s")
+				endure(t, other, "producer new enable.idempotence=false acks="+acks, "send new t",
+					"wait 6s")
 				return other.W.Outcome()
 			}
 			if strings.Contains(l, "acks1=true") {

@@ -40,6 +40,8 @@ type Broker struct {
 	Verifies []Verifying
 	// Allocate is the AllocateProducerIds that is under way.
 	Allocate Call
+	// HasProducerIDs says that it has got a block of them in this life.
+	HasProducerIDs bool
 	// Produces and Fetches wait in purgatory.
 	Produces []DelayedProduce
 	Fetches  []DelayedFetch
@@ -108,6 +110,7 @@ type Replica struct {
 	// Mirror is what the leader of a copy of another cluster's partition keeps of that.
 	Mirror *mirror.Partition
 
+	staleStart staleStart
 	owner      *Broker
 	ownsTheLog bool
 	// lineage is the history that may append to the log in place.

@@ -68,7 +68,7 @@ func (b *Broker) appendCopied(now api.Time, r *Replica, got *api.FetchedPart, e 
 			return
 		}
 		a := replica.Copy(r.log(), got, p.Epoch, now.MS())
-		b.tellApplied(r, &a, why.Diverged, e)
+		b.tellApplied(now, r, &a, why.Diverged, e)
 		if a.Code != errcode.None {
 			r.DelayedTo = b.after(now, b.Config.FetchBackoffMS)
 			return
@@ -82,10 +82,9 @@ func (b *Broker) appendCopied(now api.Time, r *Replica, got *api.FetchedPart, e 
 	p.Fetched()
 	b.appended(now, r.TP(), e)
 	if start := min(got.LogStart, r.Log.HW); start > r.Log.LogStart {
-		x := about(event.LogStartMoved, b.ID, r)
-		x.From, x.To, x.Why = r.Log.LogStart, start, why.LeaderStartMoved
+		before := r.Log.LogStart
 		r.log().RaiseLogStart(start)
-		e.Tell(x)
+		b.startRaised(now, r, before, why.LeaderStartMoved, e)
 		b.wakeFetches(now, r.TP())
 	}
 }
@@ -152,7 +151,7 @@ func (b *Broker) sourceLost(now api.Time, r *Replica, got *api.FetchedPart, e *e
 		cut, epochs := *got, len(r.Log.Epochs.Entries)
 		cut.Code, cut.Diverges = errcode.None, true
 		a := replica.Copy(r.log(), &cut, r.Mirror.Epoch, now.MS())
-		b.tellApplied(r, &a, why.MirrorDiverged, e)
+		b.tellApplied(now, r, &a, why.MirrorDiverged, e)
 		b.complete(now, r.TP(), e)
 		if got.Code == errcode.OffsetOutOfRange && !a.Cut && len(r.Log.Epochs.Entries) == epochs {
 			unclean = false // the next fetch would fail in the same way, so an operator must decide

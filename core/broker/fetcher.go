@@ -201,7 +201,7 @@ func (b *Broker) fetched(now api.Time, r *Replica, got *api.FetchedPart, e *effe
 		return
 	}
 	a := replica.Apply(r.log(), got, r.LeaderEpoch, now.MS())
-	b.tellApplied(r, &a, why.Diverged, e)
+	b.tellApplied(now, r, &a, why.Diverged, e)
 	if a.Appended {
 		x := about(event.Fetched, b.ID, r)
 		x.Peer, x.From, x.To, x.A = r.Leader, a.First, a.Last, int64(got.Size)
@@ -229,7 +229,8 @@ func (b *Broker) fetched(now api.Time, r *Replica, got *api.FetchedPart, e *effe
 }
 
 // tellApplied tells what an answer did to the log: truncation, rolls, log start.
-func (b *Broker) tellApplied(r *Replica, a *replica.Applied, cut why.Why, e *effect.Effects) {
+func (b *Broker) tellApplied(now api.Time, r *Replica, a *replica.Applied, cut why.Why,
+	e *effect.Effects) {
 	if a.Cut {
 		x := about(event.Truncated, b.ID, r)
 		x.From, x.To, x.Why = a.Truncation.EndBefore, a.Truncation.End, cut
@@ -238,9 +239,7 @@ func (b *Broker) tellApplied(r *Replica, a *replica.Applied, cut why.Why, e *eff
 	failOnRebuildError(r, a.Truncation.Err, e)
 	b.rolled(r, a.Result.Rolls, e)
 	if r.Log.LogStart > a.StartBefore && !a.Cut {
-		x := about(event.LogStartMoved, b.ID, r)
-		x.From, x.To, x.Why = a.StartBefore, r.Log.LogStart, why.LeaderStartMoved
-		e.Tell(x)
+		b.startRaised(now, r, a.StartBefore, why.LeaderStartMoved, e)
 	}
 }
 
@@ -260,7 +259,7 @@ func (b *Broker) foundEnd(now api.Time, f *Fetcher, a *api.ListOffsetsResponse, 
 	}
 	if a.Code == errcode.None && r.follows(f.Leader) && !a.Earliest {
 		done, askStart := replica.LeaderEnds(r.log(), a.Offset, now.MS())
-		b.tellApplied(r, &done, why.AboveLeaderEnd, e)
+		b.tellApplied(now, r, &done, why.AboveLeaderEnd, e)
 		if askStart {
 			f.AsksStart = true
 			return
@@ -269,7 +268,7 @@ func (b *Broker) foundEnd(now api.Time, f *Fetcher, a *api.ListOffsetsResponse, 
 	if a.Code == errcode.None && r.follows(f.Leader) && a.Earliest {
 		asked, _ := r.Log.Epochs.Latest()
 		done := replica.LeaderBegins(r.log(), a.Offset, now.MS())
-		b.tellApplied(r, &done, why.BelowLeaderStart, e)
+		b.tellApplied(now, r, &done, why.BelowLeaderStart, e)
 		b.dropUnknownEpoch(now, r, asked.Epoch, e)
 	}
 	if a.Code != errcode.None {

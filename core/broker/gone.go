@@ -62,6 +62,9 @@ func (b *Broker) quit(now api.Time, r *Replica, p *metadata.Partition, reason wh
 		b.Tasks.directories(b)
 	}
 	b.forget(tp, reason, e)
+	for i := range b.Replicas { // LogManager.asyncDelete writes the checkpoints
+		b.Own(i).staleStart = staleStart{}
+	}
 	if p == nil {
 		b.complete(now, tp, e)
 	}

@@ -87,6 +87,7 @@ func (b *Broker) Start(now api.Time, e *effect.Effects) {
 // load opens a log after the broker was down.
 func (b *Broker) load(now api.Time, r *Replica, clean bool, e *effect.Effects) {
 	r.Uncleanable, r.Role, r.Leader, r.Failed = false, NoRole, 0, false
+	b.loadLogStart(r, e)
 	l := r.log()
 	before := l.EndOffset
 	for _, d := range l.Doomed { // nobody reads them any more, so they need not wait
@@ -136,7 +137,7 @@ func (b *Broker) Down(now api.Time, clean bool, e *effect.Effects) {
 	e.Tell(x)
 	b.Up, b.Paused, b.Clean = false, false, clean
 	b.Life.Phase, b.Life.Call, b.Life.Steady, b.Life.NextAt = Starting, Call{}, false, api.Never
-	b.Life.GiveUpAt = 0
+	b.Life.GiveUpAt, b.HasProducerIDs = 0, false
 	b.News, b.Alter = Call{}, Call{}
 	b.Fetchers, b.Produces, b.Fetches = nil, nil, nil
 	b.Txn, b.Verifies, b.Allocate, b.Quota = nil, nil, Call{}, mirror.Quota{}
@@ -148,6 +149,9 @@ func (b *Broker) Down(now api.Time, clean bool, e *effect.Effects) {
 		r.LeaderEpoch, r.PartitionEpoch, r.DelayedTo = -1, -1, 0
 		r.Moved, r.Copying = false, Copying{}
 		r.forgetLimits()
+		if clean || now >= r.staleStart.until {
+			r.staleStart = staleStart{}
+		}
 		if clean {
 			r.log().Close() // LogManager.shutdown: the files are complete before the process ends
 		} else {
@@ -156,7 +160,8 @@ func (b *Broker) Down(now api.Time, clean bool, e *effect.Effects) {
 	}
 }
 
-// checkpointMS is log.flush.offset.checkpoint.interval.ms.
+// checkpointMS is log.flush.offset.checkpoint.interval.ms, and
+// log.flush.start.offset.checkpoint.interval.ms.
 const checkpointMS = 60_000
 
 // checkpointed is when recovery points were written to their checkpoint last. In a life that was
@@ -269,19 +274,17 @@ func (b *Broker) onLife(now api.Time, a *api.Response, e *effect.Effects) {
 }
 
 // registered goes on when the controller knows the broker. While its former life still has a
-// session it is refused and tries again.
+// session it is refused, and tries again at the heartbeat interval
+// (BrokerLifecycleManager.scheduleNextCommunicationAfterFailure).
 func (b *Broker) registered(now api.Time, r *api.RegisterBrokerResponse, e *effect.Effects) {
 	l := &b.Life
 	if r.Code != errcode.None {
-		l.NextAt = b.after(now, registerBackoffMS)
+		l.NextAt = b.after(now, b.Config.HeartbeatMS)
 		return
 	}
 	l.Epoch, l.NextAt = r.Epoch, now
 	b.caughtUp(now, e)
 }
-
-// registerBackoffMS is how long a broker waits before it registers again.
-const registerBackoffMS = 100
 
 // heard takes the answer to a heartbeat. When it says nothing new, and a shutdown is not wanted,
 // the ones that follow need not be played.

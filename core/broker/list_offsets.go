@@ -13,3 +13,10 @@ func (r *Replica) LatestOffset() (int64, errcode.Code) {
 	}
 	return r.Log.HW, errcode.None
 }
+
+// OffsetInLog is what kafka-consumer-groups makes of a requested offset: the nearest one from the
+// earliest to the latest (OffsetsUtils.checkOffsetsRange).
+func (r *Replica) OffsetInLog(offset int64) (int64, errcode.Code) {
+	latest, code := r.LatestOffset()
+	return min(max(offset, r.Log.LogStart), latest), code
+}

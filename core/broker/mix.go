@@ -7,7 +7,8 @@ import (
 
 // Mix hands everything that the broker is to a key.
 func (b *Broker) Mix(k *key.Key) {
-	k.Int(int64(b.ID)<<8 | key.Flag(b.Up) | key.Flag(b.Paused)<<1 | key.Flag(b.Clean)<<2)
+	k.Int(int64(b.ID)<<8 | key.Flag(b.Up) | key.Flag(b.Paused)<<1 | key.Flag(b.Clean)<<2 |
+		key.Flag(b.HasProducerIDs)<<3)
 	if b.Rack != "" || b.FetchDelay != 0 || b.Removed || b.Life.GiveUpAt != 0 {
 		k.Text(b.Rack)
 		k.Two(int64(b.FetchDelay), key.Flag(b.Removed))
@@ -107,6 +108,10 @@ func (r *Replica) mix(k *key.Key, owner api.NodeID) {
 		k.Two(c.Base, c.Until)
 		k.Int(int64(c.Epoch))
 		k.Times(int64(c.Began), int64(c.Due))
+	}
+	if r.staleStart.until != 0 {
+		k.Int(r.staleStart.offset)
+		k.Time(int64(r.staleStart.until))
 	}
 	k.Bool(r.Coordinator != nil)
 	if r.Coordinator != nil {

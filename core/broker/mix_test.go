@@ -42,7 +42,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"Fetches.Deadline", "Replicas.Copying.Began",
 			"Replicas.Copying.Due", "Tasks.Started", "Tasks.CleanerPhase", "Tasks.due",
 			"Tasks.Topics", "Tasks.Groups", "Deleted.Renamed", "Life.GiveUpAt",
-			"Quota.Ends", "Tasks.offsets",
+			"Quota.Ends", "Tasks.offsets", "Replicas.staleStart.until",
 			"Allocate.Deadline", "Allocate.RetryAt", "Verifies.Call.Deadline",
 			"Verifies.Call.RetryAt", "Verifies.Since", "Verifies.Request.SentAt", "Txn.RetryAt",
 			"Txn.AbortAt", "Txn.ExpireAt", "Replicas.Mirror.Deadline",

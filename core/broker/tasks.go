@@ -7,7 +7,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/effect"
-	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/core/why"
@@ -274,26 +273,4 @@ func (b *Broker) expireProducers(now api.Time, e *effect.Effects) (quiet api.Tim
 		}
 	}
 	return quiet
-}
-
-// DeleteRecords is Admin.deleteRecords on a partition that the broker leads.
-func (b *Broker) DeleteRecords(now api.Time, tp api.TP, offset int64, e *effect.Effects) {
-	r := b.own(tp)
-	if b.readOnly(r) {
-		x := about(event.Refused, b.ID, r)
-		x.Code, x.Why, x.A = errcode.ReadOnlyTopic, why.MirrorReadOnly, int64(r.Mirror.State)
-		e.Tell(x)
-		return
-	}
-	before := r.Log.LogStart
-	code, reason := r.log().DeleteRecords(offset)
-	x := about(event.LogStartMoved, b.ID, r)
-	x.From, x.To, x.Why = before, r.Log.LogStart, reason
-	if code != 0 {
-		x = about(event.Refused, b.ID, r)
-		x.Code, x.Why, x.A, x.B = code, reason, r.Log.HW, offset
-	}
-	e.Tell(x)
-	b.wakeFetches(now, tp)
-	b.measure(now, r, e)
 }

@@ -87,6 +87,7 @@ func (b *Broker) dropUnknownEpoch(now api.Time, r *Replica, epoch int32, e *effe
 		return
 	}
 	cut := r.log().TruncateTo(last.StartOffset, now.MS())
-	b.tellApplied(r, &replica.Applied{Cut: cut.Cut, Truncation: cut, StartBefore: r.Log.LogStart},
+	b.tellApplied(now, r,
+		&replica.Applied{Cut: cut.Cut, Truncation: cut, StartBefore: r.Log.LogStart},
 		why.Diverged, e)
 }

@@ -23,6 +23,8 @@ type Controller struct {
 	Waiting []Fetch
 	// NextProducerID is the next id of AllocateProducerIds.
 	NextProducerID int64
+	// ActiveSince is the moment from which the periodic tasks count.
+	ActiveSince api.Time
 	// UncleanAt is the next look for partitions without a leader that may be elected uncleanly.
 	UncleanAt api.Time
 	// RebalanceAt is the next leader imbalance check, api.Never without automatic rebalancing.
@@ -48,8 +50,7 @@ type Session struct {
 	MetadataOffset int64
 	// ShutdownOffset is the record after which its controlled shutdown may end; 0 if it has none.
 	ShutdownOffset int64
-	// Closed says that there is no session: the first heartbeat is still to come, or the shutdown
-	// was granted.
+	// Closed says that there is no session: the first heartbeat is still to come.
 	Closed bool
 	// amendedAt is the offset of the record of a repeated registration, or 0.
 	amendedAt int64

@@ -135,8 +135,9 @@ func (r *rig) register(id api.NodeID, clean bool) errcode.Code {
 	return code
 }
 
-// start is a new life that catches up.
+// start is a new life that waits for the end of the old session, and catches up.
 func (r *rig) start(id api.NodeID, clean bool) {
+	r.now = max(r.now, r.c.SessionEnd(id))
 	require.Equal(r.t, errcode.None, r.register(id, clean))
 	require.False(r.t, r.beat(id, false).Fenced)
 }

@@ -23,7 +23,7 @@ func (c *Controller) Mix(k *key.Key) {
 		k.ID(key.Messages, f.Msg)
 		k.Time(int64(f.Deadline))
 	}
-	k.Time(int64(c.UncleanAt))
+	k.Times(int64(c.ActiveSince), int64(c.UncleanAt))
 	k.Time(int64(c.RebalanceAt))
 	k.Bool(c.Imbalanced)
 	if c.NoQuorum {

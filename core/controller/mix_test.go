@@ -11,10 +11,11 @@ import (
 func TestEveryFieldShowsInTheKey(t *testing.T) {
 	c := &Controller{Config: &metadata.Config{}, Image: &metadata.Image{}}
 	keytest.Check(t, keytest.Subject{
-		State:  c,
-		Mix:    c.Mix,
-		IDs:    map[string]string{"Waiting.Msg": "message"},
-		Micros: []string{"Sessions.Contact", "Waiting.Deadline", "UncleanAt", "RebalanceAt"},
+		State: c,
+		Mix:   c.Mix,
+		IDs:   map[string]string{"Waiting.Msg": "message"},
+		Micros: []string{"Sessions.Contact", "Waiting.Deadline", "UncleanAt", "RebalanceAt",
+			"ActiveSince"},
 		Except: map[string]string{
 			"Config": "is held to its struct in metadata",
 			"Image":  "is held to its struct in metadata",

@@ -211,16 +211,17 @@ func (c *Controller) mayBeUnclean(tp api.TP) bool {
 		c.Image.Topics[tp.Topic].Config.UncleanLeaderElection
 }
 
-// WatchUnclean lets the controller look for unclean elections at the interval of
-// unclean.leader.election.interval.ms, if there is anything to look for: a topic may have been
-// allowed it while it had no leader.
+// WatchUnclean plays the next of the checks for unclean elections, if it will find anything: a
+// topic may have been allowed them while it had no leader. They come at every multiple of
+// unclean.leader.election.interval.ms (QuorumController.registerElectUnclean).
 func (c *Controller) WatchUnclean(now api.Time) {
 	if c.UncleanAt != api.Never {
 		return
 	}
 	c.eachPartition(func(tp api.TP, _ *metadata.Partition) {
 		if c.mayBeUnclean(tp) && c.wouldChange(tp, Unclean) {
-			c.UncleanAt = now.Add(api.Span(c.Config.UncleanCheckMS) * api.Millisecond)
+			every := api.Time(c.Config.UncleanCheckMS) * api.Time(api.Millisecond)
+			c.UncleanAt = now + every - (now-c.ActiveSince)%every
 		}
 	})
 }

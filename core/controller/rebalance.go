@@ -6,9 +6,10 @@ import (
 	"highwater/core/metadata"
 )
 
-// StartRebalancing starts the periodic leader imbalance check if auto.leader.rebalance.enable is
-// set (QuorumController's electPreferred task).
-func (c *Controller) StartRebalancing(now api.Time) {
+// StartTasks starts the periodic tasks, of which the leader imbalance check needs
+// auto.leader.rebalance.enable (PeriodicTaskControlManager.activate).
+func (c *Controller) StartTasks(now api.Time) {
+	c.ActiveSince = now
 	if c.Config.AutoLeaderRebalance {
 		c.RebalanceAt = now.Add(c.rebalanceInterval())
 	}

@@ -236,7 +236,6 @@ func (r *replay) sendHeartbeat(id api.NodeID, wantShutDown bool, args []string) 
 		text = "reply=fenced"
 	}
 	if reply.ShouldShutDown {
-		r.silence(id)
 		text += ",shut-down"
 	}
 	return text

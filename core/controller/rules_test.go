@@ -94,7 +94,10 @@ func TestANewLifeWaitsForTheSessionOfTheFormerOne(t *testing.T) {
 	r = newRig(t)
 	r.c.Rearm(r.now)
 	r.stop(2)
-	require.Equal(t, errcode.None, r.register(2, true), "it was shut down at this very moment")
+	require.Equal(t, errcode.DuplicateBrokerRegistration, r.register(2, true),
+		"the session outlives a controlled shutdown")
+	r.now = r.now.Add(9 * api.Second)
+	require.Equal(t, errcode.None, r.register(2, true))
 }
 
 // TestHeartbeatsOfAFormerLifeAreRefused, and one that has not caught up stays fenced.
@@ -102,6 +105,7 @@ func TestHeartbeatsOfAFormerLifeAreRefused(t *testing.T) {
 	r := newRig(t)
 	r.stop(2)
 	old := r.c.Image.Broker(2).Epoch
+	r.now = r.c.SessionEnd(2)
 	require.Equal(t, errcode.None, r.register(2, true))
 	beat := func(epoch, read int64) *api.HeartbeatResponse {
 		return r.ask(api.BrokerHeartbeat, &api.HeartbeatRequest{Broker: 2, Epoch: epoch,

@@ -13,12 +13,12 @@ import (
 )
 
 // register is ClusterControlManager.registerBroker. A new life of a broker has to wait until the
-// session of its former one is over, unless that was shut down. A broker that did not leave a clean
-// shutdown behind may lack what it had acknowledged: it leaves the ISR and the ELR.
+// session of its former one is over, even after a controlled shutdown. A broker that did not leave
+// a clean shutdown behind may lack what it had acknowledged: it leaves the ISR and the ELR.
 func (c *Controller) register(now api.Time, r *api.RegisterBrokerRequest,
 	e *effect.Effects) *api.RegisterBrokerResponse {
 	s := c.session(r.Broker)
-	if s != nil && s.Incarnation != r.Incarnation && !s.Closed && now < c.sessionEnd(s) {
+	if s != nil && s.Incarnation != r.Incarnation && now < c.SessionEnd(r.Broker) {
 		x := tell(e, event.Registered, r.Broker)
 		x.Code, x.Why = errcode.DuplicateBrokerRegistration, why.SessionStillValid
 		x.A = (c.sessionEnd(s) - now).MS()
@@ -72,6 +72,14 @@ func (c *Controller) leaveUncleanly(id api.NodeID, e *effect.Effects) {
 // sessionEnd is when a session is over if no heartbeat comes, whatever follows from that.
 func (c *Controller) sessionEnd(s *Session) api.Time {
 	return s.Contact.Add(api.Span(c.Config.SessionMS) * api.Millisecond)
+}
+
+// SessionEnd is until when a broker's new life cannot register, or 0 if it has no session.
+func (c *Controller) SessionEnd(broker api.NodeID) api.Time {
+	if s := c.session(broker); s != nil && !s.Closed && !c.NoQuorum {
+		return c.sessionEnd(s)
+	}
+	return 0
 }
 
 // expires is when a broker is fenced if no heartbeat comes.
@@ -152,7 +160,7 @@ func (c *Controller) heartbeat(now api.Time, r *api.HeartbeatRequest,
 	case !reg.Fenced && r.WantShutDown:
 		out.ShouldShutDown = c.shutDown(s, *reg, e)
 	}
-	s.Closed = out.ShouldShutDown
+	s.Closed = false
 	out.Fenced = c.Image.Broker(r.Broker).Fenced
 	s.Steady = !out.Fenced && !r.WantShutDown && c.Image.Offset == before
 	out.Steady = s.Steady
@@ -263,7 +271,7 @@ func (c *Controller) Activate(now api.Time) {
 			s.Contact = now
 		}
 	}
-	c.StartRebalancing(now)
+	c.StartTasks(now)
 	c.UncleanAt = api.Never
 	c.WatchUnclean(now)
 }

@@ -295,6 +295,16 @@ func (l *Log) Crash(ms int64) {
 	l.RecoveryPoint = min(l.RecoveryPoint, point)
 }
 
+// RestoreLogStart sets the log start offset back to an entry of its checkpoint, or to the first
+// segment if that begins later (LogLoader.load, RemoteLogManager.findLogStartOffset).
+func (l *Log) RestoreLogStart(checkpoint int64) {
+	first := l.Segments[0].BaseOffset
+	if len(l.Remote) > 0 {
+		first = min(first, l.Remote[0].BaseOffset)
+	}
+	l.LogStart = min(l.LogStart, max(checkpoint, first))
+}
+
 // Tear leaves the newest batch half written: the power failed while it went to the disk.
 func (l *Log) Tear(now int64) {
 	s := l.ActiveSegment()

@@ -87,18 +87,21 @@ func (c *Client) patienceMS() int64 {
 	return usualRebootstrapMS[unneeded]
 }
 
-// HasSetupTimedOut reports whether the latest attempt to connect to some broker got no answer.
-func (c *Client) HasSetupTimedOut() bool {
-	return slices.ContainsFunc(c.Nodes, func(n Node) bool {
-		return n.SetupFailures > 0 && !n.refused
-	})
-}
-
 // LoseCluster tells an idle client that its last broker has gone down. Kafka's would keep trying
 // them in the background, but nobody wakes it for that here.
 func (c *Client) LoseCluster(now api.Time) {
+	c.ForgetIdleTopics(now)
 	c.Meta.rebootstrapAt = 0
 	c.rebootstrapWithin(now, c.patienceMS())
+}
+
+// LoseLink tells an idle client that a broker falls silent. If that was its last one, its next
+// refresh gets no answer.
+func (c *Client) LoseLink(now api.Time) {
+	c.ForgetIdleTopics(now)
+	c.refreshedIdle(now)
+	c.Meta.rebootstrapAt = 0
+	c.rebootstrapWithin(max(now, c.metadataAt()), rebootstrapTriggerMS)
 }
 
 // EndIdling makes up for those attempts before an idle client is used again. While the cluster is

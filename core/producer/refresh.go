@@ -33,6 +33,19 @@ func (c *Client) NextRefreshOf(t *Topic, after api.Time) api.Time {
 	return last + age
 }
 
+// ForgetIdleTopics drops the topics that the refreshes up to now have dropped, all of which must
+// have been answered. The next send to one waits for metadata (KafkaProducer.waitOnMetadata).
+func (c *Client) ForgetIdleTopics(now api.Time) {
+	for i := range c.Topics {
+		t := &c.Topics[i]
+		if t.Known && t.usedAt != 0 && c.Config.MetadataMaxAgeMS > 0 &&
+			c.NextRefreshOf(t, now) == api.Never &&
+			!slices.Contains(c.UnfinishedTopics(), t.Index) {
+			t.Known, t.Partitions = false, 0
+		}
+	}
+}
+
 // noteUse keeps a topic among those that the refreshes name. After a long pause, the phase of
 // Kafka's refreshes is a matter of chance. Here the next one comes a whole period after the send.
 func (c *Client) noteUse(t *Topic, now api.Time) {

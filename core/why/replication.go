@@ -77,6 +77,10 @@ const (
 	// HeldByMinISR gives up a write after the request's timeout: the high watermark stands still,
 	// because the ISR has B replicas and min.insync.replicas is A. The write is in the log.
 	HeldByMinISR
+	// DeletionUnconfirmed gives up DeleteRecords: a live follower has not reported the new start.
+	DeletionUnconfirmed
+	// StartNotCheckpointed moves a log start back: a crash came before its checkpoint.
+	StartNotCheckpointed
 )
 
 var replicationKeys = [...]string{
@@ -115,4 +119,6 @@ var replicationKeys = [...]string{
 	"nobody-to-place-on",
 	"high-watermark-behind",
 	"held-by-min-isr",
+	"deletion-unconfirmed",
+	"start-not-checkpointed",
 }

@@ -26,7 +26,7 @@ func TestEveryConstantHasItsKey(t *testing.T) {
 	require.Len(t, producerKeys, int(SequenceVerifyLow-producerBase)+1)
 	require.Len(t, clientKeys, int(PartitionRoundRobin-clientBase)+1)
 	require.Len(t, cleanerKeys, int(GroupApart-cleanerBase)+1)
-	require.Len(t, replicationKeys, int(HeldByMinISR-replicationBase)+1)
+	require.Len(t, replicationKeys, int(StartNotCheckpointed-replicationBase)+1)
 	require.Len(t, coordinateKeys, int(AddedAgain-coordinateBase)+1)
 	require.Len(t, tierKeys, int(CopyOfAnotherHistory-tierBase)+1)
 	require.Len(t, fileKeys, int(FileUnknown-fileBase)+1)

@@ -155,7 +155,7 @@ func (f *finder) replicas(e *event.Event) (Ref, bool) {
 			cut := e.Why == why.AboveLeaderEnd && x.Kind == event.Truncated && x.Node != e.Node
 			return (cut || x.Kind == event.LeaderChanged) && samePart(x, e)
 		})
-	case why.PowerLost:
+	case why.PowerLost, why.StartNotCheckpointed:
 		return f.down(e.Node)
 	case why.BelowLeaderStart, why.LeaderStartMoved:
 		return f.back(func(x *event.Event) bool {

@@ -215,7 +215,8 @@ func TestTheStatedOutageIsSurvived(t *testing.T) {
 		topic := "assignment=(b1:b2) min.insync.replicas=2"
 		fault, repair := "isr b2 out", "isr b2 in"
 		if a.Verdicts[0].Risk == Can || rapid.Bool().Draw(t, "down") { // acks=1 ignores the ISR
-			topic, fault, repair = "assignment=(b1)", "stop b1; wait 50ms", "start b1"
+			// A broker registers again only when its old session has ended.
+			topic, fault, repair = "assignment=(b1)", "stop b1; wait 9s", "start b1"
 			length -= startup
 		}
 		h := begin(t, s, topic)

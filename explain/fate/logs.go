@@ -150,6 +150,14 @@ func (l *Ledger) noteLog(w *world.World, step int, e *event.Event) {
 	case event.SegmentRemoved, event.RemoteRemoved:
 		affected = r.between(e.From, e.To+1)
 	case event.LogStartMoved:
+		if e.To < e.From {
+			for _, back := range r.between(e.To, e.From) {
+				if back.Removal != nil && back.Removal.Kind == event.LogStartMoved {
+					back.Removal = nil
+				}
+			}
+			return
+		}
 		affected = r.between(e.From, e.To)
 	case event.Truncated:
 		kept, _ := r.search(e.To)

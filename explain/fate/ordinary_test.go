@@ -58,11 +58,14 @@ func asRecorded(t *testing.T, commands []string) (lines []string) {
 	var assigned []string
 	for i, command := range commands {
 		lines = append(lines, toldBetween(table, ends[i], ends[i+1])...)
+		after := p.Timeline().World(ends[i+1])
 		switch words := strings.Fields(command); {
 		case strings.Contains(command, " assignment="):
 			assigned = append(assigned, words[1])
-		case words[0] == "wait":
-			lines = append(lines, leadersOf(p.Timeline().World(ends[i+1]), assigned)...)
+		case words[0] == "wait" && !after.IsDark(0):
+			lines = append(lines, leadersOf(after, assigned)...)
+		case words[0] == "reset-offsets":
+			lines = append(lines, words[1]+" committed:"+offsetsOf(&after.Clusters[0], words[1]))
 		}
 	}
 	return slices.Concat(lines, thrownIn(table), gotIn(table), committedIn(table.World),
@@ -94,7 +97,11 @@ func leadersOf(w *world.World, topics []string) (lines []string) {
 	for _, name := range slices.Sorted(slices.Values(topics)) {
 		line := name + " leaders:"
 		for _, partition := range image.Topics[image.TopicIndex(name)].Parts {
-			line += " " + w.Name(partition.Leader)
+			leader := "none"
+			if partition.Leader != 0 {
+				leader = w.Name(partition.Leader)
+			}
+			line += " " + leader
 		}
 		lines = append(lines, line)
 	}

@@ -23,7 +23,6 @@ const (
 	UnawaitedCommit Shortcut = "unawaited-commit"
 	LateAutoCommit  Shortcut = "late-auto-commit"
 	RecreatedInTxn  Shortcut = "recreated-in-transaction"
-	WholeInterval   Shortcut = "whole-interval"
 	Rebootstrap     Shortcut = "rebootstrap"
 	MirrorPrototype Shortcut = "mirror-prototype"
 	Coordinated     Shortcut = "coordinated"
@@ -92,8 +91,6 @@ func (t *Table) closeShortcuts(end *world.World) {
 	const brokersOfSlowRebootstrap = 2
 	for _, wait := range end.Waits() {
 		switch reason := wait.Obstacle.Reason; {
-		case reason == "unclean-due":
-			t.take(WholeInterval)
 		case reason == "unstable-offset" && api.Span(wait.To-wait.From) >= apiTimeout:
 			if m := end.Member(wait.Client); m != nil && !m.Config.Classic {
 				t.take(patientPoll)

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/core/errcode"
 	"highwater/core/group"
 	"highwater/sim/line"
 	"highwater/text/sorting"
@@ -103,9 +104,9 @@ func (r *request) printOffsets(g *consumerGroup) (err error) {
 		end, lag := int64(-1), "-"
 		leader := r.cluster().LeaderReplica(r.image().TopicIndex(o.Topic), o.Partition)
 		if leader != nil {
-			var latestErr error
-			end, latestErr = latestOffset(leader, o.Topic+"-"+orDash(o.Partition))
-			err = cmp.Or(err, latestErr)
+			var code errcode.Code
+			end, code = leader.LatestOffset()
+			err = cmp.Or(err, listingError(code, o.Topic+"-"+orDash(o.Partition)))
 			if o.Offset >= 0 {
 				lag = strconv.FormatInt(end-o.Offset, 10) // negative after a truncation
 			}

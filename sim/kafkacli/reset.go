@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/broker"
 	"highwater/core/errcode"
 	"highwater/sim/line"
 	"highwater/sim/world"
@@ -50,8 +49,10 @@ func resetOffsets(r *request) error {
 		}
 		for _, tp := range partitions {
 			topic := r.image().Topics[tp.Topic].Name
-			offset, err := r.newOffset(to, tp, g.offset(topic, tp.Partition).Offset)
-			if err == nil && mode == "--execute" {
+			committed := g.offset(topic, tp.Partition).Offset
+			offset, err := r.newOffset(to, tp, committed)
+			isKept := to == "--to-current" && committed >= 0
+			if err == nil && mode == "--execute" && !isKept {
 				err = r.give(world.Command{Verb: world.ResetOffsets, Group: g.name, Topic: topic,
 					Part: tp.Partition, Offset: offset})
 			}
@@ -84,36 +85,34 @@ func (r *request) partitionsToReset(g *consumerGroup) (list []api.TP, err error)
 	return slices.Compact(list), err
 }
 
-// newOffset keeps a requested offset within the log, as the tool does.
+// newOffset is the offset that an option stands for. Only the current one may lie outside the log.
 func (r *request) newOffset(to string, tp api.TP, committed int64) (int64, error) {
 	name := r.w.PartName(tp.Topic, tp.Partition)
 	_, leader := r.w.ActiveLeader(r.at, tp)
-	if leader == nil {
-		return 0, &line.Error{Key: line.ErrLeaderless, Got: name}
-	}
+	wanted, err := int64(offsetMax), error(nil)
 	switch {
+	case leader == nil:
+		return 0, &line.Error{Key: line.ErrLeaderless, Got: name}
 	case to == "--to-earliest":
 		return leader.Log.LogStart, nil
-	case to == "--to-latest", to == "--to-current" && committed < 0:
-		return latestOffset(leader, name)
-	case to == "--to-current":
+	case to == "--to-current" && committed >= 0:
 		return committed, nil
 	case to == "--shift-by" && committed < 0:
 		return 0, &line.Error{Key: line.ErrNoCommit, Got: name}
+	case to == "--shift-by":
+		wanted, err = number(r.value(to), -offsetMax, offsetMax)
+		wanted += committed
+	case to == "--to-offset":
+		wanted, err = number(r.value(to), -offsetMax, offsetMax)
 	}
-	n, err := number(r.value(to), -offsetMax, offsetMax)
-	if to == "--shift-by" {
-		n += committed
-	}
-	latest, latestErr := latestOffset(leader, name)
-	return min(max(n, leader.Log.LogStart), latest), cmp.Or(err, latestErr)
+	offset, code := leader.OffsetInLog(wanted)
+	return offset, cmp.Or(err, listingError(code, name))
 }
 
-// latestOffset fails where the admin client retries ListOffsets until it times out.
-func latestOffset(leader *broker.Replica, partition string) (int64, error) {
-	offset, code := leader.LatestOffset()
+// listingError is that of an admin client, which retries ListOffsets until it times out.
+func listingError(code errcode.Code, partition string) error {
 	if code != errcode.None {
-		return 0, &line.Error{Key: "no-latest-offset", Got: partition}
+		return &line.Error{Key: "no-latest-offset", Got: partition}
 	}
-	return offset, nil
+	return nil
 }

@@ -139,7 +139,7 @@ func clusterVerbs() []Verb {
 		{Name: "commit", Help: "Commits a consumer's current offset for its group.",
 			Args: []Spec{place("client", IsName)}},
 		{Name: "reset-offsets", Help: "Sets a group's committed offset, like " +
-			"kafka-consumer-groups --reset-offsets.",
+			"kafka-consumer-groups --reset-offsets, which keeps it within the log.",
 			Args: []Spec{place("group", IsName), place("topic", IsName), partition(),
 				{Name: "to", Kind: IsNumber, Must: true, Max: offsetMax}, on()}},
 	}
@@ -192,7 +192,8 @@ func adminVerbs() []Verb {
 				on()},
 			Settings: true},
 		{Name: "delete-records",
-			Help: "Advances the log start offset; before=-1 means the high watermark.",
+			Help: "Advances the log start offset, and waits up to a minute for the live " +
+				"followers; before=-1 means the high watermark.",
 			Args: []Spec{place("topic", IsName), partition(),
 				{Name: "before", Kind: IsNumber, Must: true, Min: -1, Max: offsetMax}, on()}},
 		{Name: "clean", Help: "Runs a broker's log cleaner without waiting for its backoff.",
@@ -216,7 +217,8 @@ func brokerVerbs() []Verb {
 				choice("cleaning", "cleaned", "swap", "deleted"),
 				{Name: "torn", Kind: IsFlag}}},
 		{Name: "start", Help: "Starts a stopped or killed broker. Unless async is given, waits " +
-			"until it can lead, for at most five round trips.",
+			"until it can lead. It cannot while its old session lasts, which is waited out only " +
+			"after a clean stop.",
 			Args: []Spec{place("broker", IsBroker), {Name: "async", Kind: IsFlag}}},
 		{Name: "wipe", Help: "Deletes a partition directory on a broker that is down, as a " +
 			"lost disk does. On startup, the broker replicates it from the leader.",

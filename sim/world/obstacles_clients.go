@@ -85,6 +85,8 @@ func (w *World) producerObstacle(p *Producer, b *producer.Batch) Obstacle {
 		return Obstacle{Reason: "previous-transaction"}
 	case isTransactional && !slices.ContainsFunc(w.transactions(p.Cluster), isOwn):
 		return Obstacle{Reason: "no-txn-coordinator"}
+	case config.EnableIdempotence && !isTransactional && !p.Client.ProducerID.Valid():
+		return Obstacle{Reason: "no-producer-id"}
 	case b.Attempts > 0 && b.Request == 0 && config.RetryBackoffMaxMS > usualBackoffMS:
 		return Obstacle{Reason: "retry-backoff", Config: "retry.backoff.max.ms",
 			Value: config.RetryBackoffMaxMS}

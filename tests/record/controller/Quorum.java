@@ -212,10 +212,6 @@ final class Quorum {
         if (reply.inControlledShutdown()) {
             cluster.heartbeatManager().maybeUpdateControlledShutdownOffset(broker, offset);
         }
-        if (reply.shouldShutDown()) {
-            // Kafka's session outlives the shutdown. That is a known difference, so it is ended here.
-            silence(List.of());
-        }
         return "reply=" + (reply.isFenced() ? "fenced" : "unfenced") + (reply.shouldShutDown() ? ",shut-down" : "");
     }
 

@@ -148,6 +148,7 @@ func TestEveryReasonHasCuresAndEveryCureItsTexts(t *testing.T) {
 	assert.ElementsMatch(t, strings.Fields("cut clusters-cut source-offline target-offline "+
 		"maker-failed maker-not-found maker-no-copy maker-blocked "+
 		"no-metadata dropped-metadata previous-transaction no-txn-coordinator retry-backoff "+
+		"no-producer-id "+
 		"maker-down mirror-paused paused no-coordinator no-remote-storage unstable-offset "+
 		"slow-remote-storage stale-leader-epoch offset-not-available instance-in-use "+
 		"other-protocol old-metadata watermark-idle initial-delay unassigned"),

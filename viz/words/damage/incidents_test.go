@@ -1,5 +1,7 @@
 package damage_test
 
+import "strings"
+
 const (
 	cluster = "cluster brokers=3 latency=300ms mirror.version=1 " +
 		"log.retention.check.interval.ms=5000;"
@@ -150,9 +152,10 @@ var incidents = []struct {
 	{"offsets reset forward", orders + reading + unread +
 		"reset-offsets billing orders to=3; restart c1; wait 9s",
 		[]string{skippedTwo, "offset forward (`--reset-offsets`)"}},
-	{"beyond the end", orders + reading + unread +
-		"reset-offsets billing orders to=99; restart c1 auto.offset.reset=latest; wait 9s",
-		[]string{skippedTwo, "beyond the end of the log"}},
+	{"beyond the end", strings.Replace(diverged, two+"close c1;",
+		"close c1;"+two+"reset-offsets billing orders to=3;", 1) +
+		"produce app orders records=(dave=v4); wait 2s; restart c1 auto.offset.reset=latest;" +
+		"wait 9s", []string{"skipped 1 record", "beyond the end of the log"}},
 	{"moved without an offset", orders + latest +
 		"add-mirror; wait 20s; mirror a-to-b stop; wait 20s; restart c1 on=2; wait 9s",
 		[]string{"skipped 2 records of orders-0 in cluster B: offsets 1–2", "moved to cluster B"}},

@@ -179,5 +179,9 @@ func commit(a *action) string {
 }
 
 func resetOffsets(a *action) string {
-	return a.format("acted.reset-offsets", "to", a.command.Offset)
+	to := a.command.Offset
+	for _, e := range a.events(event.GroupOffset) {
+		to = e.To // the tool keeps it within the log
+	}
+	return a.format("acted.reset-offsets", "to", to)
 }
