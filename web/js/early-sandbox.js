@@ -30,6 +30,9 @@ const edits = new Map();
 let seen = "";
 /** @type {(() => void)[]} each finds what a press has hit, before any has changed the picture */
 const aims = [];
+/** The cluster goes on between two presses as long as the reader has waited, up to this many milliseconds. */
+const pauseMax = 2000;
+let lastPressAt = Number.MAX_SAFE_INTEGER;
 
 /** @param {string} lines */
 function showLinkedLines(lines) {
@@ -87,7 +90,9 @@ function keepPressInPicture(event) {
   byID("stage").append(mark);
   let click = () => {};
   aims.push(() => { click = program().aimAt(...place); });
-  keepPress("", () => click(), mark);
+  const pause = Math.max(0, Math.min(event.timeStamp - lastPressAt, pauseMax));
+  lastPressAt = event.timeStamp;
+  keepPress("", () => new Promise((resolve) => { setTimeout(resolve, pause); }).then(() => click()), mark);
 }
 
 /**
@@ -138,7 +143,7 @@ export function leaveEarlySandbox() {
     }
     for (const aim of aims) aim();
     for (const action of forgetPresses()) {
-      action();
+      await action();
       await whenPlayed();
       showHistory(JSON.parse(program().status())); // the next edit needs the lines that this has written
     }
