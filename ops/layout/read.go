@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"highwater/book/lesson"
+	"highwater/text/secret"
 )
 
 // File is pasted text, or the content of a file. Name appears in errors and may be empty.
@@ -237,6 +238,7 @@ func number(text string) (int, bool) {
 
 // excerpt is the start of the user's text, for an error message.
 func excerpt(text string) string {
+	text = secret.Quote(text)
 	const most = 60
 	runes := []rune(strings.Join(strings.Fields(text[:min(len(text), 8*most)]), " "))
 	if len(runes) > most {
