@@ -41,8 +41,9 @@ func TestPastedPropertiesAreOfferedAsALineForTheirOwner(t *testing.T) {
 			want: start + "producer app acks=1 linger.ms=5\nwait 1s"},
 		"a new consumer": {typed: start + "group.id=billing\nauto.offset.reset=earliest",
 			want: start + "consumer reader payments group=billing auto.offset.reset=earliest"},
-		"the producer above": {typed: start + "producer shop acks=0\nacks=1\nmagic=1",
-			want: start + "producer shop acks=1\n# acks"},
+		"the producer above": {
+			typed: start + "producer shop acks=0\nacks=1\nmagic=1\nsession.timeout.ms=45000",
+			want:  start + "producer shop acks=1\n# acks"},
 		"the topic and the cluster below": {
 			typed: "cleanup.policy=compact,delete\nsegment.ms=1000\nlog.retention.hours=2\n" + start,
 			want: "# cleanup.policy, segment.ms, log.retention.hours\n" +

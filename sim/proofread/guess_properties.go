@@ -61,7 +61,7 @@ var pastedProperties = Text{
 		"кластера."}
 
 // guessProperties moves pasted properties to the nearest line of the owner that has most of them,
-// and the rest to the next owner's. It leaves out those that cannot change a result.
+// and the rest to lines that other owners have. It leaves out those that cannot change a result.
 func (g *guesser) guessProperties() {
 	rest, byCount := g.words, slices.Clone(holders)
 	count := func(h holder) int {
@@ -70,11 +70,13 @@ func (g *guesser) guessProperties() {
 	sorting.Stable(byCount, func(a, b holder) int { return count(b) - count(a) })
 	var changes []Change
 	var fresh, moved []string
-	for _, h := range byCount {
+	for i, h := range byCount {
 		command := split(h.fresh)
 		at := g.nearest(command[0])
 		if at >= 0 {
 			command = split(g.Commands[at])
+		} else if i > 0 {
+			continue // a producer's file often has a consumer's setting too
 		} else if h.owner == settings.Consumer {
 			command = command.plus(append(g.named("topic"), "orders")[0])
 		}
@@ -107,8 +109,8 @@ func leftOut(n int) Text {
 	if n == 0 {
 		return Text{}
 	}
-	return say("The offer leaves out %d of them: addresses, security, formats and unknown names.",
-		"Адреса, безопасность, форматы и незнакомые имена пропущены, всего их %d.", n)
+	return say("The offer leaves out %d of them, such as addresses, security and unknown names.",
+		"Часть из них пропущена, например адреса, безопасность и незнакомые имена: всего %d.", n)
 }
 
 // nearest is the index of the last command with a verb before the mistake, or else of the first one
