@@ -28,9 +28,19 @@ func isHarmless(name string) bool {
 		slices.Contains(ownSettings(), name)
 }
 
-// WithoutSecrets hides what may be a secret in a history, a lesson or a command. Each command is
-// read apart from its neighbours, so a secret that is never closed takes none with it.
+// WithoutSecrets hides what may be a secret in a history, a lesson or a command. A second call
+// changes nothing.
 func WithoutSecrets(text string) string {
+	// A removal can change how the rest is read. Each leaves less that is not hidden, so this ends.
+	for clean := removeSecrets(text); clean != text; clean = removeSecrets(text) {
+		text = clean
+	}
+	return text
+}
+
+// removeSecrets reads each command apart from its neighbours, so a secret that is never closed
+// takes none with it.
+func removeSecrets(text string) string {
 	lines := strings.Split(text, "\n")
 	isLesson := slices.ContainsFunc(lines, func(text string) bool {
 		return strings.HasPrefix(strings.TrimSpace(text), "lesson ")
@@ -50,24 +60,15 @@ func WithoutSecrets(text string) string {
 		part := strings.Join(lines[from:to], "\n")
 		switch {
 		case kind == commandLine:
-			part = settled(part, commandWithoutSecrets)
+			part = commandWithoutSecrets(part)
 		case kind == otherLine && isLesson: // the texts of a lesson are sentences
 			part = secret.Remove(part)
 		default:
-			part = settled(part, pasteWithoutSecrets)
+			part = pasteWithoutSecrets(part)
 		}
 		parts = append(parts, part)
 	}
 	return strings.Join(parts, "\n")
-}
-
-// settled repeats a removal, which can change how the rest is read, so that Normalize may be called
-// on its own result.
-func settled(text string, remove func(string) string) string {
-	for clean := remove(text); clean != text; clean = remove(text) {
-		text = clean
-	}
-	return text
 }
 
 // lineKind says which rule for secrets a line falls under.

@@ -62,6 +62,7 @@ var pastes = []string{
 	`default login bob password «hunter2»`,
 	`CREATE USER bob WITH PASSWORD '«swordfish»';`,
 	`It failed with magic.word=«swordfish» too.`,
+	`See https://files.example/a?sv=2024&sig=«swordfish»`,
 	// Key material.
 	"«MIIEvQIBADANBgkqhkiG9w0BAQEFAASC»\n«AbCd==»",
 	`It was signed with «Zq7Xv9Kp2Lm4» at first.`,
@@ -83,6 +84,7 @@ var comments = []string{
 	`Owner: payments-platform-team`,
 	`Commit: 08f1dc1f, host kafka-3.prod.internal:9092, at 2027-01-09T10:32:01Z`,
 	`See https://cwiki.apache.org/confluence/display/KAFKA/KIP-1279%3A+Cluster+Mirroring`,
+	`Graph: https://grafana.example/d/Zq7Xv9Kp2Lm4/lag?var-group=pay7x&from=now-6h`,
 	`see: https://kafka.apache.org/documentation/#compaction`,
 	`Payload: {"id": 42, "status": "paid", "email": "bob@example.com"}`,
 	`Expect: no. alice=secret stays because of min.compaction.lag.ms, and bob=null is a value.`,

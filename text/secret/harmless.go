@@ -25,8 +25,8 @@ var (
 		`[\])]?|true|false|yes|no|on|off|(en|dis)abled|null|none|all|` +
 		`compact|delete|earliest|latest|read_(un)?committed)$`)
 	plainPart = regexp.MustCompile(`^(\pL*|\pL{0,2}\d+|\d+\pL{1,3}|\d+T\d+|\d+b\d)$`)
-	// longWord may be key material, or a password that no name introduces.
-	longWord    = regexp.MustCompile(`[^\s"'\x60<>()\[\]{},:;=|\\]{7,}=*`)
+	// longWord may be key material, or a password that no name introduces, unless it is an address.
+	longWord    = regexp.MustCompile(`https?://\S+|[^\s"'\x60<>()\[\]{},:;=|\\]{7,}=*`)
 	longHex     = regexp.MustCompile(`[[:xdigit:]]{48}`)
 	digitInside = regexp.MustCompile(`\d\pL`)
 )
@@ -43,7 +43,7 @@ func suggestsCredential(name string) bool {
 
 // isPlain takes words, numbers and the likes of INC-42, b1 or /var/log, but not hunter2.
 func isPlain(text string) bool {
-	isJoint := func(r rune) bool { return strings.ContainsRune(" -_./:@,()'’…", r) }
+	isJoint := func(r rune) bool { return strings.ContainsRune(" -_./:@,()'`’…", r) }
 	parts := strings.FieldsFunc(strings.TrimRight(text, "!?;"), isJoint)
 	return !slices.ContainsFunc(parts, func(p string) bool { return !plainPart.MatchString(p) })
 }
@@ -60,7 +60,8 @@ func withoutKeyMaterial(line string, isSentence bool) string {
 			len(run) >= 24 && hasNoWords || longHex.MatchString(run)
 	}
 	return longWord.ReplaceAllStringFunc(line, func(word string) string {
-		if slices.ContainsFunc(strings.FieldsFunc(word, isSign), isGenerated) {
+		if !strings.Contains(word, "://") &&
+			slices.ContainsFunc(strings.FieldsFunc(word, isSign), isGenerated) {
 			return Hidden
 		}
 		return word

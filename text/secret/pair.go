@@ -20,11 +20,12 @@ var (
 	notAValue = regexp.MustCompile(`^([\w.-]+=[^\s=]|-)`)
 	nextName  = regexp.MustCompile(`[\s,;&]([\pL_][\w.>-]*)=|\s#\s`)
 	// ofConfig is how only the name of a config is spelt, and ofField how a record's field is too.
-	ofConfig = regexp.MustCompile(`[\pL\d]\.\pL|^[A-Z\d]+_[A-Z\d_]+$`)
-	ofField  = regexp.MustCompile(`\pL_\pL|\p{Ll}\p{Lu}`)
-	ofLogin  = regexp.MustCompile(`(?i)auth|sasl|scram|plain|login`)
-	label    = regexp.MustCompile(`^\p{Lu}[\pL\d-]*$`)
-	hasWords = regexp.MustCompile(`^\S+ +[^\s=#\\]+(\s|$)`)
+	ofConfig  = regexp.MustCompile(`[\pL\d]\.\pL|^[A-Z\d]+_[A-Z\d_]+$`)
+	ofField   = regexp.MustCompile(`\pL_\pL|\p{Ll}\p{Lu}`)
+	ofLogin   = regexp.MustCompile(`(?i)auth|sasl|scram|plain|login`)
+	inAddress = regexp.MustCompile(`https?://\S*$`)
+	label     = regexp.MustCompile(`^\p{Lu}[\pL\d-]*$`)
+	hasWords  = regexp.MustCompile(`^\S+ +[^\s=#\\]+(\s|$)`)
 )
 
 // pair is a name and what follows it. It may be a setting, a record or two words of a sentence.
@@ -57,7 +58,8 @@ func (p *paste) withoutValues(line string) string {
 			value = p.stringAt(line, to-1)
 		}
 		if value.to > value.from {
-			clean.WriteString(line[copied:value.from] + Hidden)
+			clean.WriteString(line[copied:value.from] + Hidden +
+				lineBreaksOf(line[value.from:value.to]))
 			copied = value.to
 		}
 		at = max(to, value.to)
@@ -97,6 +99,9 @@ func (p *paste) valueAfter(line string, name span) span {
 		x.name, p.named = cmp.Or(p.named, x.name), ""
 	}
 	isSetting, mayBeSetting := p.weigh(x)
+	if !p.isConfig && inAddress.MatchString(before) { // a link has many values that look generated
+		isSetting, mayBeSetting = x.sign == "=" && suggestsCredential("query."+x.name), false
+	}
 	p.isConfig = p.isConfig || x.isFirst && x.sign != "" && (isSetting || p.harmless(x.name))
 	isHidden := isSetting || mayBeSetting && !isPlain(x.word) && !strings.HasPrefix(x.word, "http")
 	if !isHidden || p.keeps(x.name, x.word) || structure.MatchString(within(x.rest)) ||
