@@ -171,3 +171,11 @@ func TestADropTakesTheNextMessageAndNotOneInFlight(t *testing.T) {
 		require.EqualValues(t, 2, r.W.Producers[0].Acked, fault)
 	}
 }
+
+func TestAFollowersCleanerWakesWhenItsHighWatermarkMoves(t *testing.T) {
+	r := sim.NewRun()
+	endure(t, r, "cluster brokers=3 log.cleaner.backoff.ms=100", "producer p acks=1",
+		"topic c replicas=3 cleanup.policy=compact segment.ms=1000", "slow b3 by=20s",
+		"produce p c records=(a=1, a=2, a=3) every=2s", "wait 1m")
+	require.EqualValues(t, 2, r.W.Brokers()[1].Replica(0, 0).Log.CleanerCheckpoint)
+}
