@@ -2,6 +2,7 @@ package sim_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -47,6 +48,7 @@ var idleClusters = map[string]string{
 	"group":            idleStart + "consumer a t group=g;consumer b t group=g;wait 10s;cut a b1",
 	"open transaction": idleStart + begun,
 	"stuck marker":     idleStart + begun + "cut b1 b2;cut b1 b3;cut b2 b3",
+	"lone coordinator": idleStart + begun + "cut b1 ctl;cut b2 ctl;cut b3 ctl;cut b1 b2;cut b1 b3",
 	"stuck abort":      idleStart + begun + "kill b2;kill b3",
 	"tiers":            tiered + twoSegments,
 	"store fails":      tiered + "kill b3;" + twoSegments + "wait 10m;store fails;start b3",
@@ -85,6 +87,9 @@ func TestALongWaitEqualsManyShortOnes(t *testing.T) {
 	for name := range idleClusters {
 		t.Run(name, func(t *testing.T) { requireSameAsShortWaits(t, idleCluster(t, name), 30) })
 	}
+}
+
+func TestALongWaitEqualsManyShortOnesAfterRandomFaults(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		s := newRandomSandbox(t)
 		s.play(sandboxMoves)
@@ -109,9 +114,15 @@ func requireSameAsShortWaits(t require.TestingT, long *sim.Run, waits int) {
 		want = append(want, changes(t, ticked, "")...)
 	}
 	require.ElementsMatch(t, want, got)
-	require.Equal(t, lesson.Known(ticked.W), lesson.Known(long.W))
+	require.Equal(t, known(ticked), known(long))
 	require.Equal(t, ticked.W.Counters(), long.W.Counters())
 	require.Equal(t, retryTimes(ticked), retryTimes(long))
+}
+
+// known leaves out __transaction_state, to which an attempt that is skipped appends nothing.
+func known(r *sim.Run) []string {
+	return slices.DeleteFunc(lesson.Known(r.W),
+		func(line string) bool { return strings.Contains(line, "/__transaction_state-") })
 }
 
 // changes gives a command, if there is one, and lists the events that are no failed attempts.
@@ -137,7 +148,9 @@ func retryTimes(r *sim.Run) (list []string) {
 	for _, b := range r.W.Brokers() {
 		r.W.EditBroker(b.ID).RetryTimers(func(name string, number int64, times ...*api.Time) {
 			for _, at := range times {
-				list = append(list, fmt.Sprint(b.ID, name, number, *at))
+				if name != "task" { // the short waits stir those on purpose
+					list = append(list, fmt.Sprint(b.ID, name, number, *at))
+				}
 			}
 		})
 	}
@@ -175,7 +188,7 @@ func TestADropTakesTheNextMessageAndNotOneInFlight(t *testing.T) {
 func TestAFollowersCleanerWakesWhenItsHighWatermarkMoves(t *testing.T) {
 	r := sim.NewRun()
 	endure(t, r, "cluster brokers=3 log.cleaner.backoff.ms=100", "producer p acks=1",
-		"topic c replicas=3 cleanup.policy=compact segment.ms=1000", "slow b3 by=20s",
-		"produce p c records=(a=1, a=2, a=3) every=2s", "wait 1m")
+		"topic c replicas=3 cleanup.policy=compact segment.ms=1000 min.cleanable.dirty.ratio=0",
+		"slow b3 by=20s", "produce p c records=(a=1, a=2, a=3) every=2s", "wait 1m")
 	require.EqualValues(t, 2, r.W.Brokers()[1].Replica(0, 0).Log.CleanerCheckpoint)
 }

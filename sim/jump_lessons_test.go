@@ -35,7 +35,10 @@ func TestJumpIsCheapAtTheEndOfEveryLesson(t *testing.T) {
 				continue // the lesson has no such node
 			}
 			t.Run(filepath.Base(file)+"/"+fault,
-				func(t *testing.T) { requireCheapJump(t, r, broken...) })
+				func(t *testing.T) {
+					requireCheapJump(t, r, broken...)
+					endureWith(t, r, broken, "jump 365d")
+				})
 		}
 	}
 }

@@ -22,7 +22,8 @@ var taskKinds = [...]event.TimerKind{event.TimerRetention, event.TimerProducerEx
 type Tasks struct {
 	// Started and CleanerPhase are the moments from which the periodic tasks count.
 	Started, CleanerPhase api.Time
-	due                   [len(taskKinds)]api.Time
+	// due is when each runs next, and timed when it would if nothing had stirred it.
+	due, timed [len(taskKinds)]api.Time
 	// Topics is when the sources of mirrors are asked what their topics are like, Groups when they
 	// are asked where their groups are.
 	Topics, Groups api.Time
@@ -33,7 +34,7 @@ type Tasks struct {
 func idleTasks() Tasks {
 	t := Tasks{Topics: api.Never, Groups: api.Never, offsets: api.Never}
 	for i := range t.due {
-		t.due[i] = api.Never
+		t.due[i], t.timed[i] = api.Never, api.Never
 	}
 	return t
 }
@@ -113,7 +114,8 @@ func (t *Tasks) again(now api.Time, b *Broker, k event.TimerKind, quiet api.Time
 	case quiet > at:
 		at = t.grid(quiet-1, b, k)
 	}
-	t.due[slices.Index(taskKinds[:], k)] = at
+	i := slices.Index(taskKinds[:], k)
+	t.due[i], t.timed[i] = at, at
 }
 
 // deletion is the place of the task that removes files and directories whose delay is over.

@@ -39,7 +39,7 @@ func (b *Broker) Wake(now api.Time) (api.Time, event.TimerKind) {
 	w.consider(min(b.Tasks.Topics, b.Tasks.Groups), event.TimerMirror)
 	w.consider(b.Tasks.offsets, event.TimerOffsetExpiry)
 	for i, at := range b.Tasks.due {
-		w.consider(at, taskKinds[i])
+		w.consider(min(at, b.Tasks.timed[i]), taskKinds[i])
 	}
 	return w.at, w.kind
 }
@@ -136,7 +136,12 @@ func (b *Broker) wakeController(w *waking) {
 func (b *Broker) RetryTimers(visit func(name string, number int64, times ...*api.Time)) {
 	visit("heartbeat", 0, &b.Life.SentAt, &b.Life.Call.Deadline)
 	visit("controller", 0, &b.News.Deadline, &b.Alter.Deadline, &b.Alter.RetryAt)
-	visit("sources", 0, &b.Tasks.Topics)
+	visit("sources", 0, &b.Tasks.Topics, &b.Tasks.Groups)
+	for i := range deletion {
+		if b.Tasks.due[i] < b.Tasks.timed[i] { // a failing write stirs the tasks each time
+			visit("task", int64(i), &b.Tasks.due[i])
+		}
+	}
 	if b.Txn != nil {
 		visit("transactions", 0, &b.Txn.RetryAt, &b.Txn.AbortAt, &b.Txn.ExpireAt)
 	}

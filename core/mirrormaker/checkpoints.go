@@ -45,7 +45,7 @@ func (w *Worker) checkpointsDue(now api.Time) {
 		if t.turn, t.fresh = 0, nil; t.loaded {
 			w.look()
 		} else {
-			t.poll = later(now, w.Config.CheckpointEvery)
+			t.poll.at = now.Add(w.Config.CheckpointEvery) // it stays idle until it has loaded
 		}
 	}
 	if t.sync.begin(now) {
@@ -131,6 +131,7 @@ func (w *Worker) learn(now api.Time, got *Fetched) {
 	}
 	if got.AtEnd && !t.loaded {
 		t.loaded = true
+		t.poll.wanted(now, w.Config.CheckpointEvery)
 		if w.Config.SyncGroups {
 			t.sync = later(now, w.Config.SyncGroupsEvery)
 		}
