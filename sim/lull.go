@@ -114,7 +114,13 @@ func (s *step) skipRetries(until api.Time) {
 		until = min(until, at)
 	}
 	for _, l := range loops {
-		l.skip(max((until-now)/l.period-1, 0) * l.period)
+		period := l.period
+		for _, other := range loops { // one that drives a slower one must stay in step with it
+			if other.period%l.period == 0 {
+				period = max(period, other.period)
+			}
+		}
+		l.skip(max((until-now)/period-1, 0) * period)
 	}
 	s.watch.skipAt = until.Add(LullTime)
 	s.renewAlarms()
