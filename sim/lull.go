@@ -29,6 +29,8 @@ type watch struct {
 	values map[retryTimer][]api.Time
 	// skipAt is when they are next searched for rhythms.
 	skipAt api.Time
+	// failed counts the watches before it that found none. Each is twice as long as the last.
+	failed int
 }
 
 // retryTimer names one of the times of broker.RetryTimers.
@@ -102,7 +104,7 @@ func (s *step) skipRetries(until api.Time) {
 		}
 	})
 	if slices.ContainsFunc(loops, func(l loop) bool { return l.period == 0 }) {
-		s.watch = watch{}
+		s.watch = watch{failed: s.watch.failed + 1}
 		return
 	}
 	for _, l := range loops {
@@ -146,7 +148,8 @@ func (l loop) skip(by api.Time) {
 
 func (s *step) watchRetries() {
 	if s.watch.values == nil {
-		s.watch = watch{values: map[retryTimer][]api.Time{}, skipAt: s.w.Now.Add(LullTime)}
+		s.watch.values = map[retryTimer][]api.Time{}
+		s.watch.skipAt = s.w.Now.Add(LullTime << s.watch.failed)
 	}
 	s.eachRetryTimer(func(timer retryTimer, at *api.Time) {
 		if seen := s.watch.values[timer]; isSet(*at) && (seen == nil || seen[len(seen)-1] != *at) {
