@@ -43,9 +43,7 @@ type retryTimer struct {
 
 // followLull looks at the events after the known ones, and drops the failures that need no telling.
 func (s *step) followLull(cause event.Cause, known int) {
-	isJump := s.jumpEnd != 0
-	isOld := s.w.Now > s.lull.since.Add(LullTime)
-	isChange := produces(cause.Node) && cause.Node == cause.Node.Process()
+	isJump, isOld, isChange := s.jumpEnd != 0, s.w.Now > s.lull.since.Add(LullTime), false
 	fresh := slices.DeleteFunc(s.events[known:], func(e event.Event) bool {
 		isRepeated := s.noteFailure(e)
 		isChange = isChange || !isRepeated
@@ -53,7 +51,10 @@ func (s *step) followLull(cause event.Cause, known int) {
 	})
 	s.events = s.events[:known+len(fresh)]
 	if isChange {
-		s.lull.since, s.watch = s.w.Now, watch{}
+		s.lull.since = s.w.Now
+	}
+	if isChange || produces(cause.Node) && cause.Node == cause.Node.Process() {
+		s.watch = watch{} // what a client does may have no event
 	}
 }
 
