@@ -53,7 +53,7 @@ func (s *step) followLull(cause event.Cause, known int) {
 	if isChange {
 		s.lull.since = s.w.Now
 	}
-	if isChange || produces(cause.Node) && cause.Node == cause.Node.Process() {
+	if isChange || produces(cause.Node) && (isJump || cause.Node == cause.Node.Process()) {
 		s.watch = watch{} // what a client does may have no event
 	}
 }
@@ -160,7 +160,7 @@ func (s *step) watchRetries() {
 }
 
 // eachRetryTimer visits those of the brokers and of the MirrorMakers' producers. An application's
-// producer has jitter, so its retries keep no rhythm.
+// producer has jitter, so its retries keep no rhythm. Nor do those that a jump thins out.
 func (s *step) eachRetryTimer(visit func(retryTimer, *api.Time)) {
 	var node api.NodeID
 	each := func(name string, number int64, times ...*api.Time) {
@@ -172,7 +172,7 @@ func (s *step) eachRetryTimer(visit func(retryTimer, *api.Time)) {
 		node = b.ID
 		s.w.EditBroker(node).RetryTimers(each)
 	}
-	for i := range s.w.Makers {
+	for i := 0; i < len(s.w.Makers) && s.jumpEnd == 0; i++ {
 		for _, p := range s.w.Makers[i].Clients {
 			node = p.ID
 			s.client(node).Client.RetryTimers(each)

@@ -60,6 +60,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"Txn.NextAppend":                  "the next id is a new one, whatever its number",
 			"Txn.NextMarker":                  "the next id is a new one, whatever its number",
 			"ownsTxn":                         "says who holds the memory",
+			"Tasks.timed":                     "only bounds how far failing retries are skipped",
 			"Verifies.Request.ID":             "counts among those of its client",
 			"Verifies.Request.Parts.Batch":    "counts among those of its client",
 			"Verifies.Request.Parts.Sends":    "no node reads it",
