@@ -88,6 +88,8 @@ func nameOf(e *event.Event, batchFails bool, w *world.World) Name {
 	case kind == event.LogStartMoved && e.Why == why.LeaderStartMoved &&
 		w.Broker(e.Node).Leads(api.TP{Topic: e.Topic, Partition: e.Part}):
 		return LogStart
+	case e.Why == why.StartNotCheckpointed:
+		return StartReturns
 	case e.Why == why.MirrorPicks, e.Why == why.MirrorRights, e.Why == why.MirrorFollows:
 		return SyncedSetting
 	case kind == event.Refused && !refusesWrite(e):
@@ -184,7 +186,7 @@ func (r *reader) locate(t *Turn, after *world.World) {
 			t.Records = r.inLog(r.kept, node, tp, 0, e.From)
 		}
 	case event.LogStartMoved:
-		t.Records = r.inLog(r.kept, node, tp, e.From, e.To-1)
+		t.Records = r.inLog(r.kept, node, tp, min(e.From, e.To), max(e.From, e.To)-1)
 	case event.SendDone:
 		id := r.Walker.InProducer(after, node, eventview.SendDone(e).Send)
 		if row := r.ledger.Row(id); row != nil {

@@ -131,6 +131,7 @@ var kindRows = []struct {
 	{names{FetchedMirror}, ordinary, carrier, plays{event.Fetched}},
 	{names{CopyMirror}, ordinary, visible | perRecord, nil},
 	{names{LogStart}, ordinary, visible | extra | perRecord, nil},
+	{names{StartReturns}, ordinary, visible | perRecord, nil},
 	{names{MirrorState}, ordinary, carrier, nil},
 	{names{MirrorEnds}, ordinary, 0, plays{event.MirrorState}},
 	{names{AskMirrors, MirrorsAnswer, AskEpochEnd, EpochEnd}, mechanics, 0, nil},

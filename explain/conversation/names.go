@@ -161,6 +161,7 @@ const (
 	EpochEnd           Name = "offset-for-leader-epoch-response"
 	ProducersForgotten Name = "producers-forgotten"
 	LogStart           Name = "copied-log-start"
+	StartReturns       Name = "start-returns"
 	SyncedSetting      Name = "synced-setting"
 	GroupOffset        Name = "group-offset"
 	MakerCopied        Name = "copied"

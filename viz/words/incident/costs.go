@@ -213,7 +213,10 @@ func (w Words) downtimeAround(d delay) (down world.Period, isPart bool) {
 }
 
 // hasNoLimit reports whether a wait's obstacle names no time after which it ends.
-func hasNoLimit(wait world.Wait) bool { return !strings.HasSuffix(wait.Obstacle.Config, ".ms") }
+func hasNoLimit(wait world.Wait) bool {
+	expires := wait.Obstacle.Reason != "no-producer-id" // Sender.runOnce gets no further
+	return expires && !strings.HasSuffix(wait.Obstacle.Config, ".ms")
+}
 
 // Delays lists the longest times for which a client has made no progress, in the order of their
 // beginnings. Each has a sentence and its causes.
