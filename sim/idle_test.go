@@ -26,6 +26,7 @@ const (
 	made     = "cluster brokers=3;mirrormaker mm from=1 on=2;wait 20s;"
 	tiered   = "cluster brokers=3 remote.log.storage.system.enable=true;producer p;" +
 		"topic t replicas=3 remote.storage.enable=true segment.ms=1000 local.retention.ms=1000;"
+	uncleanOnly = "stop b3;stop b2;produce p t count=1;kill b1;wait 12s;wipe b3 t;start b3;"
 	twoSegments = "produce p t count=3 every=2s;"
 )
 
@@ -44,6 +45,10 @@ var idleClusters = map[string]string{
 	"below min ISR":    idleStart + "kill b2;kill b3;restart p acks=1;produce p t partition=0",
 	"deleted topic":    idleStart + "topic u replicas=3;cut b3 ctl;delete-topic u",
 	"slow follower":    idleStart + "slow b3 by=5s;isr b2 slow t;send p t count=4",
+	"deleted records":  idleStart + "delete-records t partition=1 before=2;kill b1",
+	"no clean leader":  idleStart + uncleanOnly,
+	"unclean allowed":  idleStart + uncleanOnly + "alter t unclean.leader.election.enable=true",
+	"unregistered":     idleStart + "kill b3;cut b3 ctl;start b3",
 	"no quorum":        idleStart + "quorum down;kill b2;send p t count=4",
 	"group":            idleStart + "consumer a t group=g;consumer b t group=g;wait 10s;cut a b1",
 	"open transaction": idleStart + begun,
