@@ -81,7 +81,7 @@ stop b3
 produce shop payments records=(bob=paid)
 alter payments on=2 mirror.unclean.leader.election.enable=true
 mirror standby resume topics=(payments)
-wait 2s
+wait 9s
 stop b2
 wait 100ms
 start b3
