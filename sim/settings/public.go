@@ -11,7 +11,7 @@ var private = regexp.MustCompile(`(password|passphrase|secret|\.key|\.pem|\.chai
 	`\.config|\.cmd|\.extensions|username)$`)
 
 var public = sync.OnceValue(func() map[string]bool {
-	set := map[string]bool{}
+	set := map[string]bool{"print.key": true, "parse.key": true, "key.separator": true} // of tools
 	for row := range strings.Lines(names) {
 		_, rest, _ := strings.Cut(row, " ")
 		for name := range strings.FieldsSeq(rest) {

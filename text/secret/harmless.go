@@ -10,14 +10,17 @@ import (
 // Names are matched as dotted words, whichever way they were spelt.
 var (
 	credential = regexp.MustCompile(`(^|\.)(pw|pwd|pin|psk|otp|salt|sig|sas|dsn|creds?)($|\.)|` +
-		`pass($|\.|w|phrase|code)|secret|token|credential|jaas|apikey|парол|токен|секрет|` +
+		`pass($|\.|w|phrase|code)|secret|token|credential|jaas|apikey|парол|токен|секрет`)
+	// ofCredential are words that suggest one only inside a name, since a record has a key too.
+	ofCredential = regexp.MustCompile(
 		`\.(keys?|auth|hash|code|cookie|seed|signature)$|(^|\.)(key|auth|private)\.`)
 	// descriptive names say where or what a thing is, in any product.
 	descriptive = regexp.MustCompile(`(^|\.)(name|namespace|kind|type|class|image|version|id|` +
 		`topics?|groups?|hosts?|ports?|servers?|brokers?|partitions?|replicas|leader|isr|offset|` +
 		`mechanisms?|protocol|level|location|file|dir|format|error|exception|status|state|` +
 		`(de)?serializer|converter|registry\.url)$`)
-	hump = regexp.MustCompile(`(\p{Ll}\d*)(\p{Lu})`)
+	nonWord = regexp.MustCompile(`[^\pL\d]+`)
+	hump    = regexp.MustCompile(`(\p{Ll}\d*)(\p{Lu})`)
 )
 
 var (
@@ -25,8 +28,11 @@ var (
 		`[\])]?|true|false|yes|no|on|off|(en|dis)abled|null|none|all|` +
 		`compact|delete|earliest|latest|read_(un)?committed)$`)
 	plainPart = regexp.MustCompile(`^(\pL*|\pL{0,2}\d+|\d+\pL{1,3}|\d+T\d+|\d+b\d)$`)
-	// longWord may be key material, or a password that no name introduces, unless it is an address.
-	longWord    = regexp.MustCompile(`https?://\S+|[^\s"'\x60<>()\[\]{},:;=|\\]{7,}=*`)
+	// publicWord only looks generated: an address, or one of the IDs that Kafka prints.
+	publicWord = regexp.MustCompile(`https?://\S+|(?i:\b(cluster|topic|directory)[ ._-]?id)\W+\S+`)
+	// longWord may be key material, or a password that no name introduces.
+	longWord = regexp.MustCompile(publicWord.String() +
+		`|[^\s"'\x60<>()\[\]{},:;=|\\]{7,}=*`)
 	longHex     = regexp.MustCompile(`[[:xdigit:]]{48}`)
 	digitInside = regexp.MustCompile(`\d\pL`)
 )
@@ -34,11 +40,12 @@ var (
 // dotted spells the name of a variable, a field or a constant as Kafka would.
 func dotted(name string) string {
 	name = hump.ReplaceAllString(strings.TrimSuffix(name, "_CONFIG"), "$1.$2")
-	return strings.ToLower(strings.NewReplacer("_", ".", "-", ".").Replace(name))
+	return strings.ToLower(nonWord.ReplaceAllString(name, "."))
 }
 
 func suggestsCredential(name string) bool {
-	return isSecretName(name) || credential.MatchString(dotted(name))
+	words := dotted(name)
+	return isSecretName(name) || credential.MatchString(words) || ofCredential.MatchString(words)
 }
 
 // isPlain takes words, numbers and the likes of INC-42, b1 or /var/log, but not hunter2.
@@ -49,18 +56,19 @@ func isPlain(text string) bool {
 }
 
 // withoutKeyMaterial hides the words that look generated. A sentence may name a class such as
-// Log4jAppender, so it needs more evidence.
-func withoutKeyMaterial(line string, isSentence bool) string {
+// Log4jAppender, so it needs more evidence, and a line that handles a credential needs less.
+func (p *paste) withoutKeyMaterial(line string) string {
 	isSign := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	isGenerated := func(run string) bool {
 		lower := strings.FieldsFunc(run, func(r rune) bool { return !unicode.IsLower(r) })
-		isMixed := len(lower) > 0 && strings.ToLower(run) != run && digitInside.MatchString(run)
-		hasNoWords := len(strings.Join(lower, "")) < 3*len(lower)
-		return isMixed && (len(run) >= 12 && hasNoWords || len(run) >= 7 && !isSentence) ||
-			len(run) >= 24 && hasNoWords || longHex.MatchString(run)
+		hasBothCases := len(lower) > 0 && strings.ToLower(run) != run
+		isMixed := hasBothCases && digitInside.MatchString(run)
+		hasNoWords := hasBothCases && len(strings.Join(lower, "")) < 3*len(lower)
+		return len(run) >= 7 && (isMixed && !p.isSentence || p.handlesCredential && !isPlain(run)) ||
+			hasNoWords && (isMixed && len(run) >= 12 || len(run) >= 24) || longHex.MatchString(run)
 	}
 	return longWord.ReplaceAllStringFunc(line, func(word string) string {
-		if !strings.Contains(word, "://") &&
+		if !publicWord.MatchString(word) &&
 			slices.ContainsFunc(strings.FieldsFunc(word, isSign), isGenerated) {
 			return Hidden
 		}

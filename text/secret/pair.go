@@ -8,7 +8,7 @@ import (
 
 var (
 	// nameOrString starts a name, or a string that stands as an argument or an item does.
-	nameOrString = regexp.MustCompile(`[\pL\d_](->|[\pL\d_.-])*|(^|[(\[{,+<])\s*["']`)
+	nameOrString = regexp.MustCompile(`[\pL\d_](->|[\pL\d_.-])*|(^|[(\[{,+< ])\s*["']`)
 	// sign follows a name in properties, YAML, JSON, XML, code, a table or a list of flags.
 	sign = regexp.MustCompile(
 		`^(\\?["'\x60]?\]?)(?:[ \t]*(:=|=>|=|:|>|,|\|)[ \t]*|[ \t]+(?:is +)?)`)
@@ -50,11 +50,11 @@ func (p *paste) withoutValues(line string) string {
 		from, to := at+found[0], at+found[1]
 		p.isCode = p.isCode || strings.ContainsAny(line[max(at-1, 0):to], "([{")
 		word, value := line[from:to], span{}
-		switch closesString := from > 0 && strings.ContainsAny(strings.TrimSpace(word)[:1], `"'`); {
+		switch isArgument := from == 0 || p.isCode && strings.IndexAny(word, "([{,+<") == 0; {
 		case !strings.ContainsAny(word, `"'`):
 			p.isLogin = p.isLogin || ofLogin.MatchString(word) || suggestsCredential(word)
 			value = p.valueAfter(line, span{from: from, to: to})
-		case (p.isCode || from == 0) && !p.isCommand && !closesString:
+		case !p.isCommand && (isArgument || p.handlesCredential && word[0] == ' '):
 			value = p.stringAt(line, to-1)
 		}
 		if value.to > value.from {
@@ -73,7 +73,7 @@ func (p *paste) stringAt(line string, quote int) span {
 	name, _, _ := strings.Cut(ahead[1:end], "=")
 	isName := ofConfig.MatchString(name) && isPlain(name) || p.harmless(dotted(name)) ||
 		strings.IndexAny(strings.TrimLeft(ahead[end:], `"'] `), ":=") == 0
-	if isName || isPlain(name) && !(p.isLogin && p.isCode) {
+	if isName || isPlain(name) && !(p.isLogin && p.isCode) && !p.handlesCredential {
 		return span{}
 	}
 	return span{from: quote + 1, to: quote + end}
@@ -90,6 +90,9 @@ func (p *paste) valueAfter(line string, name span) span {
 	x := pair{name: line[name.from:name.to], sign: between[2], rest: line[start:],
 		isFirst: !p.isCommand && beforeFirst.MatchString(before), isQuotedName: between[1] != "",
 		isFlag: strings.HasSuffix(before, " -") || strings.HasSuffix(before, " --")}
+	if between[0] == ":" && !x.isFirst && !suggestsCredential(x.name) { // as in host:port
+		return span{}
+	}
 	value := p.measure(&x)
 	p.owner = x.name
 	switch strings.ToLower(x.name) {
@@ -124,7 +127,8 @@ func (p *paste) weigh(x pair) (isSetting, mayBeSetting bool) {
 	isSentence := !x.isQuoted && hasWords.MatchString(within(x.rest))
 	isCode := p.isCode || p.isConfig
 	switch {
-	case x.sign == "" && notAValue.MatchString(within(x.rest)), strings.HasPrefix(x.rest, "//"):
+	case x.sign == "" && notAValue.MatchString(within(x.rest)), strings.HasPrefix(x.rest, "//"),
+		x.name == "key" && strings.Contains(within(x.rest), " value="): // a record
 		return false, false
 	case p.isCommand:
 		return x.sign == "=" && (isConfig || isCredential) || x.isFlag && isCredential, false

@@ -35,6 +35,8 @@ type paste struct {
 	// inBlock, isCode and isLogin say that this line is in a document, has had a bracket, and has
 	// had a word of authentication. followsKey says that the line above was key material.
 	inBlock, isCode, isLogin, followsKey bool
+	// handlesCredential says that this line names one, and is no sentence.
+	isSentence, handlesCredential bool
 	// owner is the last name, whose value may stand on the next lines.
 	owner string
 	// named is the last value of "name", for a "value" that follows it.
@@ -90,10 +92,11 @@ func (p *paste) line(line string) string {
 		return value[1] + Hidden
 	}
 	p.textIndent = indent
-	isSentence := sentence.MatchString(line)
-	clean := withoutKeyMaterial(p.withoutValues(line), isSentence)
+	p.isSentence = sentence.MatchString(line)
+	p.handlesCredential = !p.isSentence && credential.MatchString(dotted(line))
+	clean := p.withoutKeyMaterial(p.withoutValues(line))
 	p.followsKey = strings.TrimSpace(clean) == Hidden
-	if p.block < 0 && (p.isConfig || opensBlock.MatchString(line) && !isSentence) {
+	if p.block < 0 && (p.isConfig || opensBlock.MatchString(line) && !p.isSentence) {
 		p.block = indent
 	}
 	return clean
