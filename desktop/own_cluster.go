@@ -121,7 +121,8 @@ func (a *App) drawPasted(c *column) {
 			run: a.changeCluster(func() { clear(o.files[:]) })})
 	for _, file := range files {
 		const shownBytes, shownLines = 2000, 4
-		lines := strings.Split(lesson.NormalizePaste(file.Data[:min(len(file.Data), shownBytes)]), "\n")
+		start := lesson.NormalizePaste(file.Data[:min(len(file.Data), shownBytes)])
+		lines := strings.Split(start, "\n")
 		if len(lines) > shownLines {
 			lines = append(lines[:shownLines], "…")
 		}

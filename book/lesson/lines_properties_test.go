@@ -37,7 +37,8 @@ func TestPastedPropertiesAreOfferedAsALineForTheirOwner(t *testing.T) {
 	for name, c := range map[string]struct{ typed, want string }{
 		"a new producer": {
 			typed: start + "bootstrap.servers=kafka:9092\n\n# Durability\nacks = 1\n" +
-				"sasl.jaas.config=Plain required \\\n  password=\"hunter2\";\nlinger.ms: 5\nwait 1s",
+				"sasl.jaas.config=Plain required \\\n  password=\"hunter2\";\n" +
+				"linger.ms: 5\nwait 1s",
 			want: start + "producer app acks=1 linger.ms=5\nwait 1s"},
 		"a new consumer": {typed: start + "group.id=billing\nauto.offset.reset=earliest",
 			want: start + "consumer reader payments group=billing auto.offset.reset=earliest"},

@@ -250,8 +250,8 @@ func (e *explaining) object() any {
 		Skipped:    append([]string{}, e.report.Skipped...),
 		Incomplete: append([]logscan.Incomplete{}, e.report.Incomplete...)}
 	for _, u := range e.report.Unrecognised {
-		out.Unrecognised = append(out.Unrecognised,
-			jsonUnrecognised{File: u.File, Line: u.Line, Text: secret.Quote(u.Text), Count: u.Count})
+		out.Unrecognised = append(out.Unrecognised, jsonUnrecognised{File: u.File, Line: u.Line,
+			Text: secret.Quote(u.Text), Count: u.Count})
 	}
 	for _, c := range e.report.Findings {
 		out.Kinds = append(out.Kinds, e.explained(c))

@@ -91,7 +91,8 @@ func (d *Document) warnOfNearTerms(n ast.Node) {
 			continue
 		}
 		for _, broken := range brokenTerm.FindAll(words, -1) {
-			d.warn(d.lineAt(piece.Value.Index().Start), advice, broken[bytes.IndexAny(broken, "([{"):])
+			d.warn(d.lineAt(piece.Value.Index().Start), advice,
+				broken[bytes.IndexAny(broken, "([{"):])
 		}
 		words = nil
 	}

@@ -64,7 +64,8 @@ func (p *paste) withoutKeyMaterial(line string) string {
 		hasBothCases := len(lower) > 0 && strings.ToLower(run) != run
 		isMixed := hasBothCases && digitInside.MatchString(run)
 		hasNoWords := hasBothCases && len(strings.Join(lower, "")) < 3*len(lower)
-		return len(run) >= 7 && (isMixed && !p.isSentence || p.handlesCredential && !isPlain(run)) ||
+		isSuspect := isMixed && !p.isSentence || p.handlesCredential && !isPlain(run)
+		return isSuspect && len(run) >= 7 ||
 			hasNoWords && (isMixed && len(run) >= 12 || len(run) >= 24) || longHex.MatchString(run)
 	}
 	return longWord.ReplaceAllStringFunc(line, func(word string) string {

@@ -184,7 +184,7 @@ func TestSendNamesItsKeyAndUndoesNoDelete(t *testing.T) {
 	const send = "; send shop orders records="
 	for history, want := range map[string]string{
 		written + "(a=1)":                                     "bob",
-		written + "(bob=1)":                                   "carol", // the other button deletes bob
+		written + "(bob=1)":                                   "carol", // Delete takes bob
 		written + "(a=1)" + send + "(bob)":                    "carol",
 		written + "(a=1)" + send + "(bob)" + send + "(carol)": "dave",
 	} {

@@ -1,0 +1,3 @@
+package lesson
+
+import _ "highwater/tests/support/fixedseed"
