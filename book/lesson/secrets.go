@@ -105,14 +105,17 @@ func pasteWithoutSecrets(text string) string { return secret.RemoveFromPaste(tex
 var restOfSecret = regexp.MustCompile(regexp.QuoteMeta(secret.Hidden) + `( +[^\s=\\]+)+(\s|$)`)
 
 func commandWithoutSecrets(text string) string {
+	name, _, _ := strings.Cut(bareLine(text), " ")
+	verb, isVerb := line.Find(name)
+	if verb.Group == line.OnSession { // its # begins a link's keys, and no comment
+		return secret.Remove(text)
+	}
 	command := text[:commentAt(text)]
 	comment := pasteWithoutSecrets(text[len(command):])
-	name, _, _ := strings.Cut(bareLine(command), " ")
-	verb, isVerb := line.Find(name)
 	switch {
 	case !isVerb:
 		return secret.RemoveFromArguments(command, isHarmless) + comment
-	case verb.Free, verb.Group == line.OnSession:
+	case verb.Free:
 		return secret.Remove(command) + comment
 	}
 	clean := argumentsWithoutSecrets(command, &verb)

@@ -141,7 +141,8 @@ func (p *paste) weigh(x pair) (isSetting, mayBeSetting bool) {
 	case x.sign == ":" && !x.isQuotedName && !isCode && (!x.isFirst || isSentence):
 		return isCredential && x.isFirst && !label.MatchString(x.name),
 			isCredential || isConfig && !isSentence
-	case isCredential, isConfig, x.sign == ">", x.isFirst && p.inBlock, p.isCode && p.isLogin:
+	case isCredential, isConfig, x.isFirst && p.inBlock, p.isCode && p.isLogin,
+		x.sign == ">" && len(x.name) > len("em"): // a shorter tag is HTML's
 		return true, true
 	case x.sign == ":" && label.MatchString(x.name) && !isCode && !strings.HasSuffix(x.rest, ","):
 		return false, false
