@@ -51,7 +51,8 @@ func (s *step) jump(span, gap api.Span) error {
 			s.holdRetries(until)
 		}
 		known := len(s.events)
-		if s.runToChange(until); len(s.events) > known {
+		s.runToChange(until)
+		if len(s.events) > known {
 			changedAt = s.w.Now
 			s.countLosses()
 		}

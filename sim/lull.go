@@ -190,8 +190,8 @@ func periodOf(now api.Time, values []api.Time) api.Time {
 		for i < len(values) && values[i]-values[i-n] == period {
 			i++
 		}
-		if last := values[i-1] + 2*period; i == len(values) {
-			if last < now || last < values[0].Add(LullTime) {
+		if i == len(values) {
+			if values[i-1]+2*period < max(now, values[0].Add(LullTime)) {
 				return 0
 			}
 			return period
