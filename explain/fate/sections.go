@@ -265,24 +265,3 @@ func (c *Cell) Until() api.Time {
 	}
 	return c.Hold.Event.Time
 }
-
-// IsLike reports whether another run of the same commands has given each call the same fate: its
-// answer, its state in each log, and the times that each consumer got it. The same broker must lead
-// at the end too, since the picture shows that.
-func (t *Table) IsLike(other *Table) bool {
-	return slices.EqualFunc(t.Sections(nil), other.Sections(nil), func(a, b Section) bool {
-		return slices.EqualFunc(slices.Concat(a.Lines...), slices.Concat(b.Lines...),
-			func(x, y *Row) bool { return endAlike(&a, x, &b, y) })
-	})
-}
-
-// endAlike compares row x of section a with row y of section b, which is of another run.
-func endAlike(a *Section, x *Row, b *Section, y *Row) bool {
-	isReadAlike := func(r, o Reader) bool { return r.got[x] == o.got[y] }
-	isStoredAlike := func(l, o Log) bool {
-		return slices.Equal(l.Brokers, o.Brokers) && l.Leader == o.Leader &&
-			slices.EqualFunc(l.Cells(x), o.Cells(y), func(c, d Cell) bool { return c.isLike(&d) })
-	}
-	return x.Answer == y.Answer && slices.EqualFunc(a.Readers, b.Readers, isReadAlike) &&
-		slices.EqualFunc(a.Logs, b.Logs, isStoredAlike) && slices.Equal(a.givenBy(x), b.givenBy(y))
-}

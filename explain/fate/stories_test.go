@@ -68,7 +68,6 @@ func comparison(t *testing.T, story string) string {
 	beginning, endings, _ := strings.Cut(story, "either ")
 	one, other, _ := strings.Cut(endings, "; or ")
 	p, original := printer{Table: tableOf(t, beginning+one)}, tableOf(t, beginning+other)
-	p.line("alike:", p.IsLike(original))
 	differing, _ := p.Compare(original, fate.Scope{
 		HasRow:    func(_ *fate.Table, row *fate.Row) bool { return row.Key != "ignored" },
 		HasReader: func(t *fate.Table, id api.NodeID) bool { return t.World.Name(id) != "ignored" },

@@ -101,18 +101,6 @@ func TestAnAbortedRepeatIsNoFurtherCopy(t *testing.T) {
 	}
 }
 
-func TestOnlyItsOwnMirrorMakerPassesARecord(t *testing.T) {
-	var a Audit
-	a.route(siteA, siteB, true).add(copyRun{source: Range{To: 2}})
-	a.route(siteB, siteA, false).add(copyRun{source: Range{To: 2}})
-	a.MakerAssigned(siteA, siteC)
-	assert.True(t, a.passed(siteA, siteB, 1))
-	assert.False(t, a.passed(siteA, siteB, 2), "the next record")
-	assert.False(t, a.passed(siteB, siteA, 1), "a mirror")
-	assert.False(t, a.passed(siteC, siteB, 1), "another source")
-	assert.False(t, a.passed(siteA, siteC, 1), "a target that has nothing yet")
-}
-
 func TestACopyCountsOnlyOnItsOwnRoute(t *testing.T) {
 	var a Audit
 	a.route(siteA, siteB, true).add(copyRun{source: Range{To: 2}, target: Range{To: 2}})

@@ -25,9 +25,8 @@ type Surplus struct {
 	Displaced int64
 	// Since is the timestamp of the first one.
 	Since api.Time
-	// First is where that one is. Passed is set if MirrorMaker 2 has copied a later one.
-	First  Origin
-	Passed bool
+	// First is where that one is.
+	First Origin
 }
 
 // Surplus compares two logs. What the other has deleted by retention or compaction, it does not
@@ -51,7 +50,6 @@ func (a *Audit) Surplus(here, there Side) (s Surplus) {
 			if s.Records == 0 {
 				s.Since = api.FromMS(b.MaxTimestamp)
 				s.First = Origin{Offset: max(b.BaseOffset, gap.from), Epoch: b.LeaderEpoch}
-				s.Passed = a.passed(here.Place, there.Place, s.First.Offset)
 			}
 			s.Records += n
 			if there.Log != nil && b.LastOffset() < there.Log.EndOffset {
@@ -121,13 +119,6 @@ func (a *Audit) promised(here Side) offsetSet {
 		}
 	}
 	return union(parts)
-}
-
-func (a *Audit) passed(source, target Place, offset int64) bool {
-	return slices.ContainsFunc(a.routes, func(r route) bool {
-		sameRoute := r.source == source && r.target == target
-		return r.translates && sameRoute && r.latest != nil && offset < r.latest.source.To
-	})
 }
 
 // WasCopied reports whether a record has ever been copied between two partitions. With
