@@ -4,8 +4,6 @@ import "highwater/core/log"
 
 // Result is what Apply did.
 type Result struct {
-	// Removed are the segments that the cleaned ones replaced, in order.
-	Removed []log.Removal
 	// Checkpoint is the entry in cleaner-offset-checkpoint afterwards, -1 without one.
 	Checkpoint int64
 	// Cleaned says that the pass came to its end.
@@ -25,8 +23,7 @@ func Apply(l *log.Log, p *Plan) Result {
 	shift := 0
 	for i := range p.Groups {
 		g := &p.Groups[i]
-		removed := l.ReplaceSegments(g.Cleaned, g.From-shift, g.To-shift, p.Now)
-		r.Removed = append(r.Removed, removed...)
+		l.ReplaceSegments(g.Cleaned, g.From-shift, g.To-shift, p.Now)
 		shift += g.To - g.From - len(g.Cleaned)
 	}
 	if !p.Choice.Nothing() && p.Death == nil {

@@ -37,7 +37,7 @@ func (c *Coordinator) append(
 	s *Shard, m *Metadata, v Values, p pending, reason why.Why, e *Effects,
 ) {
 	p.txn, p.partition, p.epoch, p.values, p.why = m.ID, s.Partition, s.Epoch, v, reason
-	e.note(Note{Kind: NotePrepared, ID: m.ID, From: m.State, To: v.State, Why: reason})
+	e.note(Note{Kind: NotePrepared, From: m.State, To: v.State, Why: reason})
 	c.put(p, e)
 }
 
@@ -82,7 +82,7 @@ func (c *Coordinator) OnAppended(now api.Time, id AppendID, code errcode.Code) E
 	} else {
 		m.becomes(p.values)
 	}
-	e.note(Note{Kind: NoteState, ID: p.txn, From: from, To: p.values.State,
+	e.note(Note{Kind: NoteState, From: from, To: p.values.State,
 		A: p.values.ProducerID, B: int64(p.values.Epoch), Why: p.why})
 	switch p.then {
 	case thenAnswer:
@@ -112,8 +112,6 @@ func appendError(code errcode.Code) errcode.Code {
 func (c *Coordinator) notAppended(
 	now api.Time, m *Metadata, p pending, code errcode.Code, e *Effects,
 ) {
-	e.note(Note{Kind: NoteFailed, ID: p.txn, From: m.State, To: p.values.State, Code: code,
-		Why: why.TxnAppendFailed})
 	if p.then == thenComplete && code == errcode.CoordinatorNotAvailable {
 		p.again = true
 		c.Appends = append(c.Appends, p)

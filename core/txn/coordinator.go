@@ -124,21 +124,14 @@ type NoteKind uint8
 const (
 	NotePrepared NoteKind = iota // From State to To is being written
 	NoteState                    // From State to To holds: the record is in the log
-	NoteFailed                   // the record was not written; Code
-	NoteMarker                   // markers to Node queued
-	NoteMarked                   // the leader of TP has answered; Code
 	NoteLoaded                   // the partition A of __transaction_state is loaded; B ids
 )
 
 // Note is something that happened inside the coordinator.
 type Note struct {
 	Kind     NoteKind
-	ID       string
 	From, To State
-	TP       api.TP
-	Node     int32
 	A, B     int64
-	Code     errcode.Code
 	Why      why.Why
 }
 

@@ -170,7 +170,7 @@ func TestANewInstance(t *testing.T) {
 		a := d.init("t")
 		assert.Equal(t, errcode.ConcurrentTransactions, a.Code)
 		assert.Equal(t, why.TxnCompleting, a.Why)
-		assert.Equal(t, why.TxnFencing, d.notes[len(d.notes)-3].Why)
+		assert.Equal(t, why.TxnFencing, d.notes[len(d.notes)-2].Why)
 		assert.Equal(t, fmt.Sprintf("PrepareAbort pid=7000 pe=1 last=%d", last), d.state())
 		assert.Equal(t, why.TxnCompleting, d.init("t").Why)
 		d.holdMarkers = false

@@ -15,7 +15,6 @@ type ask struct {
 	who     api.PIDEpoch
 	commit  bool
 	version int16 // transaction version
-	client  bool  // it is an EndTxn request
 	fence   bool  // the pending state is PrepareEpochFence
 	why     why.Why
 }

@@ -34,7 +34,7 @@ func (c *Coordinator) Handle(now api.Time, reply ReplyID, body api.Body) Effects
 		}
 		c.end(now, &ask{request: request{reply: reply, body: r}, id: r.TransactionalID,
 			who: api.PIDEpoch{PID: r.ProducerID, Epoch: r.ProducerEpoch}, commit: r.Committed,
-			version: version, client: true}, &e)
+			version: version}, &e)
 	}
 	return e
 }

@@ -108,8 +108,6 @@ func (c *Coordinator) sendTo(node int32, e *Effects) {
 		if len(marker.Partitions) > 0 {
 			out.Of = append(out.Of, end.ID)
 			out.Body.Markers = append(out.Body.Markers, marker)
-			e.note(Note{Kind: NoteMarker, ID: end.ID, Node: node,
-				A: int64(len(marker.Partitions))})
 		}
 	}
 	c.Out = append(c.Out, out)
@@ -192,7 +190,6 @@ func (c *Coordinator) marked(
 	if j < 0 {
 		return
 	}
-	e.note(Note{Kind: NoteMarked, ID: id, TP: tp, Node: out.Node, Code: code})
 	switch code {
 	case errcode.None, errcode.UnsupportedForMessageFormat, errcode.UnsupportedVersion,
 		errcode.ReadOnlyTopic: // a copy by now: what was open there is cut, or ended by its source
@@ -267,8 +264,7 @@ func (c *Coordinator) Load(now api.Time, partition int32, records []Logged) Effe
 	for i := range s.Txns {
 		m := &s.Txns[i]
 		if m.State.Preparing() {
-			e.note(Note{Kind: NotePrepared, ID: m.ID, From: m.State, To: m.State,
-				Why: why.TxnResumed})
+			e.note(Note{Kind: NotePrepared, From: m.State, To: m.State, Why: why.TxnResumed})
 			c.mark(now, s, m, &e)
 		}
 	}

@@ -219,8 +219,8 @@ func TestTheScriptTellsTheStepsAndRunsNothing(t *testing.T) {
 	} {
 		w, now := drilled(t, c.workload, c.steps)
 		var steps []Step
-		for i, command := range strings.Split(c.commands, "; ") {
-			steps = append(steps, Step{command, "step", api.Span(i) * 400 * api.Millisecond})
+		for _, command := range strings.Split(c.commands, "; ") {
+			steps = append(steps, Step{command, "step"})
 		}
 		assert.Regexp(t, c.want, strings.Join(w.Script(now, "start", steps), "\n"), c.name)
 	}

@@ -60,8 +60,6 @@ func roundedSeconds(span api.Span) int64 { return int64((span + api.Second/2) / 
 // Step is a command that the reader gave, and one line that tells when, and what it did.
 type Step struct {
 	Command, Comment string
-	// At is the time since the drill began.
-	At api.Span
 }
 
 // Script tells the steps as a shell's comments, with the settings of each MirrorMaker. It has no

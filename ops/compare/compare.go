@@ -245,13 +245,11 @@ func (c *comparison) count() {
 	case c.walked || a.BaseOffset != b.BaseOffset || a.LastOffset() != b.LastOffset():
 	case a.CRC != b.CRC || a.Size() != b.Size():
 		c.report.Rewritten++
-		c.report.Ruler.at(a.BaseOffset).Rewritten++
 		if full(a) && full(b) && a.MaxTimestamp != b.MaxTimestamp {
 			c.report.Retimed++
 		}
 	case a.LeaderEpoch != b.LeaderEpoch:
 		c.report.Epochs++
-		c.report.Ruler.at(a.BaseOffset).Epochs++
 	}
 }
 

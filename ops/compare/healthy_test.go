@@ -177,8 +177,6 @@ func requireRuler(t *rapid.T, r *compare.Report, logs ...*log.Log) {
 		for side := range want[i].Held {
 			want[i].Only[side] = max(want[i].Held[side]-want[i].Held[1-side], 0)
 		}
-		want[i].Rewritten, want[i].Epochs = r.Ruler.Stretches[i].Rewritten,
-			r.Ruler.Stretches[i].Epochs
 	}
 	require.Equal(t, want, r.Ruler.Stretches)
 }

@@ -13,8 +13,6 @@ type Ruler struct {
 type Stretch struct {
 	// Held counts the records and markers of each replica, Only those that the other does not have.
 	Held, Only [2]int64
-	// Rewritten counts the batches that have other bytes there, Epochs those with another epoch.
-	Rewritten, Epochs int64
 }
 
 // stretches is how many a ruler has at most.

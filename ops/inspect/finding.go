@@ -53,14 +53,12 @@ type findings struct {
 	list  []Finding
 	more  int
 	worst Level
-	bad   bool
 	// incomplete says that a file vanished, so the files cannot be checked against each other.
 	incomplete bool
 }
 
 func (f *findings) add(x Finding) {
 	f.worst = max(f.worst, x.Level)
-	f.bad = f.bad || x.Level > Note
 	if len(f.list) < findingsMax {
 		f.list = append(f.list, x)
 		return

@@ -11,7 +11,7 @@ import (
 // account is what a lesson says and shows of itself in one language. The cache keeps it, so all
 // its fields are exported.
 type account struct {
-	ID, Part, Title, Claim  string
+	ID, Title, Claim        string
 	Alt                     string // its first picture in words
 	Moments                 []moment
 	Stops                   map[string][]string // by variant
@@ -57,7 +57,7 @@ func (s site) account(draw *studio, p still) (a account, err error) {
 		return a, err
 	}
 	st := session.Status()
-	a = account{ID: st.Lesson, Part: st.Part, Title: st.Title, Claim: st.Claim,
+	a = account{ID: st.Lesson, Title: st.Title, Claim: st.Claim,
 		Alt: st.Description, Experimenting: st.Experimenting, Incident: st.Incident != nil,
 		Sandbox: st.Sandbox != nil}
 	err = s.addStills(draw, p, &a)

@@ -210,13 +210,11 @@ func (s *Session) drillReport(r *player.Run, step int) []incident.Section {
 // drillSteps are the reader's actions up to a step of the run, and that step as their end.
 func (s *Session) drillSteps(r *player.Run, step int) (steps []drill.Step) {
 	actions := s.incident.Actions
-	began := r.Home().TimeAfter(r.Home().Stops[0].Step)
 	if len(actions) > 0 && actions[0].Ordinal > 0 {
-		began = actions[0].At
 		steps = append(steps, drill.Step{Comment: s.say("incident.omitted")})
 	}
 	add := func(at api.Time, command, sentence string) {
-		steps = append(steps, drill.Step{Command: command, At: api.Span(at - began),
+		steps = append(steps, drill.Step{Command: command,
 			Comment: incident.Clock(at) + " " + sentence})
 	}
 	for _, a := range actions {

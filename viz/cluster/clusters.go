@@ -123,28 +123,18 @@ type Relay struct {
 	Up       bool
 	// Copy is the number of the topic in To, or -1 until it is made.
 	Copy int32
-	// Groups are where groups would go on in the copy.
-	Groups []world.Translation
 }
 
-// RelayOf finds the MirrorMaker that copies a partition, nil if none does.
-func RelayOf(w *world.World, topic, part int32) *Relay {
+// IsRelayed reports whether a MirrorMaker 2 has made a copy of a topic.
+func IsRelayed(w *world.World, topic int32) bool {
 	for _, m := range w.Makers {
 		from, to := m.Ends[mirrormaker.Source], m.Ends[mirrormaker.Target]
 		name := m.Worker.Config.Remote(TopicName(w, topic))
-		r := &Relay{Name: m.Name, From: from, To: to, Up: m.Up,
-			Copy: w.Clusters[to].Image().TopicIndex(name)}
-		if TopicIn(w, from, topic) == nil || r.Copy < 0 {
-			continue
+		if TopicIn(w, from, topic) != nil && w.Clusters[to].Image().TopicIndex(name) >= 0 {
+			return true
 		}
-		for _, t := range w.Translations(m) {
-			if t.Topic == name && t.Number == part {
-				r.Groups = append(r.Groups, t)
-			}
-		}
-		return r
 	}
-	return nil
+	return false
 }
 
 func replicaOf(b *broker.Broker, r *broker.Replica) Replica {

@@ -45,7 +45,7 @@ func toolButtons(k ui.Kit, p *view.Panel, b draw.Box) float32 {
 		for _, icon := range icons {
 			i := slices.IndexFunc(p.Tools, func(t view.Button) bool { return t.Icon == icon })
 			if i >= 0 {
-				k.Tool(draw.B(x-width, b.Y, width, b.H), icon, "", sayOf(p.Tools[i]))
+				k.Tool(draw.B(x-width, b.Y, width, b.H), icon, sayOf(p.Tools[i]))
 				x -= width + buttonGap
 			}
 		}

@@ -78,7 +78,7 @@ func buttons(k ui.Kit, p *view.Panel, b draw.Box) float32 {
 				box.W = max(navWidth, k.T.Words(theme.Body).Bold().Width(it.Label)+24)
 				navButton(k, box, it)
 			} else {
-				k.Round(box, it.Icon, false, sayOf(it))
+				k.Round(box, it.Icon, sayOf(it))
 			}
 			x += box.W + buttonGap
 		}

@@ -72,7 +72,7 @@ func timeButtons(k ui.Kit, in *view.Input, row draw.Box) {
 	const margin, padding = 12, 20
 	p, words := in.Panel, k.T.Words(theme.Body)
 	row = row.Pad(margin, (row.H-timeButtonHeight)/2)
-	k.Round(draw.B(row.X, row.Y, row.H, row.H), p.Transport[play].Icon, false,
+	k.Round(draw.B(row.X, row.Y, row.H, row.H), p.Transport[play].Icon,
 		sayOf(p.Transport[play]))
 	if !barHasButtons(in) {
 		return

@@ -33,38 +33,27 @@ func Target(b draw.Box) draw.Box {
 }
 
 // Round draws a round button with an icon.
-func (k Kit) Round(b draw.Box, icon Icon, primary bool, s Say) {
-	fill, edge, ink := k.T.Card, k.T.Line, k.T.Ink
-	if primary {
-		fill, edge, ink = k.T.Wood, k.T.Wood, k.T.Pale
-	}
+func (k Kit) Round(b draw.Box, icon Icon, s Say) {
+	ink := k.T.Ink
 	if s.Off {
 		ink = k.T.Line
 	}
-	k.Rect(b, draw.Fill(fill).Edged(edge, 1).Round(b.H/2))
+	k.Rect(b, draw.Fill(k.T.Card).Edged(k.T.Line, 1).Round(b.H/2))
 	k.Icon(icon, b.Mid(), b.H*0.4, ink)
 	k.hit(Target(b), s)
 }
 
-// Tool draws a square button with an icon, a label or both.
-func (k Kit) Tool(b draw.Box, icon Icon, label string, s Say) {
+// Tool draws a square button with an icon.
+func (k Kit) Tool(b draw.Box, icon Icon, s Say) {
 	fill, edge, ink := draw.RGBA{}, k.T.Line, k.T.Mute
 	if s.On {
 		fill, edge, ink = k.T.Card, k.T.Wood, k.T.Ink
 	}
-	if s.Off && label == "" {
+	if s.Off {
 		ink = k.T.Line
 	}
 	k.Rect(b, draw.Fill(fill).Edged(edge, 1).Round(8))
-	at, in := b.Mid(), b
-	if icon != NoIcon && label != "" {
-		at.X = b.X + 16
-		_, in = b.CutLeft(26, 0)
-	}
-	k.Icon(icon, at, 14, ink)
-	if label != "" {
-		k.TextIn(in.Pad(6, 0), label, k.T.Words(theme.Body).In(ink).At(draw.Middle))
-	}
+	k.Icon(icon, b.Mid(), 14, ink)
 	k.hit(Target(b), s)
 }
 

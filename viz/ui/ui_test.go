@@ -32,8 +32,8 @@ func TestIconsAreShapes(t *testing.T) {
 func TestControlsAnswer(t *testing.T) {
 	say := Say{Line: "step", Tip: "One step on"}
 	for name, draws := range map[string]func(k Kit){
-		"round": func(k Kit) { k.Round(draw.B(10, 10, 20, 20), Play, true, say) },
-		"tool":  func(k Kit) { k.Tool(draw.B(10, 10, 38, 18), Moon, "Dark", say) },
+		"round": func(k Kit) { k.Round(draw.B(10, 10, 20, 20), Play, say) },
+		"tool":  func(k Kit) { k.Tool(draw.B(10, 10, 38, 18), Moon, say) },
 		"chip":  func(k Kit) { k.Chip(draw.B(10, 10, k.ChipWidth("wait"), 20), "wait", say) },
 		"off": func(k Kit) {
 			k.Chip(draw.B(10, 10, 90, 28), "start", Say{Off: true, Tip: "It is running",

@@ -12,8 +12,6 @@ type ClientPlan struct {
 	// Above and Below are the room that the cards take around the logs, and Notice is that of the
 	// weakened rules, at the very top. A screen drops a row by setting it to 0.
 	Above, Below, Notice float32
-	// AboveNamed and BelowNamed are set if that row has a client that the story needs.
-	AboveNamed, BelowNamed bool
 
 	area   draw.Box
 	layout *planner.Layout
@@ -35,10 +33,8 @@ func PlanClients(in *Input, area draw.Box, logsWidth float32, weakened []string,
 		switch card.Side {
 		case draw.Up:
 			p.Above = max(p.Above, logs.Y-card.Box.Y)
-			p.AboveNamed = p.AboveNamed || card.Client.Named
 		case draw.Down:
 			p.Below = max(p.Below, card.Box.Bottom()-logs.Bottom())
-			p.BelowNamed = p.BelowNamed || card.Client.Named
 		}
 	}
 	return p

@@ -96,7 +96,7 @@ func (s *scene) chosen() (topic, part int32) {
 	switch q := &s.in.Select; q.Kind {
 	case view.SelectRecord, view.SelectSegment, view.SelectMirror:
 		if t := cluster.Topic(s.in.After, q.Topic); t != nil && !t.Internal() &&
-			(len(s.in.After.Makers) == 0 || cluster.RelayOf(s.in.After, q.Topic, q.Part) != nil) {
+			(len(s.in.After.Makers) == 0 || cluster.IsRelayed(s.in.After, q.Topic)) {
 			return q.Topic, q.Part
 		}
 	}
