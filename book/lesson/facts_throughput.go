@@ -47,11 +47,7 @@ func throughputFact(w *world.World, p *world.Producer) (value, error) {
 }
 
 func give(run *sim.Run, text string) error {
-	parsed, err := line.Parse(text)
-	if err != nil {
-		return err
-	}
-	command, err := parsed.Command()
+	command, err := line.ParseCommand(text)
 	if err != nil {
 		return err
 	}

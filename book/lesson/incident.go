@@ -37,11 +37,7 @@ func checkCommands(kind string, commands []string) error {
 			kind, buttonCommandsMax)
 	}
 	for _, text := range commands {
-		command, err := line.Parse(text)
-		if err == nil {
-			_, err = command.Command()
-		}
-		if err != nil {
+		if _, err := line.ParseCommand(text); err != nil {
 			return fmt.Errorf("do=: in %.60q, %w", text, err)
 		}
 	}

@@ -46,11 +46,7 @@ func (b *brokerCounts) note(command string) {
 
 // clusterOfBroker is the number of the cluster whose broker a command names, or 0 for a wrong one.
 func clusterOfBroker(command string) int64 {
-	parsed, err := line.Parse(command)
-	if err != nil {
-		return 0
-	}
-	c, err := parsed.Command()
+	c, err := line.ParseCommand(command)
 	if err != nil {
 		return 0
 	}

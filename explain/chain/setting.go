@@ -194,11 +194,7 @@ func (f *finder) given(key string, may func(c *world.Command) bool) (int, string
 		if cause.Kind != event.CauseLine {
 			continue
 		}
-		l, err := line.Parse(cause.Line)
-		if err != nil {
-			continue
-		}
-		c, err := l.Command()
+		c, err := line.ParseCommand(cause.Line)
 		if err == nil && may(&c) && slices.ContainsFunc(c.Settings, func(s metadata.Setting) bool {
 			return s.Key == key && !s.Gone
 		}) {

@@ -46,7 +46,7 @@ func (w Workload) Estimate() (Estimate, error) {
 		"traffic shop orders every="+every.String(), "wait "+length.String())
 	run := &sim.Run{W: world.New()}
 	for _, text := range commands {
-		c, err := parseCommand(text)
+		c, err := line.ParseCommand(text)
 		if err == nil {
 			_, err = sim.Do(run, c)
 		}
@@ -80,14 +80,6 @@ func (w Workload) linkFor(scale int64) string {
 		unit = api.Millisecond
 	}
 	return fmt.Sprintf("bandwidth %d size=%d", api.Second/unit, link.PerRecord()/unit)
-}
-
-func parseCommand(text string) (world.Command, error) {
-	parsed, err := line.Parse(text)
-	if err != nil {
-		return world.Command{}, err
-	}
-	return parsed.Command()
 }
 
 // Verdict tells the cost, and compares it with the target.

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/explain/forecast"
+	"highwater/sim/line"
 	"highwater/sim/world"
 )
 
@@ -73,7 +74,7 @@ func (w Workload) Script(now *world.World, opening string, steps []Step) (lines 
 	for _, step := range steps {
 		lines = append(lines, "# "+strings.Join(strings.Fields(step.Comment), " "))
 		// The clock's own entries are no commands.
-		if c, err := parseCommand(step.Command); err == nil && c.Verb == world.MakeMaker {
+		if c, err := line.ParseCommand(step.Command); err == nil && c.Verb == world.MakeMaker {
 			for _, setting := range w.flowSettings(names, step.Command, c) {
 				lines = append(lines, "#   "+setting)
 			}

@@ -97,10 +97,8 @@ func newAlphabet(w *world.World, f Faults) ([]Move, error) {
 
 // add puts a line into the alphabet.
 func (a *alphabet) add(m Move) {
-	l, err := line.Parse(m.Line)
-	if err == nil {
-		m.command, err = l.Command()
-	}
+	var err error
+	m.command, err = line.ParseCommand(m.Line)
 	if err != nil && a.err == nil {
 		a.err = fmt.Errorf("%s: %w", m.Line, err)
 	}

@@ -328,3 +328,12 @@ func (l Line) Extra() []Arg {
 	}
 	return out
 }
+
+// ParseCommand reads a line and returns its command.
+func ParseCommand(text string) (world.Command, error) {
+	l, err := Parse(text)
+	if err != nil {
+		return world.Command{}, err
+	}
+	return l.Command()
+}

@@ -186,11 +186,7 @@ func (p *Player) Give(l line.Line, text string, max int) error {
 func (p *Player) RunOn(max int) error { return p.runOn("", max) }
 
 func (p *Player) runOn(wait string, max int) error {
-	l, err := line.Parse(cmp.Or(wait, runOn))
-	if err != nil {
-		return err
-	}
-	c, err := l.Command()
+	c, err := line.ParseCommand(cmp.Or(wait, runOn))
 	if err != nil {
 		return err
 	}

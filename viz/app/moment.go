@@ -170,10 +170,8 @@ func (s *snapshot) valueLabel(p *lesson.Param, v string) string {
 	if n, err := strconv.ParseInt(v, 10, 64); err == nil && n > 0 && n%(1<<20) == 0 {
 		return i18n.Number(n>>20) + i18n.NBSP + s.say("ui.mib")
 	}
-	if l, err := line.Parse("wait " + v); err == nil {
-		if c, err := l.Command(); err == nil && c.Span > 0 {
-			return i18n.Duration(s.lang, c.Span.MS())
-		}
+	if c, err := line.ParseCommand("wait " + v); err == nil && c.Span > 0 {
+		return i18n.Duration(s.lang, c.Span.MS())
 	}
 	if span, err := api.ParseSpan(v); err == nil && span == 0 {
 		return "0" // in any unit

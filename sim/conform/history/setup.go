@@ -37,11 +37,7 @@ func (h *History) readHeader(number int, text string) error {
 		return errors.New("neither a numbered step nor a result, nor a kafka, cluster or topic " +
 			"line: " + text)
 	}
-	l, err := line.Parse(strings.TrimSpace(text))
-	if err != nil {
-		return err
-	}
-	c, err := l.Command()
+	c, err := line.ParseCommand(strings.TrimSpace(text))
 	h.setup = append(h.setup, setupLine{number, c})
 	return err
 }

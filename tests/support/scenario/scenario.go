@@ -45,9 +45,7 @@ func Play(t *testing.T, run *sim.Run, commands string) *world.World {
 		if text == "" {
 			continue
 		}
-		parsed, err := line.Parse(text)
-		require.NoError(t, err, text)
-		command, err := parsed.Command()
+		command, err := line.ParseCommand(text)
 		require.NoError(t, err, text)
 		step, err := sim.Do(run, command)
 		require.NoError(t, err, text)

@@ -179,11 +179,7 @@ func (r *Run) LatestSetting(n int) string {
 		if cause.Kind != event.CauseLine {
 			continue
 		}
-		l, err := line.Parse(cause.Line)
-		if err != nil {
-			continue
-		}
-		c, err := l.Command()
+		c, err := line.ParseCommand(cause.Line)
 		configures := err == nil &&
 			(c.Verb == world.Alter || c.Verb == world.Configure || c.Verb == world.MakeCluster)
 		if !configures || len(c.Settings) == 0 {
