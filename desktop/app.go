@@ -3,7 +3,6 @@ package desktop
 import (
 	"cmp"
 	"errors"
-	"io/fs"
 	"strings"
 	"time"
 
@@ -126,12 +125,9 @@ func New(system System, o Options) (*App, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, name := range assets.LessonNames() {
-		text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
-		if err != nil {
-			return nil, err
-		}
-		a.sources = append(a.sources, app.Source{Name: name + ".lesson", Text: string(text)})
+	a.sources, err = app.BuiltinSources()
+	if err != nil {
+		return nil, err
 	}
 	a.settings, unreadable = a.store.load()
 	s := &a.settings

@@ -9,6 +9,7 @@ import (
 
 	"highwater/book/lesson"
 	"highwater/book/lessonfile"
+	"highwater/publish/article"
 	"highwater/viz/app"
 )
 
@@ -41,7 +42,7 @@ func (a *App) Open(targets ...string) {
 			err = a.openLink(target)
 		case errors.Is(err, os.ErrNotExist):
 			err = errors.New(a.say("desktop.missing", "path", target))
-		case isArticleFile(target) && (err != nil || !info.IsDir()):
+		case article.IsMarkdown(target) && (err != nil || !info.IsDir()):
 			err = a.openArticle(target)
 		case isLessonFile(target), err == nil && info.Mode().IsRegular() && isHistoryFile(target):
 			err = a.openLessonFile(target)

@@ -192,11 +192,6 @@ func (a *App) goBack() {
 	}
 }
 
-func isArticleFile(path string) bool {
-	extension := strings.ToLower(filepath.Ext(path))
-	return slices.Contains([]string{".md", ".markdown", ".mdx"}, extension)
-}
-
 func (a *App) openArticle(path string) error {
 	path, err := filepath.Abs(path)
 	if err != nil {

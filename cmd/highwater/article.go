@@ -16,6 +16,7 @@ import (
 	"highwater/publish/article"
 	"highwater/publish/cache"
 	"highwater/publish/site"
+	"highwater/viz/app"
 )
 
 const articleHelp = `
@@ -90,7 +91,7 @@ func runArticle(args []string, out io.Writer) (int, error) {
 		return exitUsage, errors.New("-source requires -plan")
 	case dir == "" && input.sourceCopy == "":
 		return exitUsage, errors.New("specify the output directory with -o DIR")
-	case name != filepath.Base(name) || !isMarkdown(name):
+	case name != filepath.Base(name) || !article.IsMarkdown(name):
 		return exitUsage, fmt.Errorf("-name %s: expected a file name such as post.md", name)
 	case !slices.Contains([]string{"", "png", "gif"}, play.Images):
 		return exitUsage, fmt.Errorf("-images %s: expected png or gif", play.Images)
@@ -154,7 +155,7 @@ func writeArticle(input articleInput, play article.Options, output site.ArticleO
 	}
 	doc.Site, doc.MDX = input.hosted, doc.MDX || article.IsMDX(output.Markdown)
 	doc.Habr, doc.IsPage = input.isForHabr, output.IsPage
-	play.Lessons, err = lessonSources()
+	play.Lessons, err = app.BuiltinSources()
 	if err != nil {
 		return err
 	}
@@ -194,11 +195,6 @@ func assetsDirFor(name string) string {
 		return "highwater"
 	}
 	return "highwater-" + strings.ReplaceAll(strings.TrimSuffix(name, filepath.Ext(name)), ".", "-")
-}
-
-func isMarkdown(name string) bool {
-	extension := strings.ToLower(filepath.Ext(name))
-	return slices.Contains([]string{".md", ".markdown", ".mdx"}, extension)
 }
 
 func checkFigureLang(lang string) error {

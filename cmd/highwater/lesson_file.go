@@ -148,7 +148,7 @@ func newSession(name string, chrome app.Chrome) (*app.Session, error) {
 
 // newSessionWith adds the lessons, the texts and the display to some options.
 func newSessionWith(name string, o app.Options) (*app.Session, error) {
-	sources, err := lessonSources()
+	sources, err := app.BuiltinSources()
 	if err != nil {
 		return nil, err
 	}

@@ -17,6 +17,7 @@ import (
 	"highwater/text/amount"
 	"highwater/text/i18n"
 	"highwater/text/secret"
+	"highwater/viz/app"
 )
 
 // findLessons prints the contact sheet of the lesson that a query names, and then the matches.
@@ -75,7 +76,7 @@ func searchMessages(out io.Writer, query, lang string) (int, error) {
 // query names.
 func searchLessons(out io.Writer, query, lang string) (int, error) {
 	names := assets.LessonNames()
-	sources, err := lessonSources()
+	sources, err := app.BuiltinSources()
 	if err != nil {
 		return exitUsage, err
 	}

@@ -14,6 +14,7 @@ import (
 
 	"highwater/assets"
 	"highwater/publish/article"
+	"highwater/viz/app"
 )
 
 var sheetBlock = regexp.MustCompile("(?s)```highwater.*?\n```")
@@ -66,7 +67,7 @@ func TestASheetOffersQuestionsTasksAndMachines(t *testing.T) {
 		assert.Regexp(t, want, out)
 		post += strings.Join(sheetBlock.FindAllString(out, -1), "\n\n") + "\n\n"
 	}
-	sources, err := lessonSources()
+	sources, err := app.BuiltinSources()
 	require.NoError(t, err)
 	doc, err := article.Parse("post.md", []byte(post))
 	require.NoError(t, err)

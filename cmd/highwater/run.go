@@ -214,7 +214,7 @@ func runRun(args []string, out io.Writer) (int, error) {
 		}
 		return exitOK, nil
 	}
-	if len(rest) != 1 && (len(rest) != 2 || !isMarkdown(rest[0])) {
+	if len(rest) != 1 && (len(rest) != 2 || !article.IsMarkdown(rest[0])) {
 		return exitUsage, errors.New("specify one lesson; `highwater lessons` lists them")
 	}
 	if *lang != "ru" && *lang != "en" {
@@ -224,7 +224,7 @@ func runRun(args []string, out io.Writer) (int, error) {
 	if *asJSON {
 		return o.printFates(out, rest[0])
 	}
-	if isMarkdown(rest[0]) {
+	if article.IsMarkdown(rest[0]) {
 		return o.runMarkdown(out, rest[0], strings.Join(rest[1:], ""))
 	}
 	return o.runLesson(out, rest[0])

@@ -7,14 +7,12 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"io/fs"
 	"path/filepath"
 	"strconv"
 	"strings"
 	"time"
 	"unicode/utf8"
 
-	"highwater/assets"
 	"highwater/book/link"
 	"highwater/publish/article"
 	"highwater/publish/inventory"
@@ -312,19 +310,6 @@ func (o *shotFlags) fits(most float64) error {
 			n, filepath.Ext(o.out), most)
 	}
 	return nil
-}
-
-// lessonSources are the lessons that ship, as text.
-func lessonSources() ([]app.Source, error) {
-	var list []app.Source
-	for _, n := range assets.LessonNames() {
-		src, err := fs.ReadFile(assets.Lessons(), n+".lesson")
-		if err != nil {
-			return nil, err
-		}
-		list = append(list, app.Source{Name: n + ".lesson", Text: string(src)})
-	}
-	return list, nil
 }
 
 // chrome is what is drawn around the stage. A figure on paper has no buttons.

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"highwater/book/lesson"
+	"highwater/publish/article"
 	"highwater/publish/site"
 )
 
@@ -74,9 +75,9 @@ func runServe(args []string, out io.Writer) (int, error) {
 		return exitUsage, err
 	case o.Addr == "": // would listen on every interface
 		return exitUsage, errors.New("-addr is empty: expected an address such as 127.0.0.1:8080")
-	case len(lessons) == 1 && (isMarkdown(lessons[0]) || o.Plan != ""):
+	case len(lessons) == 1 && (article.IsMarkdown(lessons[0]) || o.Plan != ""):
 		o.Markdown, lessons = lessons[0], nil
-	case slices.ContainsFunc(lessons, isMarkdown):
+	case slices.ContainsFunc(lessons, article.IsMarkdown):
 		return exitUsage, errors.New("serve previews one Markdown file, without other arguments")
 	case o.Plan != "":
 		return exitUsage, errors.New("-plan requires one Markdown file")

@@ -4,13 +4,6 @@ import "highwater/core/key"
 
 // Every body hands all that it says to a key. A test holds each to its struct.
 
-func mixInts[T ~int32 | ~int64](k *key.Key, list []T) {
-	k.Int(int64(len(list)))
-	for _, n := range list {
-		k.Int(int64(n))
-	}
-}
-
 func mixAll(k *key.Key, n int, mix func(i int)) {
 	k.Int(int64(n))
 	for i := range n {
@@ -93,8 +86,8 @@ func (b *AlterPartitionRequest) Mix(k *key.Key) {
 	k.Int(int64(b.BrokerEpoch))
 	k.Int(int64(b.LeaderEpoch))
 	k.Int(int64(b.PartitionEpoch))
-	mixInts(k, b.ISR)
-	mixInts(k, b.Epochs)
+	k.Ints(b.ISR)
+	k.Ints(b.Epochs)
 	k.Bool(b.Recovered)
 	k.Int(int64(b.Reason))
 }
@@ -106,7 +99,7 @@ func (b *AlterPartitionResponse) Mix(k *key.Key) {
 	k.Int(int64(b.Leader))
 	k.Int(int64(b.LeaderEpoch))
 	k.Int(int64(b.PartitionEpoch))
-	mixInts(k, b.ISR)
+	k.Ints(b.ISR)
 }
 
 // Mix hands what is said to a key.

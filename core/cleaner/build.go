@@ -124,14 +124,8 @@ func (p *pass) mapRecord(k hashed) error {
 func (p *pass) die(s *log.Segment, b *record.Batch, err error) {
 	p.plan.Death = &Death{
 		Why: why.CleanedUnreadable, Segment: s.BaseOffset, Offset: b.BaseOffset,
-		Text: err.Error(), Own: overLimit(err),
+		Text: err.Error(), Own: record.IsOverLimit(err),
 	}
-}
-
-// overLimit reports an error that comes from one of Highwater's limits, not from the batch.
-func overLimit(err error) bool {
-	bad, ok := errors.AsType[*record.Error](err)
-	return ok && bad.Kind == record.TooLarge
 }
 
 // tail ends the pass at bytes after the last complete batch: Kafka's cleaner grows its buffer for

@@ -119,7 +119,7 @@ func (p *stream) assign(worker *Worker) *pass {
 // outgrown reports that a batch decodes to more than an ordinary worker holds. Other limits are
 // met only after a record has been visited.
 func (p *pass) outgrown(b *record.Batch, err error) bool {
-	exceedsWorkersLimit := err != nil && p.scratch.Limit < record.BatchLimit && overLimit(err)
+	exceedsWorkersLimit := p.scratch.Limit < record.BatchLimit && record.IsOverLimit(err)
 	return exceedsWorkersLimit && b.Codec() != record.None && p.scratch.LargestRecord() == 0
 }
 

@@ -64,6 +64,14 @@ func (k *Key) Two(a, b int64) {
 // Bool takes a truth value.
 func (k *Key) Bool(b bool) { k.Int(Flag(b)) }
 
+// Ints takes a list of numbers, and its length.
+func (k *Key) Ints[T ~int32 | ~int64](list []T) {
+	k.Int(int64(len(list)))
+	for _, n := range list {
+		k.Int(int64(n))
+	}
+}
+
 // Flag is 1 for true: truth values that are taken together fit into one number.
 func Flag(b bool) int64 {
 	if b {

@@ -50,7 +50,7 @@ func MirrorSettings() []string { return slices.Clone(mirrorSettings) }
 func (m *Mirror) mix(k *key.Key) {
 	k.Text(m.Name)
 	k.Int(int64(m.Source))
-	mixNodes(k, m.Bootstrap)
+	k.Ints(m.Bootstrap)
 	m.Topics.Mix(k)
 	m.Groups.Mix(k)
 }

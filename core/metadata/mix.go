@@ -1,7 +1,6 @@
 package metadata
 
 import (
-	"highwater/core/api"
 	"highwater/core/key"
 )
 
@@ -60,7 +59,7 @@ func (t *Topic) mix(k *key.Key) {
 		t.Config.Mix(k)
 	}
 	mixSettings(k, t.Settings)
-	mixNodes(k, t.Denied)
+	k.Ints(t.Denied)
 	k.Text(t.Mirror)
 	k.Int(int64(t.Desired)<<1 | key.Flag(t.Gone))
 	k.Int(int64(len(t.Jitter)))
@@ -72,28 +71,21 @@ func (t *Topic) mix(k *key.Key) {
 	}
 	k.Two(int64(len(t.Parts)), int64(len(t.Plan)))
 	for _, replicas := range t.Plan {
-		mixNodes(k, replicas)
+		k.Ints(replicas)
 	}
 	for number, p := range t.Partitions() {
 		k.Int(int64(number))
-		mixNodes(k, p.Replicas)
+		k.Ints(p.Replicas)
 		k.Int(int64(len(p.Stays)))
 		for _, stay := range p.Stays {
 			k.Int(int64(stay))
 		}
-		mixNodes(k, p.Adding)
-		mixNodes(k, p.Removing)
-		mixNodes(k, p.ISR)
-		mixNodes(k, p.ELR)
-		mixNodes(k, p.LastELR)
+		k.Ints(p.Adding)
+		k.Ints(p.Removing)
+		k.Ints(p.ISR)
+		k.Ints(p.ELR)
+		k.Ints(p.LastELR)
 		k.Two(int64(p.Leader)<<1|key.Flag(p.Recovering), int64(p.LeaderEpoch)<<32|int64(p.Epoch))
-	}
-}
-
-func mixNodes(k *key.Key, ids []api.NodeID) {
-	k.Int(int64(len(ids)))
-	for _, id := range ids {
-		k.Int(int64(id))
 	}
 }
 

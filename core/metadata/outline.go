@@ -30,7 +30,7 @@ func (o *Outline) Mix(k *key.Key) {
 	mixSettings(k, o.Settings)
 	k.Two(int64(o.Replicas), int64(o.Desired))
 	k.Text(o.Mirror)
-	mixNodes(k, o.Denied)
+	k.Ints(o.Denied)
 }
 
 // apart tells of settings that each cluster has for itself. The proposal does not name those of

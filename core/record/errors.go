@@ -1,6 +1,9 @@
 package record
 
-import "fmt"
+import (
+	"errors"
+	"fmt"
+)
 
 // Kind says which of Kafka's exceptions a damaged batch raises.
 type Kind uint8
@@ -74,4 +77,10 @@ func (e *Error) Moved(by int64) *Error {
 
 func fail(k Kind, at int64, format string, args ...any) *Error {
 	return &Error{Kind: k, Position: at, Decoded: -1, Text: fmt.Sprintf(format, args...)}
+}
+
+// IsOverLimit reports an error that comes from one of Highwater's limits, not from the batch.
+func IsOverLimit(err error) bool {
+	bad, ok := errors.AsType[*Error](err)
+	return ok && bad.Kind == TooLarge
 }

@@ -40,11 +40,6 @@ func storedOverLimit(e *Entry) *record.Error {
 		e.Size(), record.BatchLimit>>20)
 }
 
-func isOverLimit(err error) bool {
-	bad, ok := errors.AsType[*record.Error](err)
-	return ok && bad.Kind == record.TooLarge
-}
-
 // walk goes over the records of a batch. Past a limit it returns an error of kind TooLarge.
 func (s *scanner) walk(e *Entry, f func(r *record.Record) error) error {
 	s.decoded, s.largest = 0, 0
@@ -63,7 +58,7 @@ func (s *scanner) walk(e *Entry, f func(r *record.Record) error) error {
 		return err
 	}
 	err = s.walkBytes(p, &s.scratch, f)
-	if err == nil || !isOverLimit(err) || s.scratch.LargestRecord() > 0 || !compressed {
+	if err == nil || !record.IsOverLimit(err) || s.scratch.LargestRecord() > 0 || !compressed {
 		return err
 	}
 	return s.walkLarge(e, f) // no record has been visited yet

@@ -88,10 +88,7 @@ func (d *Document) findBlocksAndLinks() {
 	d.root = markdown.Parse(d.body)
 	d.gatherFootnotes()
 	ids, aside := map[string]int{}, ""
-	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering {
-			return ast.WalkContinue, nil
-		}
+	d.eachNode(func(n ast.Node) {
 		if n.Kind() == ast.KindHeading && n.Parent() == d.root {
 			aside = ""
 			if isAside(n) {
@@ -101,7 +98,7 @@ func (d *Document) findBlocksAndLinks() {
 		d.findLinks(n, aside)
 		block, ok := asFence(n)
 		if !ok || !strings.EqualFold(strings.TrimSpace(d.language(block)), "highwater") {
-			return ast.WalkContinue, nil
+			return
 		}
 		f := d.readBlock(block)
 		f.Aside = aside
@@ -118,7 +115,6 @@ func (d *Document) findBlocksAndLinks() {
 		} else {
 			d.Figures = append(d.Figures, f)
 		}
-		return ast.WalkContinue, nil
 	})
 	d.joinStories()
 }

@@ -263,3 +263,9 @@ func (d *Document) LessonFiles() []string {
 	}
 	return paths
 }
+
+// IsMarkdown reports whether a file has the extension of an article.
+func IsMarkdown(name string) bool {
+	extension := strings.ToLower(filepath.Ext(name))
+	return slices.Contains([]string{".md", ".markdown", ".mdx"}, extension)
+}

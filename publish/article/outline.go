@@ -36,10 +36,7 @@ func (d *Document) Outline() (o Outline) {
 		}
 	}
 	current, inAside := &Section{}, false
-	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering {
-			return ast.WalkContinue, nil
-		}
+	d.eachNode(func(n ast.Node) {
 		if !inAside {
 			for _, words := range wordsIn(n) {
 				o.Words += len(strings.Fields(words.Str(d.body)))
@@ -56,7 +53,6 @@ func (d *Document) Outline() (o Outline) {
 		} else if f != nil {
 			current.HasGame = true
 		}
-		return ast.WalkContinue, nil
 	})
 	o.Minutes = o.Words/wordsPerMinute + shown/figuresPerMinute + 1
 	if d.ending() != nil { // its figures are levels

@@ -219,9 +219,9 @@ func (d *Document) warnOfSkippedBlocks() {
 // scripts and preformatted text.
 func (d *Document) quotedLines() (inFence map[int][]byte, inComment map[int]bool) {
 	inFence, inComment = map[int][]byte{}, map[int]bool{}
-	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if !entering || len(linesOf(n)) == 0 {
-			return ast.WalkContinue, nil
+	d.eachNode(func(n ast.Node) {
+		if len(linesOf(n)) == 0 {
+			return
 		}
 		first := d.lineAt(linesOf(n)[0].Start)
 		switch _, isFence := asFence(n); {
@@ -235,7 +235,6 @@ func (d *Document) quotedLines() (inFence map[int][]byte, inComment map[int]bool
 				inComment[first+i] = !holdsMarkup(n)
 			}
 		}
-		return ast.WalkContinue, nil
 	})
 	return inFence, inComment
 }
@@ -264,11 +263,10 @@ func (d *Document) isCyrillic() bool {
 	for _, f := range d.Figures {
 		prose.WriteString(f.value("caption") + f.value("alt"))
 	}
-	_ = ast.Walk(d.root, func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if words, ok := n.(*ast.Text); ok && entering {
+	d.eachNode(func(n ast.Node) {
+		if words, ok := n.(*ast.Text); ok {
 			prose.Write(words.Value.Bytes(d.body))
 		}
-		return ast.WalkContinue, nil
 	})
 	letters, cyrillic := 0, 0
 	for _, r := range prose.String() {

@@ -143,17 +143,7 @@ func sum(p []byte) string {
 }
 
 // Sources are the lessons that ship, as a session takes them.
-func Sources() ([]app.Source, error) {
-	var list []app.Source
-	for _, name := range assets.LessonNames() {
-		src, err := fs.ReadFile(assets.Lessons(), name+".lesson")
-		if err != nil {
-			return nil, err
-		}
-		list = append(list, app.Source{Name: name + ".lesson", Text: string(src)})
-	}
-	return list, nil
-}
+func Sources() ([]app.Source, error) { return app.BuiltinSources() }
 
 // onePerScreen returns the first lesson that each screen draws.
 func onePerScreen() ([]app.Source, error) {

@@ -2,8 +2,10 @@ package app
 
 import (
 	"fmt"
+	"io/fs"
 	"time"
 
+	"highwater/assets"
 	"highwater/book/lesson"
 	"highwater/book/migrate"
 	"highwater/sim/trace"
@@ -18,6 +20,18 @@ import (
 type Source struct {
 	Name string
 	Text string
+}
+
+// BuiltinSources are the lessons that ship, in reading order.
+func BuiltinSources() (list []Source, err error) {
+	for _, name := range assets.LessonNames() {
+		text, err := fs.ReadFile(assets.Lessons(), name+".lesson")
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, Source{Name: name + ".lesson", Text: string(text)})
+	}
+	return list, nil
 }
 
 // Chrome says how much of the page a frame draws by itself.

@@ -134,12 +134,7 @@ func (p *player) do(c world.Command) error {
 
 // until lets time run to a moment, step by step: the proxy acts on what it hears.
 func (p *player) until(t api.Time) error {
-	for p.world().Now < t {
-		if err := p.pass(api.Span(t - p.world().Now)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return p.waitUntil(t, func() bool { return false })
 }
 
 // wait lets time run until something is so, or until it is of no use to wait any longer.
