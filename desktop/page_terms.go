@@ -1,6 +1,7 @@
 package desktop
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -27,10 +28,7 @@ func (p *page) tieTerms(index int, live *article.Live) {
 
 // follow goes to a link's own stop, or else to its object's.
 func (f *pageFigure) follow(l *article.Link) {
-	stop := l.Stop
-	if stop == "" {
-		stop = l.Object.Stop
-	}
+	stop := cmp.Or(l.Stop, l.Object.Stop)
 	if f.player.HasStop(stop) {
 		f.player.GoTo(stop)
 		f.ledTo = f.player.PlaceOf(stop)

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -136,9 +137,7 @@ func (l *Lesson) compute(formula string, set []Setting) (result operand, err err
 		func(r rune) bool { return strings.ContainsRune(" +-*/", r) })
 	words := strings.Fields(formula)
 	for _, word := range slices.Backward(slices.Concat(words, terms)) {
-		if unit := l.operand(word, set).unit; unit != "" {
-			result.unit = unit
-		}
+		result.unit = cmp.Or(l.operand(word, set).unit, result.unit)
 	}
 	if result.unit == "" {
 		return operand{}, nil

@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -54,10 +55,7 @@ func parsePicture(ln line.Line) (p Picture, err error) {
 	if p.Owner != "" && ln.Value("outcome") == "" {
 		return p, errors.New("owner= needs an outcome: add outcome= to the stop")
 	}
-	p.NoteAt = ln.Value("note")
-	if p.NoteAt == "" {
-		p.NoteAt = ln.Value("focus")
-	}
+	p.NoteAt = cmp.Or(ln.Value("note"), ln.Value("focus"))
 	if _, given := ln.Get("keep"); given {
 		p.KeepFrom, p.KeepTo, err = parseOffsets(ln.Value("keep"))
 	}

@@ -169,9 +169,7 @@ func (p *Parting) standsFor(missing *Parting) bool {
 // compared is the turn that stands for this one among all, or nil if it is no effect of a change: a
 // command, a pause, the fault itself, or the upkeep of Kafka's own topics.
 func (t *Turn) compared() *Turn {
-	if t.Arrival != nil {
-		t = t.Arrival
-	}
+	t = cmp.Or(t.Arrival, t)
 	isEffect := t.Kind == Message || t.Kind == Decision || t.Kind == Action
 	isFault := t.role == move && t.Name != Consume
 	if !isEffect || isFault || t.role == housekeeping || fate.IsInternal(t.World, t.Event.Topic) {

@@ -189,10 +189,5 @@ var fields = [fieldCount]Field{
 
 // fieldIndex is the position of a field in fields, or -1.
 func fieldIndex(name string) int {
-	for i := range fields {
-		if fields[i].Name == name {
-			return i
-		}
-	}
-	return -1
+	return slices.IndexFunc(fields[:], func(f Field) bool { return f.Name == name })
 }

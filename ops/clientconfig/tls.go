@@ -59,9 +59,7 @@ func (s settings) openStore(prefix, inline string, withKeys bool) (*store, error
 		data, err = readFile(path)
 		if err != nil {
 			// Leave out the path: it may be a pasted key, or be joined with the next line.
-			if cause := errors.Unwrap(err); cause != nil {
-				err = cause
-			}
+			err = cmp.Or(errors.Unwrap(err), err)
 			return nil, fmt.Errorf("%s.location: %w", prefix, err)
 		}
 	}

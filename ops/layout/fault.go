@@ -1,6 +1,9 @@
 package layout
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // cellFaults is why a cell of the table fails. Each fault would do harm without the others.
 type cellFaults struct {
@@ -106,8 +109,6 @@ func (d *diagnosis) outcome(in *Result, topic int, p *Partition, f *Failure) Out
 	k := in.kindOf(topic, p, f)
 	k.noQuorum = false
 	outcome, err := d.outcomeOf(k)
-	if d.err == nil {
-		d.err = err
-	}
+	d.err = cmp.Or(d.err, err)
 	return outcome
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"highwater/book/lesson"
 	"highwater/book/link"
 	"highwater/text/brokerids"
 	"highwater/text/stems"
@@ -106,12 +107,8 @@ func (d *Document) shareNames(f *Figure, s *app.Session, l link.Link, o Options)
 }
 
 func renumbersBrokers(s *app.Session) bool {
-	for _, setting := range s.History().Set {
-		if strings.Contains(setting.Value, brokerids.Prefix) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(s.History().Set,
+		func(set lesson.Setting) bool { return strings.Contains(set.Value, brokerids.Prefix) })
 }
 
 // unusedNames warns of each of the document's names that no figure has taken.

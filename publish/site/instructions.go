@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -16,9 +17,7 @@ var errTruncated = errors.New("a section of the module is truncated")
 
 func (r *wasmReader) fail(err error) {
 	r.rest = nil
-	if r.err == nil {
-		r.err = err
-	}
+	r.err = cmp.Or(r.err, err)
 }
 
 func (r *wasmReader) take(n uint64) (taken []byte) {

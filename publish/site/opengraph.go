@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"fmt"
 	"html"
 	"html/template"
@@ -56,8 +57,5 @@ func (p sheet) Previews() string {
 	if p.address == "" || p.Lean {
 		return ""
 	}
-	if p.selection.Lang != "" {
-		return p.selection.Lang
-	}
-	return strings.Join(languages, " ")
+	return cmp.Or(p.selection.Lang, strings.Join(languages, " "))
 }

@@ -1,9 +1,11 @@
 package site
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/base32"
 	"fmt"
+	"maps"
 	"mime"
 	"path"
 	"regexp"
@@ -52,10 +54,7 @@ func typeOf(name string) string {
 	if t, ok := mimes[path.Ext(name)]; ok {
 		return t
 	}
-	if t := mime.TypeByExtension(path.Ext(name)); t != "" {
-		return t
-	}
-	return "application/octet-stream"
+	return cmp.Or(mime.TypeByExtension(path.Ext(name)), "application/octet-stream")
 }
 
 // page adds a file that keeps its name and is asked for anew each time.
@@ -147,11 +146,4 @@ func (s site) addAssets(src sources) (hashed, error) {
 	return a, nil
 }
 
-func sorted[V any](m map[string]V) []string {
-	names := make([]string, 0, len(m))
-	for name := range m {
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	return names
-}
+func sorted[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }

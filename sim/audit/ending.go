@@ -42,12 +42,9 @@ func (e Ending) isIn(l *log.Log) bool {
 
 // isOpenAt reports whether a log has an open transaction of the producer that began by an offset.
 func (e Ending) isOpenAt(l *log.Log, offset int64) bool {
-	for _, t := range l.Producers.Ongoing {
-		if t.ProducerID == e.ProducerID && t.FirstOffset <= offset {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l.Producers.Ongoing, func(t log.Txn) bool {
+		return t.ProducerID == e.ProducerID && t.FirstOffset <= offset
+	})
 }
 
 // Ends returns the offsets of the values in a log that it was to end: the latest of its key, or

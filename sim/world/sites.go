@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/api"
@@ -18,9 +19,7 @@ type RecordRun = audit.RecordRun
 func (w *World) RecordRuns(cluster int, tp api.TP, l *log.Log, from int64) []RecordRun {
 	topic := clusterTopic{cluster: cluster, topic: tp.Topic}
 	here := w.side(topic, tp.Partition)
-	if l != nil {
-		here.Log = l
-	}
+	here.Log = cmp.Or(l, here.Log)
 	if here.Log == nil {
 		return nil
 	}

@@ -1,6 +1,7 @@
 package brokerids
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strconv"
@@ -63,9 +64,7 @@ func (s Shown) After(rename string) Shown {
 
 // List returns the numbers of brokers 1 to 9.
 func (s Shown) List() []string {
-	if s == "" {
-		s = unchanged
-	}
+	s = cmp.Or(s, unchanged)
 	return strings.Fields(string(s))
 }
 

@@ -60,8 +60,7 @@ func (s *snapshot) words(err error) string {
 	if remark, ok := err.(*proofread.Remark); ok {
 		return proofread.Join(remark.Cause, s.words, s.withQuotes(remark.Text))
 	}
-	var r *refusal
-	if errors.As(err, &r) {
+	if r, ok := errors.AsType[*refusal](err); ok {
 		return s.say(r.key, r.args...)
 	}
 	if e, ok := errors.AsType[*forecast.Error](err); ok {

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/explain/delivery"
@@ -26,9 +27,7 @@ func (s *Session) tune(l line.Line) error {
 		s.reader.tuned = ""
 		return nil
 	}
-	if name == "" {
-		name = s.reader.tuned
-	}
+	name = cmp.Or(name, s.reader.tuned)
 	s.playhead.Settle()
 	p := s.playhead.World().Producer(name)
 	if p == nil {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"highwater/core/broker"
 	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/text/sorting"
@@ -202,12 +203,8 @@ func lostBy(w *world.World, way string) bool {
 }
 
 func isRunning(w *world.World, index int) bool {
-	for _, b := range cluster.BrokerList(w, index) {
-		if b.Up {
-			return true
-		}
-	}
-	return false
+	isUp := func(b *broker.Broker) bool { return b.Up }
+	return slices.ContainsFunc(cluster.BrokerList(w, index), isUp)
 }
 
 // number is 0 for a value that is none.
