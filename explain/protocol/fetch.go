@@ -77,9 +77,7 @@ func (d *describer) ofMarkers(f Field) Field {
 }
 
 func (d *describer) proposed(tp api.TP, name string, offset int64) Field {
-	f := bound(name, offset)
-	f.Origin = Proposal
-	return f.onlyIf(d.carriesBounds(tp))
+	return bound(name, offset).onlyIf(d.carriesBounds(tp))
 }
 
 // carriesBounds reports whether the fetches of a partition follow compaction=proposed.

@@ -12,7 +12,7 @@ import (
 	"highwater/sim/world"
 )
 
-// Origin says whose an API or a field is, so that a reader does not look for it in Kafka in vain.
+// Origin says whose an API is, so that a reader does not look for it in Kafka in vain.
 type Origin string
 
 // The origins.
@@ -21,7 +21,6 @@ const (
 	Redpanda Origin = "redpanda" // a model of its coordinated compaction, under the model's names
 	KIP1279  Origin = "kip-1279"
 	StandIn  Origin = "stand-in" // one message in place of several of Kafka's
-	Proposal Origin = "proposal" // the fields that compaction=proposed adds to Fetch
 )
 
 // Message is all that may be shown of a request or a response.
@@ -53,7 +52,6 @@ type Partition struct {
 // as its value, and is absent if there is no error.
 type Field struct {
 	Name, Value string
-	Origin      Origin
 	// Deciding marks the few fields that explain what the receiver does.
 	Deciding bool
 }
@@ -96,19 +94,18 @@ type describer struct {
 	m *network.Message
 }
 
-func (d *describer) add(fields ...Field) { d.Fields = append(d.Fields, d.present(fields)...) }
+func (d *describer) add(fields ...Field) { d.Fields = append(d.Fields, present(fields)...) }
 
 // partition adds a partition. The result is valid until the next one is added.
 func (d *describer) partition(tp api.TP, fields ...Field) *Partition {
-	d.Partitions = append(d.Partitions, Partition{TP: tp, Fields: d.present(fields)})
+	d.Partitions = append(d.Partitions, Partition{TP: tp, Fields: present(fields)})
 	return &d.Partitions[len(d.Partitions)-1]
 }
 
-// present drops the absent fields. The others have the message's origin unless they have their own.
-func (d *describer) present(fields []Field) (kept []Field) {
+// present drops the absent fields.
+func present(fields []Field) (kept []Field) {
 	for _, f := range fields {
 		if f.Name != "" {
-			f.Origin = cmp.Or(f.Origin, d.Origin)
 			kept = append(kept, f)
 		}
 	}

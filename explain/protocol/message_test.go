@@ -2,7 +2,6 @@ package protocol
 
 import (
 	"flag"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -14,7 +13,7 @@ import (
 
 var _ = flag.Bool("rewrite", false, "write the golden files anew")
 
-// printed marks a deciding field with * and gives a field's origin if it has its own.
+// printed marks a deciding field with *.
 func printed(d Message) string {
 	words, fields := []string{string(d.Origin), d.API}, d.Fields
 	if d.Response {
@@ -27,9 +26,6 @@ func printed(d Message) string {
 		word := f.Name + "=" + f.Value
 		if f.Deciding {
 			word = "*" + word
-		}
-		if f.Origin != d.Origin {
-			word += fmt.Sprintf("(%s)", f.Origin)
 		}
 		words = append(words, word)
 	}
