@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"highwater/core/log"
+	"highwater/text/amount"
 )
 
 // Contents gives a line for each entry of an index, a producer snapshot or leader-epoch-checkpoint,
@@ -137,8 +138,8 @@ func snapshotContents(f *File, offset int64, limit int, line func(string) error)
 				open = fmt.Sprintf("from offset %d", e.TxnFirstOffset)
 			}
 			return row(strconv.FormatInt(e.ID, 10), strconv.Itoa(int(e.Epoch)),
-				orDash(int64(e.LastSequence())), orDash(e.LastDataOffset()),
-				orDash(int64(e.CoordinatorEpoch)), Clock(e.LastTimestamp), open)
+				amount.OrDash(int64(e.LastSequence())), amount.OrDash(e.LastDataOffset()),
+				amount.OrDash(int64(e.CoordinatorEpoch)), Clock(e.LastTimestamp), open)
 		})
 	}
 	return l.print(limit, line)

@@ -8,6 +8,7 @@ import (
 
 	"highwater/core/payload"
 	"highwater/core/record"
+	"highwater/text/charset"
 )
 
 // ListOptions say what a listing shows.
@@ -160,7 +161,7 @@ func (l *lister) recordLine(e *Entry, r *record.Record, most int) string {
 		if err != nil {
 			line = text + " (not decoded: " + err.Error() + ")"
 		}
-		text = shorten(line, ownFactor*most)
+		text = charset.Shorten(line, ownFactor*most)
 	}
 	for i := range r.Headers {
 		if i == 0 {
@@ -188,14 +189,6 @@ func (l *lister) fields(c record.Control, r *record.Record) string {
 		return ""
 	}
 	return strings.TrimPrefix(v.String(), v.Name)
-}
-
-// shorten cuts a line between two letters.
-func shorten(s string, most int) string {
-	if len(s) <= most {
-		return s
-	}
-	return strings.ToValidUTF8(s[:most], "") + "…"
 }
 
 // headersTold is how many headers of a record are shown.

@@ -133,14 +133,6 @@ func group(n int64) string {
 	return sign + b.String()
 }
 
-// orDash writes a number, or a dash for the -1 that stands for none.
-func orDash(n int64) string {
-	if n < 0 {
-		return "-"
-	}
-	return strconv.FormatInt(n, 10)
-}
-
 // plural writes a count with its noun.
 func plural(n int64, one, many string) string {
 	if n == 1 {

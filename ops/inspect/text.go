@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/record"
+	"highwater/text/amount"
 )
 
 // Lines tells the report in words and tables, without the table of batches. A list longer than
@@ -363,7 +364,7 @@ func (r *Report) producerLines(limit int) []string {
 			open = fmt.Sprintf("from offset %d", p.OpenFirst)
 		}
 		t.add(strconv.FormatInt(p.ID, 10), strconv.Itoa(int(p.Epoch)), group(p.Batches),
-			group(p.Records), orDash(int64(p.LastSequence)), orDash(p.LastOffset),
+			group(p.Records), amount.OrDash(int64(p.LastSequence)), amount.OrDash(p.LastOffset),
 			group(p.Committed), group(p.Aborted), open)
 	}
 	lines := t.titled("PRODUCERS")

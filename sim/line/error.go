@@ -3,6 +3,8 @@ package line
 import (
 	"strconv"
 	"strings"
+
+	"highwater/text/charset"
 )
 
 // Error says what is wrong with a line. Its text in any language is line.<Key> with the
@@ -314,13 +316,7 @@ func (e *Error) want() string {
 }
 
 // clip keeps what a message quotes short.
-func clip(s string) string {
-	const most = 40
-	if len(s) <= most {
-		return s
-	}
-	return strings.ToValidUTF8(s[:most], "") + "…"
-}
+func clip(s string) string { return charset.Shorten(s, 40) }
 
 // Nearest returns the candidate that differs least from the word, or "" if none is near.
 func Nearest(word string, candidates []string) string {

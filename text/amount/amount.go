@@ -140,3 +140,11 @@ func pick(l Lang, ru, en string) string {
 	}
 	return en
 }
+
+// OrDash writes plain digits, or a dash for the -1 that stands for none.
+func OrDash(n int64) string {
+	if n < 0 {
+		return "-"
+	}
+	return strconv.FormatInt(n, 10)
+}

@@ -145,3 +145,11 @@ func fewControls(text string) bool {
 	const bytesPerControl = 32
 	return controls*bytesPerControl <= len(text)
 }
+
+// Shorten cuts a text of more than most bytes between two letters, and marks the cut.
+func Shorten(s string, most int) string {
+	if len(s) <= most {
+		return s
+	}
+	return strings.ToValidUTF8(s[:most], "") + "…"
+}

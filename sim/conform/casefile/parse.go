@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"highwater/text/charset"
 )
 
 // Error is what is wrong with a case file, and where.
@@ -79,12 +81,7 @@ func (p *parser) errorf(format string, args ...any) error {
 	return &Error{File: p.file, Line: p.line, Text: fmt.Sprintf(format, args...)}
 }
 
-func clip(s string) string {
-	if len(s) <= quoteMax {
-		return s
-	}
-	return strings.ToValidUTF8(s[:quoteMax], "") + "…"
-}
+func clip(s string) string { return charset.Shorten(s, quoteMax) }
 
 // header reads one `key value` line above `---`.
 func (p *parser) header(text string) error {

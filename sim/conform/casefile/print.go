@@ -11,6 +11,7 @@ import (
 
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/text/amount"
 )
 
 // hexMax is the size up to which the content of a file is printed.
@@ -120,7 +121,7 @@ func plainError(err error) string {
 // State lists the offsets and the producers.
 func State(l *log.Log) []string {
 	out := []string{fmt.Sprintf("start=%d hw=%d lso=%d leo=%d dirty=%s", l.LogStart, l.HW,
-		l.LastStableOffset(), l.EndOffset, orDash(l.CleanerCheckpoint))}
+		l.LastStableOffset(), l.EndOffset, amount.OrDash(l.CleanerCheckpoint))}
 	for i := range l.Producers.Entries {
 		e := &l.Producers.Entries[i]
 		var batches []string
@@ -132,18 +133,10 @@ func State(l *log.Log) []string {
 			batches = []string{"-"}
 		}
 		out = append(out, fmt.Sprintf("producer %d epoch=%d coordinator=%d ts=%d txn=%s batches=%s",
-			e.ID, e.Epoch, e.CoordinatorEpoch, e.LastTimestamp, orDash(e.TxnFirstOffset),
+			e.ID, e.Epoch, e.CoordinatorEpoch, e.LastTimestamp, amount.OrDash(e.TxnFirstOffset),
 			strings.Join(batches, ",")))
 	}
 	return out
-}
-
-// orDash writes a number, or `-` for the -1 that stands for none.
-func orDash(n int64) string {
-	if n < 0 {
-		return "-"
-	}
-	return strconv.FormatInt(n, 10)
 }
 
 // Aborted lists the entries of the transaction indexes.

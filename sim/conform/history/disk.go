@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/text/amount"
 )
 
 // fileEnd is where the last batch in the files ends.
@@ -101,7 +102,7 @@ func (p *player) besideLog(l *log.Log) []string {
 		}
 	}
 	return append(out, fmt.Sprintf("checkpoint cleaner=%s recovery=~%d hw=~%d",
-		orDash(l.CleanerCheckpoint), l.RecoveryPoint, l.HW))
+		amount.OrDash(l.CleanerCheckpoint), l.RecoveryPoint, l.HW))
 }
 
 func (p *player) snapshot(s log.Snapshot) []string {

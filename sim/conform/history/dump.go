@@ -10,6 +10,7 @@ import (
 	"highwater/core/broker"
 	"highwater/core/errcode"
 	"highwater/core/log"
+	"highwater/text/amount"
 )
 
 // dump prints what a recorded dump holds as it is here, and compares the two. The recorded one says
@@ -185,16 +186,9 @@ func (p *player) answers(b *broker.Broker, l *log.Log) []string {
 		e := &l.Producers.Entries[i]
 		out = append(out, fmt.Sprintf("live pid=%s pe=%d lastseq=%d ts=%s ce=%s txn=%s",
 			p.pid(e.ID), e.Epoch, e.LastSequence(), p.time(e.LastTimestamp),
-			orDash(int64(e.CoordinatorEpoch)), orDash(e.TxnFirstOffset)))
+			amount.OrDash(int64(e.CoordinatorEpoch)), amount.OrDash(e.TxnFirstOffset)))
 	}
 	return out
-}
-
-func orDash(n int64) string {
-	if n < 0 {
-		return "-"
-	}
-	return strconv.FormatInt(n, 10)
 }
 
 // pid names a producer id: X1 for one that was made up, else P0, P1 in the order in which they are
