@@ -7,15 +7,20 @@ import (
 	"strings"
 
 	"highwater/book/link"
+	"highwater/core/broker"
+	"highwater/core/event"
+	"highwater/core/why"
 	"highwater/sim"
 	"highwater/sim/line"
+	"highwater/sim/maintenance"
 	"highwater/sim/network"
 	"highwater/sim/trace"
 	"highwater/sim/world"
 )
 
 // mayChangeWaits finds the commands without which every wait takes the steps that it took.
-var mayChangeWaits = regexp.MustCompile(`^(outage|kill|stop|mirrormaker|cut|network|quorum) `)
+var mayChangeWaits = regexp.MustCompile(
+	`^(outage|kill|stop|mirrormaker|cut|network|quorum|zone|rolling-restart)\b`)
 
 // takesMoreSteps reports whether a wait can take more steps than up to version 15. A producer
 // retries for longer while all its brokers are down, and MirrorMaker 2 commits for a group that
@@ -25,6 +30,26 @@ func takesMoreSteps(w *world.World) bool {
 	isSynced := func(c world.Consumer) bool { return c.Group != "" && c.Cluster > 0 && !c.Gone }
 	return slices.ContainsFunc(w.Producers, isCutOff) ||
 		len(w.Makers) > 0 && slices.ContainsFunc(w.Consumers, isSynced)
+}
+
+// mayRegister reports whether a broker can register during a wait. Up to version 16, a clean stop
+// ended its session, and it tried more often after a crash.
+func mayRegister(w *world.World) bool {
+	isStarting := func(b *broker.Broker) bool { return b.Up && b.Life.Phase == broker.Starting }
+	return slices.ContainsFunc(w.Clusters, func(c world.Cluster) bool {
+		return c.Maintenance.Phase != maintenance.Idle || slices.ContainsFunc(c.Brokers, isStarting)
+	})
+}
+
+// refusedRegistrations counts them in the steps of a timeline after the first ones.
+func refusedRegistrations(t *trace.Timeline, after int) (count int) {
+	isRefusal := func(e event.Event) bool { return e.Why == why.SessionStillValid }
+	for n := after + 1; n <= t.Len(); n++ {
+		if slices.ContainsFunc(t.Step(n).Events, isRefusal) {
+			count++
+		}
+	}
+	return count
 }
 
 func isWait(e trace.Entry) bool { return strings.HasPrefix(e.Command(), "wait ") }
@@ -62,19 +87,22 @@ func withTodaysSteps(l link.Link, mayBeLonger bool) link.Link {
 		if i+1 < len(j.Lines) {
 			end = j.Lines[i+1].At
 		}
-		if mayBeLonger && isWait(j.Lines[i]) && takesMoreSteps(p.World()) {
+		registers := isWait(j.Lines[i]) && mayRegister(p.World())
+		if registers || mayBeLonger && isWait(j.Lines[i]) && takesMoreSteps(p.World()) {
 			whole := trace.NewPlayer(p.Timeline(), p.Len())
 			err := whole.Again(j.Lines[i], trace.StepsMax)
 			added := whole.Len() - end
 			ahead += whole.Work() - p.Work()
-			if err == nil && added > 0 && added*addedShare <= whole.Len()-p.Len() {
+			unexplained := added - refusedRegistrations(whole.Timeline(), p.Len())
+			if err == nil && added > 0 && unexplained*addedShare <= whole.Len()-p.Len() {
 				l, end = withStepsAdded(l, j.Lines[i+1:], end, added), end+added
 			}
 		}
 		j.Lines[i].Text = withFormerDrop(p.World(), j.Lines[i].Text)
 		lullAt := p.World().Now.Add(sim.LullTime)
 		err := p.Again(j.Lines[i], end) // the reader of links reports it
-		if err == nil && p.Len() < end && end < trace.StepsMax && p.World().Now > lullAt {
+		mayBeShorter := registers || p.World().Now > lullAt
+		if err == nil && p.Len() < end && end < trace.StepsMax && mayBeShorter {
 			l = withStepsAdded(l, j.Lines[i+1:], end, p.Len()-end)
 		}
 		if err != nil || p.Work()+p.Sent()/bytesPerWork+ahead > workMax {

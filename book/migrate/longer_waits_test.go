@@ -63,6 +63,20 @@ func TestAJournalOfVersion16PlaysAsItDid(t *testing.T) {
 		60_000, "the second wait is interrupted after two steps")
 }
 
+func TestAWaitOfVersion16OutlastsTheRefusedRegistrations(t *testing.T) {
+	stored, err := trace.ParseJournal("highwater 2\n0 cluster brokers=3\n" +
+		"1 topic orders replicas=3\n2 producer shop\n3 rolling-restart async\n4 wait 1m\n" +
+		"30 kill b1\n")
+	require.NoError(t, err)
+	l, err := Link(link.MustParse("lesson=x&v=16").With("j", stored.Link()), noLesson)
+	require.NoError(t, err)
+	j, err := trace.ParseLink(l.Get("j"))
+	require.NoError(t, err)
+	played, err := trace.Play(j)
+	require.NoError(t, err)
+	assert.Equal(t, api.Minute.MS(), played.Step(played.Len()).At.Since().MS())
+}
+
 func TestAStoredMirrorMakerStillCopies(t *testing.T) {
 	const sites = "cluster brokers=2\ncluster\nmirrormaker m from=1 on=2 replication.factor="
 	assert.NotContains(t, History(sites+"2"), noAutoCreation)
