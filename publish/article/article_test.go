@@ -258,7 +258,8 @@ func TestTextStaysText(t *testing.T) {
 	}
 	var rendered bytes.Buffer
 	plain := convert(t, source, Options{Images: "png"})
-	require.NoError(t, markdown.Convert([]byte(plain), &rendered))
+	require.NoError(t,
+		pageRenderer.Render(&rendered, []byte(plain), markdown.Parse([]byte(plain))))
 	assert.Equal(t,
 		`<p><img src="x/01-basics.png" alt="`+text+"\"></p>\n<p><em>"+text+"</em></p>\n",
 		html.UnescapeString(rendered.String()))

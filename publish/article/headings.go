@@ -1,9 +1,10 @@
 package article
 
 import (
-	"bytes"
 	"regexp"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/yuin/goldmark/v2/ast"
 	"github.com/yuin/goldmark/v2/parser"
@@ -30,8 +31,9 @@ var (
 	headingBraces = regexp.MustCompile(`^(|.*?[^\\])(?:[ \t]+#+)?` + anySpace +
 		`*\{` + anySpace + `*:?((?:[^{}"]|` + quotedValue + `)*)\}[\t\pZ\p{Cf}]*$`)
 	listItem = regexp.MustCompile(`(?:` + quotedValue + `|[^\s\pZ\p{Cf}])+`)
-	// bareWord makes the braces text, as in "Reading {topic}".
-	bareWord = regexp.MustCompile(`^[^#.][^=]*$`)
+	// attributeItem is #id, .class or name=value.
+	attributeItem = regexp.MustCompile(
+		`^(?:([#.])|([\w:.-]+)=)([\pL\d_:.-]+|` + quotedValue + `),?$`)
 )
 
 // Close is called when the heading has its lines, and before their words are parsed.
@@ -57,14 +59,24 @@ func takeAttributes(heading ast.Node, line text.Segment, source []byte) text.Seg
 	if m == nil {
 		return line
 	}
-	items := listItem.FindAll(m[2], -1)
-	list := slices.Concat([]byte("{"), bytes.Join(items, []byte(" ")), []byte("}"))
-	attributes, ok := parser.ParseAttributes(text.NewReader(list, text.NewDecoder()))
-	if !ok || slices.ContainsFunc(items, bareWord.Match) {
-		return line
+	var items [][]string
+	for _, item := range listItem.FindAllString(string(m[2]), -1) {
+		items = append(items, attributeItem.FindStringSubmatch(item))
 	}
-	for _, a := range attributes {
-		setAttribute(heading, a.Name, a.Value.Value(list))
+	if slices.ContainsFunc(items, func(item []string) bool { return item == nil }) {
+		return line // the braces are text, as in "Reading {topic}"
+	}
+	for _, item := range items {
+		name, value := map[string]string{"#": "id", ".": "class"}[item[1]]+item[2], item[3]
+		if unquoted, err := strconv.Unquote(value); err == nil {
+			value = unquoted
+		} else {
+			value = strings.Trim(value, `"`)
+		}
+		if name == "class" {
+			value = strings.TrimSpace(attribute(heading, name) + " " + value)
+		}
+		setAttribute(heading, name, value)
 	}
 	words := line.WithStop(line.Start + len(m[1]))
 	has := func(name string) bool { return attribute(heading, name) != "" }

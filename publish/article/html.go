@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // HTML renders the document without the tags of its raw HTML. The result of figure replaces each
@@ -47,9 +48,27 @@ func (d *Document) HTML(figure func(*Figure) (string, error)) (string, error) {
 		p.wrap()
 	}
 	d.foldListings()
+	d.spellOutAltTexts()
 	var out bytes.Buffer
 	err := pageRenderer.Render(&out, d.body, d.root)
 	return out.String(), err
+}
+
+// spellOutAltTexts turns the code in an image's words into text, or the renderer would drop it.
+func (d *Document) spellOutAltTexts() {
+	var spans []*ast.CodeSpan
+	d.eachNode(func(n ast.Node) {
+		for above := n; above != nil && n.Kind() == ast.KindCodeSpan; above = above.Parent() {
+			if above.Kind() == ast.KindImage {
+				spans = append(spans, n.(*ast.CodeSpan))
+				return
+			}
+		}
+	})
+	for _, n := range spans {
+		words := text.NewSingleLineValueFromString(n.Value.Value(d.body), text.IdentityDecoder)
+		n.Parent().ReplaceChild(n, ast.NewText(words))
+	}
 }
 
 // markRowsOfLinks gives the class "links" to each paragraph that has nothing else.
