@@ -258,7 +258,7 @@ func TestPressesACommandAndEditsBeforeTheSimulatorAreAllCarriedOutInOrder(t *tes
 		p.click("#history-run")
 		p.await("the last edit", `highwater.last.history.text.includes("topic later-on")`)
 		const pause = `(clock \S+\n)?`
-		assert.Regexp(t, `(?s)latency=200ms.*\nslow b2 by=5s\n`+pause+`slow b3 by=5s\n`+pause+
+		assert.Regexp(t, `(?s)latency=200ms.*\nslow b2 by=5s\nclock \S+\nslow b3 by=5s\nclock \S+\n`+
 			`kill b1\n`+pause+`topic refunds\n`+pause+`topic later-on(\nclock \S+)?$`,
 			status[string](p, "history.text"))
 		assertValue(p, 0, `document.querySelectorAll("[aria-busy=true]").length`)

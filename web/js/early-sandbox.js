@@ -92,7 +92,10 @@ function keepPressInPicture(event) {
   aims.push(() => { click = program().aimAt(...place); });
   const pause = Math.max(0, Math.min(event.timeStamp - lastPressAt, pauseMax));
   lastPressAt = event.timeStamp;
-  keepPress("", () => new Promise((resolve) => { setTimeout(resolve, pause); }).then(() => click()), mark);
+  keepPress("", () => {
+    if (pause > 0) say(`do wait ${Math.ceil(pause)}ms`);
+    click();
+  }, mark);
 }
 
 /**
@@ -143,7 +146,7 @@ export function leaveEarlySandbox() {
     }
     for (const aim of aims) aim();
     for (const action of forgetPresses()) {
-      await action();
+      action();
       await whenPlayed();
       showHistory(JSON.parse(program().status())); // the next edit needs the lines that this has written
     }
