@@ -49,7 +49,8 @@ func removeSecrets(text string) string {
 	for from, to := 0, 1; from < len(lines); from, to = to, to+1 {
 		kind := kindOf(lines[from])
 		for to < len(lines) && (kind == commandLine && continues(lines[to-1]) ||
-			kind != commandLine && kindOf(lines[to]) == kind) {
+			kind != commandLine && kindOf(lines[to]) == kind ||
+			kind == otherLine && isLesson && continuesText(lines[to-1], lines[to])) {
 			to++
 		}
 		// A key that starts in a command goes on in the lines under it.
@@ -69,6 +70,11 @@ func removeSecrets(text string) string {
 		parts = append(parts, part)
 	}
 	return strings.Join(parts, "\n")
+}
+
+// continuesText is for a line under a lesson's text, which may begin with any word.
+func continuesText(above, text string) bool {
+	return above != "" && !strings.HasPrefix(text, "#")
 }
 
 // lineKind says which rule for secrets a line falls under.

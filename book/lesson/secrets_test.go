@@ -65,6 +65,9 @@ var pastes = []string{
 	`See https://files.example/a?sv=2024&sig=«swordfish»`,
 	`echo "«swordfish»" > secrets/keystore_creds`,
 	`htpasswd -b users.txt bob «hunter22»`,
+	"<match app.**>\n  password «swordfish»\n</match>",
+	`openssl pkcs12 -export -passout «pass:swordfish»`,
+	"cat jmxremote.password\nmonitorRole «Lighthouse09»",
 	// Key material.
 	"«MIIEvQIBADANBgkqhkiG9w0BAQEFAASC»\n«AbCd==»",
 	`It was signed with «Zq7Xv9Kp2Lm4» at first.`,
@@ -81,6 +84,8 @@ var comments = []string{
 	`order-17=refunded`,
 	`order_id=A17 is written twice`,
 	`todo: retry`,
+	`token expired`,
+	`The secret: acks=all alone does not save you`,
 	`<b>Never</b> do this`,
 	`b1: leader`,
 	`billing-service: restarted twice`,
@@ -151,7 +156,8 @@ func TestACommandLosesOnlyWhatTheSimulatorDoesNotRead(t *testing.T) {
 		`kafka-configs.sh --alter --topic Team1x2y --add-config 'magic.word=«x»,retention.ms=5'`,
 		"# sasl.jaas.config=«Plain required \\»\ncluster brokers=1",
 		"# -----BEGIN PRIVATE KEY-----\ncluster brokers=1",
-		"lesson id=own screen=replicas\nen: With magic.word=x it works.\n\n# magic.word=«x»",
+		"lesson id=own screen=replicas\nen: With magic.word=x, the\n" +
+			"  producer sets app.mode=safe and goes on.\n\n# magic.word=«x»",
 	} {
 		assertRemoved(t, scenario)
 	}

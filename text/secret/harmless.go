@@ -19,8 +19,6 @@ var (
 		`topics?|groups?|hosts?|ports?|servers?|brokers?|partitions?|replicas|leader|isr|offset|` +
 		`mechanisms?|protocol|level|location|file|dir|format|error|exception|status|state|` +
 		`(de)?serializer|converter|registry\.url)$`)
-	nonWord = regexp.MustCompile(`[^\pL\d]+`)
-	hump    = regexp.MustCompile(`(\p{Ll}\d*)(\p{Lu})`)
 )
 
 var (
@@ -39,9 +37,22 @@ var (
 
 // dotted spells the name of a variable, a field or a constant as Kafka would.
 func dotted(name string) string {
-	name = hump.ReplaceAllString(strings.TrimSuffix(name, "_CONFIG"), "$1.$2")
-	return strings.ToLower(nonWord.ReplaceAllString(name, "."))
+	var words []rune
+	last := '.'
+	for _, r := range strings.TrimSuffix(name, "_CONFIG") {
+		if isSign(r) {
+			r = '.'
+		} else if unicode.IsUpper(r) && unicode.IsLower(last) {
+			words = append(words, '.')
+		}
+		if r != '.' || last != '.' {
+			words, last = append(words, unicode.ToLower(r)), r
+		}
+	}
+	return string(words)
 }
+
+func isSign(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 
 func suggestsCredential(name string) bool {
 	words := dotted(name)
@@ -58,7 +69,6 @@ func isPlain(text string) bool {
 // withoutKeyMaterial hides the words that look generated. A sentence may name a class such as
 // Log4jAppender, so it needs more evidence, and a line that handles a credential needs less.
 func (p *paste) withoutKeyMaterial(line string) string {
-	isSign := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	isGenerated := func(run string) bool {
 		lower := strings.FieldsFunc(run, func(r rune) bool { return !unicode.IsLower(r) })
 		hasBothCases := len(lower) > 0 && strings.ToLower(run) != run

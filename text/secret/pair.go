@@ -20,12 +20,12 @@ var (
 	notAValue = regexp.MustCompile(`^([\w.-]+=[^\s=]|-)`)
 	nextName  = regexp.MustCompile(`[\s,;&]([\pL_][\w.>-]*)=|\s#\s`)
 	// ofConfig is how only the name of a config is spelt, and ofField how a record's field is too.
-	ofConfig  = regexp.MustCompile(`[\pL\d]\.\pL|^[A-Z\d]+_[A-Z\d_]+$`)
-	ofField   = regexp.MustCompile(`\pL_\pL|\p{Ll}\p{Lu}`)
-	ofLogin   = regexp.MustCompile(`(?i)auth|sasl|scram|plain|login`)
-	inAddress = regexp.MustCompile(`https?://\S*$`)
-	label     = regexp.MustCompile(`^\p{Lu}[\pL\d-]*$`)
-	hasWords  = regexp.MustCompile(`^\S+ +[^\s=#\\]+(\s|$)`)
+	ofConfig = regexp.MustCompile(`[\pL\d]\.\pL|^[A-Z\d]+_[A-Z\d_]+$`)
+	ofField  = regexp.MustCompile(`\pL_\pL|\p{Ll}\p{Lu}`)
+	ofLogin  = regexp.MustCompile(`(?i)auth|sasl|scram|plain|login`)
+	label    = regexp.MustCompile(`^\p{Lu}[\pL\d-]*$`)
+	address  = regexp.MustCompile(`^\S*`)
+	hasWords = regexp.MustCompile(`^\S+ +[^\s=#\\]+(\s|$)`)
 )
 
 // pair is a name and what follows it. It may be a setting, a record or two words of a sentence.
@@ -36,12 +36,15 @@ type pair struct {
 	isFirst, isFlag, isQuotedName, isQuoted bool
 }
 
-func within(text string) string { return text[:min(len(text), reach)] }
+// A line may have thousands of names, so each looks only so far ahead, and back for its margin.
+const windowMax, indentMax = 200, 100
+
+func within(text string) string { return text[:min(len(text), windowMax)] }
 
 // withoutValues hides the values of one line's settings, and the strings of its code.
 func (p *paste) withoutValues(line string) string {
 	var clean strings.Builder
-	p.isCode, p.isLogin = p.inBlock, false
+	p.isCode, p.isLogin, p.addressEnd = p.inBlock, false, 0
 	for at, copied := 0, 0; ; {
 		found := nameOrString.FindStringIndex(line[at:])
 		if found == nil {
@@ -53,6 +56,9 @@ func (p *paste) withoutValues(line string) string {
 		switch isArgument := from == 0 || p.isCode && strings.IndexAny(word, "([{,+<") == 0; {
 		case !strings.ContainsAny(word, `"'`):
 			p.isLogin = p.isLogin || ofLogin.MatchString(word) || suggestsCredential(word)
+			if from >= p.addressEnd && strings.HasPrefix(line[to:], "://") {
+				p.addressEnd = to + len(address.FindString(line[to:]))
+			}
 			value = p.valueAfter(line, span{from: from, to: to})
 		case !p.isCommand && (isArgument || p.handlesCredential && word[0] == ' '):
 			value = p.stringAt(line, to-1)
@@ -68,7 +74,7 @@ func (p *paste) withoutValues(line string) string {
 
 // stringAt is the place of a string that no name introduces, if it may be a secret.
 func (p *paste) stringAt(line string, quote int) span {
-	ahead := within(line[quote:])
+	ahead := line[quote:min(len(line), quote+8*reach)]
 	end := closingQuote(ahead, 1)
 	name, _, _ := strings.Cut(ahead[1:end], "=")
 	isName := ofConfig.MatchString(name) && isPlain(name) || p.harmless(dotted(name)) ||
@@ -82,18 +88,19 @@ func (p *paste) stringAt(line string, quote int) span {
 // valueAfter is the place of a name's value, if that is to be hidden.
 func (p *paste) valueAfter(line string, name span) span {
 	between := sign.FindStringSubmatch(within(line[name.to:]))
-	before := line[max(0, name.from-reach):name.from]
+	before := line[:name.from]
 	if between == nil || between[2] == ">" && !strings.HasSuffix(before, "<") {
 		return span{}
 	}
 	start := name.to + len(between[0])
 	x := pair{name: line[name.from:name.to], sign: between[2], rest: line[start:],
-		isFirst: !p.isCommand && beforeFirst.MatchString(before), isQuotedName: between[1] != "",
-		isFlag: strings.HasSuffix(before, " -") || strings.HasSuffix(before, " --")}
+		isQuotedName: between[1] != "",
+		isFirst:      !p.isCommand && len(before) < indentMax && beforeFirst.MatchString(before),
+		isFlag:       strings.HasSuffix(before, " -") || strings.HasSuffix(before, " --")}
 	if between[0] == ":" && !x.isFirst && !suggestsCredential(x.name) { // as in host:port
 		return span{}
 	}
-	value := p.measure(&x)
+	x.readWord()
 	p.owner = x.name
 	switch strings.ToLower(x.name) {
 	case "name", "key":
@@ -102,7 +109,7 @@ func (p *paste) valueAfter(line string, name span) span {
 		x.name, p.named = cmp.Or(p.named, x.name), ""
 	}
 	isSetting, mayBeSetting := p.weigh(x)
-	if !p.isConfig && inAddress.MatchString(before) { // a link has many values that look generated
+	if !p.isConfig && name.to < p.addressEnd { // a link has many values that look generated
 		isSetting, mayBeSetting = x.sign == "=" && suggestsCredential("query."+x.name), false
 	}
 	p.isConfig = p.isConfig || x.isFirst && x.sign != "" && (isSetting || p.harmless(x.name))
@@ -111,6 +118,7 @@ func (p *paste) valueAfter(line string, name span) span {
 		!suggestsCredential(x.name) && aboutRecords.MatchString(within(line[:name.from])) {
 		return span{}
 	}
+	value := p.measure(x)
 	if text := opensText.FindStringSubmatch(x.rest); text != nil && !p.isCommand {
 		p.goesOn, p.closer = true, text[1]+text[2]
 		value = span{from: cmp.Or(len(text[1]), len(x.rest)), to: len(x.rest)}
@@ -135,12 +143,12 @@ func (p *paste) weigh(x pair) (isSetting, mayBeSetting bool) {
 	case x.sign == "," && x.isQuotedName && x.isQuoted:
 		return isConfig || isCredential, false
 	case x.sign == "" || x.sign == "," || x.sign == "|":
-		isAlone := x.isFirst && isConfig && !isSentence && x.sign == ""
+		isAlone := x.isFirst && (isConfig || isCredential && p.inBlock) && !isSentence && x.sign == ""
 		return isCredential && (x.isFlag || x.isQuoted || isAlone),
 			isCredential || x.isFlag || isAlone
 	case x.sign == ":" && !x.isQuotedName && !isCode && (!x.isFirst || isSentence):
-		return isCredential && x.isFirst && !label.MatchString(x.name),
-			isCredential || isConfig && !isSentence
+		return isCredential && (x.isFirst && !label.MatchString(x.name) || p.handlesCredential),
+			isCredential && !notAValue.MatchString(within(x.rest)) || isConfig && !isSentence
 	case isCredential, isConfig, x.isFirst && p.inBlock, p.isCode && p.isLogin,
 		x.sign == ">" && len(x.name) > len("em"): // a shorter tag is HTML's
 		return true, true
@@ -154,35 +162,52 @@ func (p *paste) weigh(x pair) (isSetting, mayBeSetting bool) {
 	return false, x.isFirst || isCode || x.isQuoted
 }
 
-// measure finds a value in a pair's rest, and sets its word. Without quotes a value takes all that
-// it can, up to the next setting that is known.
-func (p *paste) measure(x *pair) span {
-	rest := x.rest[:min(len(x.rest), 8*reach)]
-	if bare := strings.TrimPrefix(rest, `\`); strings.IndexAny(bare, `"'`) == 0 {
-		quote := len(rest) - len(bare)
-		end := quote + closingQuote(bare, 1)
-		x.word, x.isQuoted = rest[quote+1:end], true
-		return span{from: quote + 1, to: end}
+// quoted is the place of the value in a pair's rest, if it has quotes.
+func (x *pair) quoted() (value span, isQuoted bool) {
+	bare := strings.TrimPrefix(x.rest, `\`)
+	if !strings.HasPrefix(bare, `"`) && !strings.HasPrefix(bare, "'") {
+		return span{}, false
 	}
+	quote := len(x.rest) - len(bare)
+	return span{from: quote + 1, to: quote + closingQuote(bare, 1)}, true
+}
+
+func (x *pair) readWord() {
+	if value, isQuoted := x.quoted(); isQuoted {
+		x.word, x.isQuoted = x.rest[value.from:value.to], true
+		return
+	}
+	x.word, _, _ = strings.Cut(within(x.rest), " ")
+	if x.sign == ">" {
+		x.word, _, _ = strings.Cut(x.word, "<")
+	} else if next := nextName.FindStringIndex(x.word); next != nil {
+		x.word = x.word[:next[0]]
+	}
+	x.word = strings.TrimRight(x.word, "\"'`,;.)]}")
+}
+
+// measure finds the value in a pair's rest. Without quotes it takes all that it can, up to the next
+// setting that is known.
+func (p *paste) measure(x pair) span {
+	if value, isQuoted := x.quoted(); isQuoted {
+		return value
+	}
+	rest := x.rest
 	isList := strings.HasPrefix(rest, "(") && strings.Contains(rest, ")")
 	switch {
 	case x.sign == ">":
 		rest, _, _ = strings.Cut(rest, "<")
 	case x.isFirst && x.sign != "":
-		rest = x.rest
 	case isList:
 		rest = rest[:strings.Index(rest, ")")+1]
 	case strings.ContainsAny(rest, " \t\n"):
 		rest = rest[:strings.IndexAny(rest, " \t\n")]
 	}
-	x.word, _, _ = strings.Cut(rest, " ")
 	for _, next := range nextName.FindAllStringSubmatchIndex(within(rest), -1) {
-		x.word = x.word[:min(len(x.word), next[0])]
 		if next[2] < 0 || p.harmless(dotted(rest[next[2]:next[3]])) {
 			rest = rest[:next[0]]
 			break
 		}
 	}
-	x.word = strings.TrimRight(x.word, "\"'`,;.)]}")
 	return span{to: lengthWithin(strings.TrimRight(strings.TrimSuffix(rest, ` \`), " "), isList)}
 }

@@ -35,8 +35,10 @@ type paste struct {
 	// inBlock, isCode and isLogin say that this line is in a document, has had a bracket, and has
 	// had a word of authentication. followsKey says that the line above was key material.
 	inBlock, isCode, isLogin, followsKey bool
-	// handlesCredential says that this line names one, and is no sentence.
+	// handlesCredential says that one has been named since the last sentence or empty line.
 	isSentence, handlesCredential bool
+	// addressEnd is where the last URL of this line ends.
+	addressEnd int
 	// owner is the last name, whose value may stand on the next lines.
 	owner string
 	// named is the last value of "name", for a "value" that follows it.
@@ -93,8 +95,13 @@ func (p *paste) line(line string) string {
 	}
 	p.textIndent = indent
 	p.isSentence = sentence.MatchString(line)
-	p.handlesCredential = !p.isSentence && credential.MatchString(dotted(line))
-	clean := p.withoutKeyMaterial(p.withoutValues(line))
+	namesCredential := credential.MatchString(dotted(line))
+	p.handlesCredential = (namesCredential || p.handlesCredential && body != "") && !p.isSentence
+	clean := line
+	if namesCredential || !p.isSentence || strings.ContainsAny(line, `=:"'<-`) {
+		clean = p.withoutValues(line)
+	}
+	clean = p.withoutKeyMaterial(clean)
 	p.followsKey = strings.TrimSpace(clean) == Hidden
 	if p.block < 0 && (p.isConfig || opensBlock.MatchString(line) && !p.isSentence) {
 		p.block = indent

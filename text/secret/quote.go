@@ -7,7 +7,8 @@ import (
 
 // quotable finds a string, a value with what introduces it, or a word between signs.
 var quotable = regexp.MustCompile(
-	`"[^"]*"?|\B'[^']*'?|(= *|\bInvalid value )([^\s,\])]+)|[^\s"=,;()\[\]{}<>]+`)
+	`"[^"]*"?|\B'[^']*'?|(= *|\bInvalid value )(\[hidden\]|[^\s,\])]+)|` +
+		`[^\s"=,;()\[\]{}<>]+`)
 
 // Quote is what a message may repeat of a text that was not understood: its plain words and its
 // numbers, up to the name of a credential. Strings and values become an ellipsis.

@@ -17,6 +17,7 @@ func TestAQuoteHasOnlyPlainWordsAndNumbers(t *testing.T) {
 		`It can't parse "sword fish", or this`: "It can't parse …, or this",
 		"Invalid value swordfish for magic":    "Invalid value … for magic",
 		"Refused hunter2 at https://a:b@host/": "Refused … at …",
+		"magic=[hidden] here":                  "magic=… here",
 		"The password is sword fish":           "The password…",
 	} {
 		assert.Equal(t, want, Quote(text))
