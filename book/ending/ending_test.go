@@ -108,6 +108,7 @@ func TestConfigsAreDeclaredWithoutANewSearch(t *testing.T) {
 	p := orders(t, "topic:unclean.leader.election.enable", "lacks:false",
 		" config=producer:acks", "")
 	s := summarize(t, p, p.Example()...)
+	assert.NotEmpty(t, s.Wins)
 	require.NotEmpty(t, s.Configs)
 	for _, block := range s.Configs {
 		assert.Contains(t, block.Text, "off (Apache Kafka lacks this)")

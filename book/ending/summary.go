@@ -14,9 +14,9 @@ import (
 // Summary tells one design of a part. Its texts have markup, except Configs.
 type Summary struct {
 	Title string
-	// Tries name the design in each round.
-	Tries   []string
-	Choices []Choice
+	// Tries name the design in each round, and Wins in those where it holds.
+	Tries, Wins []string
+	Choices     []Choice
 	// Threats are the accidents that still beat it.
 	Threats []Accident
 	// Searched has the limits of each search that has found no accident.
@@ -57,7 +57,7 @@ func (w *writer) say(key string, args ...any) string {
 // Summarize plays the accidents that it names.
 func (p *Part) Summarize(design lesson.Design, texts *i18n.Texts, lang string) (Summary, error) {
 	w := &writer{Part: p, design: design, texts: texts, lang: lang}
-	s := Summary{Title: w.title(), Tries: p.triesOf(design)}
+	s := Summary{Title: w.title(), Tries: p.triesOf(design), Wins: p.winsOf(design)}
 	s.Configs, w.err = w.blocks()
 	for dial := range design {
 		s.Choices = append(s.Choices, Choice{Label: w.label(dial), Prevents: w.prevented(dial)})
