@@ -137,6 +137,6 @@ func (c *Config) Mix(k *key.Key) {
 	k.Two(c.RefreshMS, c.RetryMS)
 	k.Two(c.RetryMaxMS, c.Attempts)
 	k.Two(c.Partitions, c.Factor)
-	k.Int(c.Rate)
+	k.Two(c.MinISR, c.Rate)
 	k.Two(c.Level, int64(c.Without))
 }
