@@ -31,6 +31,7 @@ var unnamedSettings = map[string]map[string]string{
 		"broker.session.timeout.ms":           "",
 		"emit.heartbeats.enabled":             "",
 		"emit.checkpoints.interval.seconds":   "syncs the commit every 3 s",
+		"log.initial.task.delay.ms":           "",
 		"mirror.metadata.refresh.interval.ms": "3 s here, and a minute by default",
 		"mirror.version":                      "KIP-1279",
 		"replication.policy.class":            "keeps the topic's name",

@@ -143,7 +143,8 @@ func (p *paste) weigh(x pair) (isSetting, mayBeSetting bool) {
 	case x.sign == "," && x.isQuotedName && x.isQuoted:
 		return isConfig || isCredential, false
 	case x.sign == "" || x.sign == "," || x.sign == "|":
-		isAlone := x.isFirst && (isConfig || isCredential && p.inBlock) && !isSentence && x.sign == ""
+		isAlone := x.isFirst && (isConfig || isCredential && p.inBlock) && !isSentence &&
+			x.sign == ""
 		return isCredential && (x.isFlag || x.isQuoted || isAlone),
 			isCredential || x.isFlag || isAlone
 	case x.sign == ":" && !x.isQuotedName && !isCode && (!x.isFirst || isSentence):
