@@ -212,9 +212,6 @@ func (s *step) warm(id api.NodeID, topic int32) {
 	isNew := len(p.Client.Nodes) == 0
 	bootstrapping := !isNew && p.Client.Meta.UpdatedAt == 0
 	s.endIdling(p)
-	if s.reachesBroker(p) {
-		p.Client.ForgetIdleTopics(s.w.Now)
-	}
 	s.followRecreated(p, topic)
 	s.refreshIdle(p, topic)
 	// A topic with partitions that is not known was forgotten in a rebootstrap.
