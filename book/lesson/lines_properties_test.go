@@ -50,6 +50,8 @@ func TestPastedPropertiesAreOfferedAsALineForTheirOwner(t *testing.T) {
 			want: "# cleanup.policy, segment.ms, log.retention.hours\n" +
 				"cluster brokers=3 log.retention.hours=2\n" +
 				"topic payments cleanup.policy=(compact,delete) segment.ms=1000\n"},
+		"nothing to move": {typed: start + "security.protocol=SSL",
+			want: start + "# security.protocol …"},
 		"nothing else": {typed: "acks=1\nretries=3",
 			want: "cluster brokers=3\nproducer app acks=1 retries=3"},
 	} {

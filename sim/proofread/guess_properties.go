@@ -1,6 +1,7 @@
 package proofread
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -98,7 +99,8 @@ func (g *guesser) guessProperties() {
 		}
 	}
 	if len(fresh) == 0 {
-		fresh = []string{strings.TrimSpace("# " + strings.Join(moved, ", "))}
+		first, _, _ := strings.Cut(g.words[0], "=")
+		fresh = []string{"# " + cmp.Or(strings.Join(moved, ", "), first+" …")}
 	}
 	changes = append(changes, Change{At: g.At, Commands: fresh})
 	sorting.Stable(changes, func(a, b Change) int { return a.At - b.At })
