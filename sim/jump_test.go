@@ -133,3 +133,15 @@ func TestAJumpThatIsThinnedToNoTimeKeepsAllTheTraffic(t *testing.T) {
 		"jump 1m thin=0s")
 	require.EqualValues(t, 1+30, r.W.Traffic[0].Sent)
 }
+
+// A fetcher that retries once a second may do so at every turn of isr-expiration.
+func TestARetryAtTheSameMomentDoesNotSkipTheCheckOfTheISR(t *testing.T) {
+	for phase := range 4 {
+		r := sim.NewRun()
+		endure(t, r, "cluster brokers=3 latency=250ms", "topic t assignment=(b2:b1:b3, b1:b2:b3)",
+			"producer p acks=1", fmt.Sprintf("wait %dms", 5000+250*phase), "cut b2 ctl", "kill b1",
+			"produce p t partition=0 records=(a=1)", "wait 1m")
+		leader := r.W.Broker(2).Replica(r.W.Clusters[0].Image().TopicIndex("t"), 0)
+		require.NotEmpty(t, leader.Proposed.ISR, "phase %d", phase)
+	}
+}

@@ -77,8 +77,24 @@ func (b *Broker) wakeFetchers(now api.Time, w *waking) {
 		lagging = lagging || r.lagging()
 	}
 	if lagging {
-		w.consider(next(b.Tasks.Started, b.Config.ReplicaLagMS/2, now), event.TimerISR)
+		w.consider(b.nextISRCheck(now), event.TimerISR)
 	}
+}
+
+// nextISRCheck is the next turn of isr-expiration. A turn that would remove a follower at this very
+// moment must survive anything else that the broker does at the same moment.
+func (b *Broker) nextISRCheck(now api.Time) api.Time {
+	interval := b.Config.ReplicaLagMS / 2
+	isLate := func(r *Replica) bool {
+		return r.lagging() && slices.ContainsFunc(r.Books, func(f Book) bool {
+			return slices.Contains(r.ISR, f.ID) &&
+				!f.CaughtUp(r.Log.EndOffset, now, b.Config.ReplicaLagMS)
+		})
+	}
+	if next(b.Tasks.Started, interval, now-1) == now && slices.ContainsFunc(b.Replicas, isLate) {
+		return now
+	}
+	return next(b.Tasks.Started, interval, now)
 }
 
 // backoffEnds reports whether an idle fetcher may retry at this very moment. Its timer must survive
