@@ -5,6 +5,7 @@ import (
 	"highwater/core/effect"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/why"
 )
 
@@ -14,14 +15,15 @@ func (b *Broker) DeleteRecords(now api.Time, tp api.TP, offset int64, e *effect.
 	r := b.own(tp)
 	x := about(event.Refused, b.ID, r)
 	if b.readOnly(r) {
-		x.Code, x.Why, x.A = errcode.ReadOnlyTopic, why.MirrorReadOnly, int64(r.Mirror.State)
+		x.Code, x.Why = errcode.ReadOnlyTopic, why.MirrorReadOnly
+		eventview.RefusedFields{Wanted: int64(r.Mirror.State)}.Put(&x)
 		e.Tell(x)
 		return false
 	}
 	before := r.Log.LogStart
 	x.Code, x.Why = r.log().DeleteRecords(offset)
 	if x.Code != errcode.None {
-		x.A, x.B = r.Log.HW, offset
+		eventview.RefusedFields{Wanted: r.Log.HW, Got: offset}.Put(&x)
 		e.Tell(x)
 		return false
 	}

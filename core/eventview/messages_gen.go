@@ -83,6 +83,12 @@ func Refused(e *event.Event) RefusedFields {
 	}
 }
 
+// Put stores the fields in e, and leaves its others as they are.
+func (f RefusedFields) Put(e *event.Event) {
+	e.A = f.Wanted
+	e.B = f.Got
+}
+
 // TooFewReplicasFields are those of a Refused event whose reason is min.insync.replicas.
 type TooFewReplicasFields struct {
 	MinISR int64

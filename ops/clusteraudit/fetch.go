@@ -35,7 +35,8 @@ func (a *Auditor) startOffset(ctx context.Context, p *Partition, broker int32, l
 	// A Fetch response has the log start too, but only for an offset that the replica holds.
 	for _, timestamp := range []int64{latestTimestamp, earliestTimestamp} {
 		query = offsetQuery{broker: p.Leader, replicaID: consumerReplicaID, timestamp: timestamp}
-		if offset, err = a.listOffset(ctx, p, query); err != nil {
+		offset, err = a.listOffset(ctx, p, query)
+		if err != nil {
 			return 0, err
 		}
 		var response *fetched
