@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.ApiVersionsResponseData.FinalizedFeatureK
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.utils.*;
 import org.slf4j.Logger;
+import scripted.*;
 
 /** A real KafkaProducer and NetworkClient on a Wire, without random order or the system's clock, and by default without jitter. */
 final class Client implements Time {
@@ -37,7 +38,7 @@ final class Client implements Time {
         wire = new Wire(event -> {
             quietPolls = 0;
             report.accept(event);
-        });
+        }, (broker, request) -> Brokers.describe(request));
         brokerVersions = new NodeApiVersions(NodeApiVersions.create().allSupportedApiVersions().values(), List.of(),
             List.of(new FinalizedFeatureKey().setName("transaction.version").setMaxVersionLevel((short) transactionVersion)), 1);
         var serializer = new ByteArraySerializer();
@@ -45,16 +46,7 @@ final class Client implements Time {
         var listeners = new ClusterResourceListeners();
         listeners.maybeAdd((ClusterResourceListener) resource -> sortPartitions());
         metadata = new ProducerMetadata(config.getLong("retry.backoff.ms"), config.getLong("retry.backoff.max.ms"),
-            config.getLong("metadata.max.age.ms"), config.getLong("metadata.max.idle.ms"), new LogContext(), listeners, this) {
-            @Override
-            public Cluster fetch() {
-                Cluster cluster = super.fetch();
-                if (!(cluster.nodes() instanceof ArrayList)) {
-                    Fields.set(cluster, "nodes", new ArrayList<>(cluster.nodes())); // for sortNodes
-                }
-                return cluster;
-            }
-        };
+            config.getLong("metadata.max.age.ms"), config.getLong("metadata.max.idle.ms"), new LogContext(), listeners, this);
         metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
         // The model asks for all topics at once, so none is new to it.
         metadata.add(Brokers.TOPIC, now);
@@ -110,19 +102,11 @@ final class Client implements Time {
         wire.accept(connection);
     }
 
-    private NetworkClient newNetwork(ProducerConfig config) {
-        NetworkClient client = new NetworkClient(null, metadata, wire, "client",
-                config.getInt("max.in.flight.requests.per.connection"),
-                config.getLong("reconnect.backoff.ms"), config.getLong("reconnect.backoff.max.ms"), -1, -1,
-                config.getInt("request.timeout.ms"), config.getLong("socket.connection.setup.timeout.ms"),
-                config.getLong("socket.connection.setup.timeout.max.ms"), this, false, versions, null, watchedLog(),
-                new DefaultHostResolver(), null, config.getLong("metadata.recovery.rebootstrap.trigger.ms"),
-                MetadataRecoveryStrategy.forName(config.getString("metadata.recovery.strategy"))) {
+    private Network newNetwork(ProducerConfig config) {
+        return new Network(config, config.getInt("max.in.flight.requests.per.connection"), metadata, wire, this, versions, watchedLog()) {
             @Override
             public List<ClientResponse> poll(long timeout, long time) {
                 atRest.join();
-                Fields.set(this, "metadataRecoveryStrategy",
-                    jittered || everyAttemptFailed() ? MetadataRecoveryStrategy.REBOOTSTRAP : MetadataRecoveryStrategy.NONE);
                 List<ClientResponse> responses = super.poll(timeout, time);
                 if (application.resume()) {
                     quietPolls = 0;
@@ -131,18 +115,12 @@ final class Client implements Time {
                 }
                 return responses;
             }
-        };
-        Fields.set(Fields.get(metadata, "refreshBackoff"), "jitter", 0.0);
-        Fields.set(Fields.get(client, "connectionStates", "reconnectBackoff"), "jitter", 0.0);
-        Fields.set(Fields.get(client, "connectionStates", "connectionSetupTimeout"), "jitter", 0.0);
-        Fields.set(client, "randOffset", new Random() {
+
             @Override
-            public int nextInt(int bound) {
-                sortNodes();
-                return 0;
+            protected boolean mayRebootstrap() {
+                return jittered || super.mayRebootstrap();
             }
-        });
-        return client;
+        };
     }
 
     private LogContext watchedLog() {
@@ -168,13 +146,6 @@ final class Client implements Time {
         return requests.size() > 2 && requests.peek().getClass().getSimpleName().equals("FindCoordinatorHandler");
     }
 
-    /** The model rebootstraps only after an attempt to connect to each broker has failed. */
-    private boolean everyAttemptFailed() {
-        Map<String, Object> states = Fields.get(network, "connectionStates", "nodeState");
-        return metadata.fetch().nodes().stream().map(node -> states.get(node.idString()))
-            .allMatch(state -> state != null && Fields.<Long>get(state, "failedConnectAttempts") > 0);
-    }
-
     private void step() {
         quietPolls = 0;
         try {
@@ -182,14 +153,6 @@ final class Client implements Time {
         } catch (RuntimeException e) {
             throw new AssertionError(e); // the Sender would swallow an exception
         }
-    }
-
-    /** Lets the lowest broker win a tie in leastLoadedNode, which takes the last of those that are connecting. */
-    private void sortNodes() {
-        metadata.fetch().nodes().sort(Comparator.comparingInt(node -> {
-            Wire.Connection connection = wire.connections.get(node.idString());
-            return connection != null && !connection.open ? -node.port() : node.port();
-        }));
     }
 
     /** Kafka drains a broker's partitions in the order of their hashes, and the model in ascending order. */

@@ -5,6 +5,7 @@ import java.util.*;
 import org.apache.kafka.clients.consumer.*;
 import org.apache.kafka.common.*;
 import org.apache.kafka.common.errors.*;
+import scripted.Wire;
 
 /** Histories COUNT SEED prints random histories of KafkaProducer. README.md has the format. */
 public final class Histories {

@@ -1,6 +1,7 @@
 package org.apache.kafka.clients.producer;
 
 import java.util.*;
+import scripted.Wire;
 
 /** Outages RUNS prints when a KafkaProducer with jitter and default backoffs rebootstraps. README.md has the format. */
 public final class Outages {

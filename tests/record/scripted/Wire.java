@@ -1,35 +1,36 @@
-package org.apache.kafka.clients.producer;
+package scripted;
 
 import java.io.*;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.*;
-import java.util.function.Consumer;
+import java.util.function.*;
 import org.apache.kafka.common.network.*;
 import org.apache.kafka.common.protocol.*;
 import org.apache.kafka.common.requests.*;
 
 /** A network without sockets. Connections and requests wait until the history decides their fate. */
-final class Wire implements Selectable {
-    record Request(RequestHeader header, AbstractRequest body) {}
+public final class Wire implements Selectable {
+    public record Request(RequestHeader header, AbstractRequest body) {}
 
-    static final class Connection {
-        final String id;
-        final Deque<Request> requests = new ArrayDeque<>();
-        boolean open;
+    public static final class Connection {
+        public final String id;
+        public final Deque<Request> requests = new ArrayDeque<>();
+        public boolean open;
 
         Connection(String id) {
             this.id = id;
         }
 
-        int broker() {
-            return Math.abs(Integer.parseInt(id));
+        public int broker() {
+            int node = Math.abs(Integer.parseInt(id));
+            return Math.min(node, Integer.MAX_VALUE - node);
         }
 
-        /** b1 is broker 1, and a1 is its address in bootstrap.servers. */
-        String name() {
-            return (id.startsWith("-") ? "a" : "b") + broker();
+        /** b1 is broker 1, a1 is its address in bootstrap.servers, and c1 is that broker as a group's coordinator. */
+        public String name() {
+            return (id.startsWith("-") ? "a" : id.equals(String.valueOf(broker())) ? "b" : "c") + broker();
         }
     }
 
@@ -41,30 +42,33 @@ final class Wire implements Selectable {
         final Map<String, ChannelState> disconnected = new HashMap<>();
     }
 
-    final Map<String, Connection> connections = new TreeMap<>();
+    public final Map<String, Connection> connections = new TreeMap<>();
     /** Runs on the application's thread, just before a call blocks. */
-    Runnable onWakeup = () -> {};
+    public Runnable onWakeup = () -> {};
     /** How long a real selector would have slept in the latest poll. */
-    long idleMillis;
+    public long idleMillis;
     private final Consumer<String> report;
+    private final BiFunction<Integer, AbstractRequest, String> describe;
     private Events next = new Events();
     private Events polled = new Events();
 
-    Wire(Consumer<String> report) {
+    /** describe gives the text of a request to a broker. */
+    public Wire(Consumer<String> report, BiFunction<Integer, AbstractRequest, String> describe) {
         this.report = report;
+        this.describe = describe;
     }
 
-    void accept(Connection connection) {
+    public void accept(Connection connection) {
         connection.open = true;
         next.connected.add(connection.id);
     }
 
-    void drop(Connection connection) {
+    public void drop(Connection connection) {
         connections.remove(connection.id);
         next.disconnected.put(connection.id, connection.open ? ChannelState.READY : ChannelState.NOT_CONNECTED);
     }
 
-    void answer(Connection connection, ApiMessage response) {
+    public void answer(Connection connection, ApiMessage response) {
         RequestHeader request = connection.requests.remove().header();
         ResponseHeader header = request.toResponseHeader();
         ByteBuffer bytes = RequestUtils.serialize(header.data(), header.headerVersion(), response, request.apiVersion());
@@ -81,6 +85,9 @@ final class Wire implements Selectable {
     @Override
     public void close(String id) {
         Connection connection = connections.remove(id);
+        next.received.removeIf(response -> response.source().equals(id));
+        next.connected.remove(id);
+        next.disconnected.remove(id);
         if (connection != null) {
             idleMillis = 0; // a timeout ends the poll, after its sleep
             report.accept(connection.name() + " close");
@@ -93,8 +100,8 @@ final class Wire implements Selectable {
         bytes.getInt(); // the size
         RequestHeader header = RequestHeader.parse(bytes);
         AbstractRequest body = AbstractRequest.parseRequest(header.apiKey(), header.apiVersion(), new ByteBufferAccessor(bytes)).request;
-        Connection connection = connections.get(send.destinationId());
-        report.accept(connection.name() + " " + Brokers.describe(body));
+        Connection connection = connections.getOrDefault(send.destinationId(), new Connection(send.destinationId()));
+        report.accept(connection.name() + " " + describe.apply(connection.broker(), body));
         if (!(body instanceof ProduceRequest produce && produce.acks() == 0)) {
             connection.requests.add(new Request(header, body));
         }

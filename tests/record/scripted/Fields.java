@@ -1,17 +1,17 @@
-package org.apache.kafka.clients.producer;
+package scripted;
 
 import java.lang.reflect.Field;
 import java.util.*;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads and replaces private fields of Kafka's client. */
-final class Fields {
+public final class Fields {
     private static final Map<List<?>, Field> FOUND = new ConcurrentHashMap<>();
 
     private Fields() {}
 
     @SuppressWarnings("unchecked")
-    static <T> T get(Object owner, String... path) {
+    public static <T> T get(Object owner, String... path) {
         try {
             for (String name : path) {
                 owner = find(owner, name).get(owner);
@@ -22,7 +22,7 @@ final class Fields {
         }
     }
 
-    static void set(Object owner, String name, Object value) {
+    public static void set(Object owner, String name, Object value) {
         try {
             find(owner, name).set(owner, value);
         } catch (IllegalAccessException e) {
