@@ -2,8 +2,8 @@ package sim
 
 import (
 	"highwater/core/api"
+	"highwater/core/assignor"
 	"highwater/core/broker"
-	"highwater/core/consumer"
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/log"
@@ -120,15 +120,13 @@ func (s *step) noteReaders(e *event.Event, tp api.TP) {
 		s.w.EditAudit().Ended(s.w.Now, e.Node, true)
 	case e.Kind == event.PollChanged && e.Why == why.ConsumerClosed:
 		s.w.EditAudit().Ended(s.w.Now, e.Node, false)
-	case e.Kind == event.PartitionAssigned:
-		s.noteSubscription(s.w.MemberByID(e.Node))
 	case e.Kind == event.MemberLeft && e.Why == why.RebalanceTimedOut && s.isProcessing(e.Node):
 		s.w.EditAudit().Released(e.Node, tp, audit.LateRejoin)
 	case e.Kind == event.MemberLeft && (e.Why == why.MemberTimedOut ||
 		e.Why == why.ClassicTimedOut || e.Why == why.RebalanceTimedOut),
 		e.Kind == event.PartitionRevoked && e.Why == why.MemberFenced:
 		s.w.EditAudit().Released(e.Node, tp, audit.SessionExpired)
-	case e.Kind == event.PartitionRevoked && e.Why == why.PollIntervalExceeded:
+	case e.Kind != event.Refused && e.Why == why.PollIntervalExceeded:
 		s.w.EditAudit().Released(e.Node, tp, audit.PollExpired)
 	case e.Why == why.BatchTooSlow:
 		s.w.EditAudit().Released(e.Node, tp, audit.SlowBatch)
@@ -156,7 +154,7 @@ func (s *step) isProcessing(id api.NodeID) bool {
 }
 
 // noteUnowned tells the audit of the partitions that no other member reads once this one stops.
-func (s *step) noteUnowned(m *world.Member, partitions consumer.Set) {
+func (s *step) noteUnowned(m *world.Member, partitions assignor.Set) {
 	for i := range s.w.Members {
 		o := &s.w.Members[i]
 		isInSameGroup := o.ID != m.ID && o.Group == m.Group && o.Cluster == m.Cluster
@@ -164,9 +162,9 @@ func (s *step) noteUnowned(m *world.Member, partitions consumer.Set) {
 			partitions &^= o.Partitions()
 		}
 	}
-	for _, p := range m.Owned {
-		if partitions.Has(p.Partition) {
-			s.w.EditAudit().Unowned(s.w.Now, m.Cluster, m.Group, m.TP(p.Partition))
+	for n := int32(0); partitions>>n != 0; n++ {
+		if partitions.Has(n) {
+			s.w.EditAudit().Unowned(s.w.Now, m.Cluster, m.Group, m.TP(n))
 		}
 	}
 }

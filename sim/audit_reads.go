@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"math"
-
 	"highwater/core/api"
 	"highwater/core/consumer"
 	"highwater/core/event"
@@ -14,29 +12,15 @@ import (
 	"highwater/sim/world"
 )
 
-// readLimit ends a read at an offset or after a number of records.
-type readLimit struct{ end, records int64 }
-
-var noLimit = readLimit{math.MaxInt64, math.MaxInt64}
-
-// countReads notes what a group reads from f.From on. It returns the number of records, how many
-// of them it has received before, and the offset of the first that the limit held back, if any.
-func (s *step) countReads(client api.NodeID, f audit.Fetch, l *log.Log, readCommitted bool,
-	limit readLimit) (records, reread, stoppedAt int64) {
+// countReads notes the records that a group gets in a fetch, which a function hands over. It
+// returns their number, and how many of them the group has received before.
+func (s *step) countReads(client api.NodeID, f audit.Fetch, l *log.Log,
+	each func(take func(*record.Record, int32))) (records, reread int64) {
 	a := s.w.EditAudit()
-	if f.ID == 0 {
-		s.noteRecreation(f.Cluster, f.Group, f.TP.Topic)
-	}
-	a.Reached(s.w.Now, auditedPosition(f.Cluster, f.Group, f.TP, f.From, l, readCommitted))
-	before, stoppedAt := a.Reread, int64(math.MaxInt64)
+	before := a.Reread
 	sync := s.syncLookup(f.Group, audit.Place{Cluster: f.Cluster, TP: f.TP})
 	var got receipts
-	f.To = world.Poll(l, readCommitted, f.From, func(r *record.Record) bool {
-		if r.Offset >= limit.end || records == limit.records {
-			stoppedAt = r.Offset
-			return false
-		}
-		epoch, _ := l.Epochs.EpochAt(r.Offset)
+	each(func(r *record.Record, epoch int32) {
 		repeats := a.Reread
 		a.Delivered(sync, s.w.Now, &f.Consumer, f.TP, r, epoch)
 		got.add(r, epoch, a.Reread > repeats)
@@ -44,14 +28,24 @@ func (s *step) countReads(client api.NodeID, f audit.Fetch, l *log.Log, readComm
 			f.Records = append(f.Records, audit.Describe(r, epoch))
 		}
 		records++
-		return true
 	})
-	if stoppedAt != math.MaxInt64 {
-		f.To = stoppedAt
-	}
 	a.Fetched(f, l)
 	s.handOver(client, &f, got)
-	return records, a.Reread - before, stoppedAt
+	return records, a.Reread - before
+}
+
+// countProbe is countReads for a consumer that reads a log to its end at once.
+func (s *step) countProbe(client api.NodeID, f audit.Fetch, l *log.Log, readCommitted bool) {
+	s.noteRecreation(f.Cluster, f.Group, f.TP.Topic)
+	s.w.EditAudit().Reached(s.w.Now,
+		auditedPosition(f.Cluster, f.Group, f.TP, f.From, l, readCommitted))
+	s.countReads(client, f, l, func(take func(*record.Record, int32)) {
+		world.Poll(l, readCommitted, f.From, func(r *record.Record) bool {
+			epoch, _ := l.Epochs.EpochAt(r.Offset)
+			take(r, epoch)
+			return true
+		})
+	})
 }
 
 // receipts are the last records of a fetch, as many as a world keeps.
@@ -137,7 +131,7 @@ func (s *step) countUnprocessed() {
 		m := &s.w.Members[i]
 		for _, p := range m.Owned {
 			if _, r := s.w.ActiveLeader(m.Cluster, m.TP(p.Partition)); r != nil &&
-				p.Epoch <= r.LeaderEpoch {
+				p.Epoch <= r.LeaderEpoch && p.IsValid() && !m.Holds() {
 				s.countPosition(m, &p, r.Log)
 			}
 		}

@@ -132,17 +132,9 @@ func (s *step) createForIdle(id api.NodeID) {
 	}
 }
 
-// createForReaders runs after every change of the world. A consumer asks for its topic all the time
-// while that is missing, and so do the consumer and the producer of a MirrorMaker. A subscription
-// to a pattern creates nothing.
-func (s *step) createForReaders() {
-	for i := range s.w.Members {
-		m := &s.w.Members[i]
-		if m.Running && m.CopyOf == 0 && m.Config.AllowsAutoCreate &&
-			s.isMissing(m.Cluster, m.Topic) {
-			s.autoCreate(m.ID, m.Cluster, s.w.Topics()[m.Topic].Name)
-		}
-	}
+// createForMakers runs after every change of the world. The consumer and the producer of a
+// MirrorMaker ask for a topic all the time while that is missing.
+func (s *step) createForMakers() {
 	isGone := func(t metadata.Topic) bool { return t.Gone }
 	for _, m := range s.w.Makers {
 		for i := range m.Errands {

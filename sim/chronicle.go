@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/consumer"
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/eventview"
+	"highwater/core/group"
 	"highwater/core/mirror"
 	"highwater/core/producer"
 	"highwater/core/trait"
@@ -144,7 +144,7 @@ func (s *step) addFacts(n *chronicle.Notable) bool {
 		case why.PollIntervalExceeded, why.BatchTooSlow:
 			n.Limit = s.w.MemberByID(e.Node).Config.MaxPollInterval.MS()
 		default:
-			n.Limit = consumer.SessionTimeout.MS()
+			n.Limit = group.SessionTimeout.MS()
 		}
 	case event.PartitionAssigned:
 		n.Limit = s.w.EditAudit().JustUnread(s.w.Now, s.w.ClusterOf(e.Node), e.Group,

@@ -107,8 +107,11 @@ func (s *step) server(client api.NodeID, node int32) (api.NodeID, api.Channel) {
 
 // nodeOf is what a client calls the broker at the other end of a connection.
 func nodeOf(c *network.Conn) int32 {
-	if c.Channel == api.BootstrapChannel {
+	switch c.Channel {
+	case api.BootstrapChannel:
 		return api.Bootstrap(c.Node.Local())
+	case api.CoordinatorChannel:
+		return api.Coordinator(c.Node.Local())
 	}
 	return c.Node.Local()
 }

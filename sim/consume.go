@@ -109,8 +109,8 @@ func (s *step) readToEnd(c *world.Command, id api.NodeID, b *broker.Broker, r *b
 		got = nothing
 	} else if c.Group != "" {
 		reader := audit.Consumer{Name: c.Who, Group: c.Group, Cluster: s.at}
-		s.countReads(id, audit.Fetch{Consumer: reader, TP: r.TP(), From: at.Offset}, r.Log,
-			c.Committed, noLimit)
+		s.countProbe(id, audit.Fetch{Consumer: reader, TP: r.TP(), From: at.Offset, To: got.Next},
+			r.Log, c.Committed)
 	} else {
 		s.receiveAlone(id, audit.Fetch{TP: r.TP(), From: at.Offset}, r.Log, c.Committed)
 	}
@@ -234,29 +234,63 @@ func (s *step) commitOffset(c *world.Command) error {
 		s.emit(e)
 		return nil
 	}
-	return s.commitFor(k.Group, e, k.Reading.Epoch)
+	return s.commitAndWait(k.Group, e, k.Reading.Epoch)
 }
 
 // commitFor lets the coordinator of a group write the offset that an event tells of, with the
-// leader epoch of the record before it.
-func (s *step) commitFor(group string, e event.Event, epoch int32) error {
+// leader epoch of the record before it. It returns the high watermark that commits the write.
+func (s *step) commitFor(b *broker.Broker, group string, e *event.Event, epoch int32) (awaited int64) {
 	o := api.TxnOffset{TP: api.TP{Topic: e.Topic, Partition: e.Part}, CommittedOffset: e.To,
 		CommittedLeaderEpoch: epoch}
-	b := s.groupCoordinator(group)
-	if b == nil {
-		return &line.Error{Key: line.ErrLeaderless, Got: metadata.ConsumerOffsets}
-	}
-	if failure, blocked := s.underMinISR(s.at, group); blocked {
-		failure.Node = e.Node
-		s.emit(failure)
-		return nil
-	}
 	e.Peer = b.ID
 	s.w.EditAudit().UsedGroup(group)
 	s.broker(b.ID, func(b *broker.Broker, out *effect.Effects) {
-		e.Code = b.CommitOffset(s.w.Now, group, o, out)
+		awaited, e.Code = b.CommitOffset(s.w.Now, group, o, out)
 	})
-	s.emit(e)
+	return awaited
+}
+
+// commitAndWait is a commit that returns once it is replicated. Like commitSync, it tries again at
+// whoever coordinates the group by then, until default.api.timeout.ms has passed.
+func (s *step) commitAndWait(group string, e event.Event, epoch int32) error {
+	cluster, deadline := s.at, s.w.Now.Add(consumer.APITimeout)
+	tp := s.offsetsPartition(cluster, group)
+	if tp.Topic < 0 {
+		return &line.Error{Key: line.ErrLeaderless, Got: metadata.ConsumerOffsets}
+	}
+	s.rearm()
+	serves := func() *broker.Broker {
+		id, _ := s.w.ActiveLeader(cluster, tp)
+		return s.w.Broker(id)
+	}
+	for s.runFor(deadline, func() bool { return serves() != nil }) {
+		b := serves()
+		leaderEpoch := b.Replica(tp.Topic, tp.Partition).LeaderEpoch
+		awaited, isStored := s.commitFor(b, group, &e, epoch), false
+		hasEnded := s.runFor(deadline, func() bool {
+			_, r := s.w.ActiveLeader(cluster, tp)
+			isSame := r != nil && r.LeaderEpoch == leaderEpoch
+			isStored = isSame && r.Log.HW >= awaited
+			return isStored || !isSame
+		})
+		if isStored {
+			s.at = cluster
+			s.observer.Resume()
+			s.emit(e)
+			return nil
+		}
+		if !hasEnded {
+			break
+		}
+	}
+	s.runUntil(deadline)
+	s.at = cluster
+	if failure, blocked := s.underMinISR(cluster, group); blocked {
+		failure.Node = e.Node
+		s.emit(failure)
+	}
+	s.emit(event.Event{Kind: event.Refused, Node: e.Node, Topic: e.Topic, Part: e.Part, From: -1,
+		To: -1, Group: group, Code: errcode.RequestTimedOut, Why: why.CommitTimedOut})
 	return nil
 }
 
@@ -283,21 +317,40 @@ func (s *step) resetOffsets(c *world.Command) error {
 			return nil
 		}
 	}
-	return s.setOffset(s.speaker(), c.Group, api.TxnOffset{TP: tp, CommittedOffset: offset,
-		CommittedLeaderEpoch: -1}, why.None)
+	e := s.offsetEvent(s.speaker(), c.Group, api.TxnOffset{TP: tp, CommittedOffset: offset}, why.None)
+	if e.Kind == event.Refused {
+		s.emit(e)
+		return nil
+	}
+	return s.commitAndWait(c.Group, e, log.UndefinedEpoch)
 }
 
-// setOffset lets a group go on at an offset, unless it has members: they commit by themselves.
-func (s *step) setOffset(who api.NodeID, group string, o api.TxnOffset, reason why.Why) error {
+// offsetEvent tells that a group is to go on at an offset, or refuses that if it has members: they
+// commit by themselves.
+func (s *step) offsetEvent(who api.NodeID, group string, o api.TxnOffset, reason why.Why) event.Event {
 	was, _ := s.committed(group, o.TP)
 	e := event.Event{Kind: event.GroupOffset, Node: who, Topic: o.Topic, Part: o.Partition,
 		Group: group, From: was.Offset, To: o.CommittedOffset, Why: reason}
 	if s.w.HasMembers(s.at, group) {
 		e.Kind, e.Code, e.Why = event.Refused, errcode.UnknownMemberID, why.GroupHasMembers
-		s.emit(e)
-		return nil
 	}
-	return s.commitFor(group, e, o.CommittedLeaderEpoch)
+	return e
+}
+
+// setOffset is the commit of a mirror, which does not wait for it. Without a coordinator nothing is
+// written, and its next turn tries again.
+func (s *step) setOffset(who api.NodeID, group string, o api.TxnOffset, reason why.Why) {
+	e, b := s.offsetEvent(who, group, o, reason), s.groupCoordinator(group)
+	switch failure, blocked := s.underMinISR(s.at, group); {
+	case e.Kind == event.Refused:
+	case b == nil:
+		return
+	case blocked:
+		e, e.Node = failure, who
+	default:
+		s.commitFor(b, group, &e, o.CommittedLeaderEpoch)
+	}
+	s.emit(e)
 }
 
 // inGroup finds a consumer that has a group.

@@ -7,6 +7,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/broker"
+	"highwater/core/consumer"
 	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/mirrormaker"
@@ -304,11 +305,17 @@ func (s *step) reads(m *world.MirrorMaker, cluster int, p mirrormaker.Partition)
 func (s *step) servedTo(cluster int, p mirrormaker.Partition, l *log.Log, from int64) int64 {
 	c := &s.w.Clusters[cluster]
 	leader := c.Partition(c.Image().TopicIndex(p.Topic), p.Number).Leader
-	if s.w.RemoteWait(leader, l, from) != "" {
-		return from
+	for l.OnlyRemote(from) {
+		got := l.Fetch(from, log.ReadUncommitted, consumer.FetchBytes)
+		if s.w.RemoteWait(leader, l, from) != "" {
+			return from
+		}
+		if len(got.Batches) == 0 {
+			break
+		}
+		from = got.Next(from)
 	}
-	offset, _ := s.remote(leader).ServedTo(l, from, math.MaxInt64)
-	return offset
+	return math.MaxInt64
 }
 
 // seen is where a consumer's sight of a log ends.

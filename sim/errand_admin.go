@@ -95,8 +95,7 @@ func (s *step) setOffsets(who api.NodeID, g *mirrormaker.Group) {
 			continue
 		}
 		before := len(s.events)
-		// Without a coordinator nothing is written; the next round tries again.
-		_ = s.setOffset(who, g.Name, api.TxnOffset{TP: tp, CommittedOffset: p.Offset,
+		s.setOffset(who, g.Name, api.TxnOffset{TP: tp, CommittedOffset: p.Offset,
 			CommittedLeaderEpoch: -1}, why.None)
 		s.reportCheckpoint(s.offsetSetSince(before), p.Partition)
 	}

@@ -12,6 +12,10 @@ import (
 
 // faultMessage drops or delays one message: one that is on the way, or that of a record.
 func (s *step) faultMessage(c *world.Command) error {
+	if c.API != api.Produce {
+		return s.awaitMessage(c, why.MemberFaultPending,
+			network.Pending{IsRequest: c.How == "request", Kind: c.API, Delay: c.Span})
+	}
 	if c.How != "" {
 		return s.awaitMessage(c, why.RecordFaultPending, network.Pending{
 			IsRequest: c.How == "request", Send: c.First, Attempt: c.Count, Delay: c.Span})
@@ -52,23 +56,29 @@ func (s *step) dropNext(c *world.Command) error {
 	return s.awaitMessage(c, why.ResponseDropPending, network.Pending{})
 }
 
-// awaitMessage gives a fault to a producer's future message. Only a fault that names its record can
+// awaitMessage gives a fault to a client's future message. Only a fault that names its record can
 // also take a message in flight.
 func (s *step) awaitMessage(c *world.Command, reason why.Why, fault network.Pending) error {
-	p := s.w.Producer(c.Who)
-	if p == nil {
+	switch p, m := s.w.Producer(c.Who), s.w.Member(c.Who); {
+	case fault.Kind == api.Produce && p != nil:
+		fault.Client = p.ID
+	case fault.Kind == api.Produce:
 		return s.noClient(c.Who)
+	case m != nil:
+		fault.Client = m.ID
+	default:
+		return &line.Error{Key: line.ErrNotMember, Got: c.Who}
 	}
 	if c.Node != 0 {
 		if _, err := s.aBroker(c.Node); err != nil {
 			return err
 		}
 	}
-	fault.Client, fault.Broker = p.ID, c.Node
+	fault.Broker = c.Node
 	if !s.w.Net.Await(fault) {
 		return &line.Error{Key: line.ErrAlready}
 	}
-	e := plain(event.Faulted, p.ID)
+	e := plain(event.Faulted, fault.Client)
 	e.Peer, e.Why = c.Node, reason
 	s.emit(e)
 	for _, m := range s.w.Net.Messages {

@@ -76,8 +76,7 @@ func (s *step) placeGroups(who api.NodeID, groups []mirror.GroupOffset) {
 		if at.Offset != to || at.Epoch < epoch && at.Epoch >= 0 {
 			s.reportClamp(who, o, to)
 			before := len(s.events)
-			// Without a coordinator nothing is written; the next turn tries again.
-			_ = s.setOffset(who, o.Group, api.TxnOffset{TP: o.TP, CommittedOffset: to,
+			s.setOffset(who, o.Group, api.TxnOffset{TP: o.TP, CommittedOffset: to,
 				CommittedLeaderEpoch: epoch}, why.MirrorGroups)
 			s.reportCopiedEpoch(s.offsetSetSince(before), epoch)
 		}

@@ -7,25 +7,26 @@ import (
 	"highwater/core/consumer"
 	"highwater/core/event"
 	"highwater/core/eventview"
+	"highwater/core/group"
 	"highwater/core/metadata"
 	"highwater/core/why"
 	"highwater/sim/line"
 	"highwater/sim/world"
 )
 
-// makeMember starts a consumer. It joins its group with its first heartbeat.
+// makeMember starts a consumer. It joins its group as time passes.
 func (s *step) makeMember(c *world.Command) error {
 	if err := s.freeName(c.Who); err != nil {
 		return err
 	}
-	m := world.Member{ID: s.w.NextClient, Name: c.Who, Group: c.Group,
-		Config: consumer.DefaultConfig(), Processing: c.Span}
+	m := world.Member{Processing: c.Span, Client: consumer.Client{ID: s.w.NextClient, Name: c.Who,
+		Group: c.Group, Config: consumer.DefaultConfig()}}
 	if err := cmp.Or(checkProcessing(c.Span), s.configureMember(&m, c.Topic, c.Settings),
 		fitsGroup(&m, s.w.Members), s.checkCopyReader(c)); err != nil {
 		return err
 	}
 	s.askForTopic(m.ID, c.Topic, m.Topic)
-	setUpApplication(&m, c)
+	s.setUpApplication(&m, c)
 	s.w.NextClient++
 	s.w.Members = append(s.w.Members, m)
 	if c.How == "copies" {
@@ -58,17 +59,10 @@ func (s *step) applicationTopic(name string, part int32, mayCreate bool) (int32,
 	return topic, err
 }
 
-func (s *step) startMember(m *world.Member) {
-	m.Start(s.w.Now)
-	s.emit(plain(event.ClientMade, m.ID))
-	s.makeGroup(m)
-	s.startCopyReader(m)
-}
-
 func (s *step) makeGroup(m *world.Member) {
 	if s.groupOf(m) == nil {
-		version := s.w.Clusters[m.Cluster].Config.Log.Rules.Version
-		s.w.Groups = append(s.w.Groups, consumer.NewGroup(m.Group, m.Cluster, version))
+		s.w.Groups = append(s.w.Groups,
+			world.Group{Group: group.Group{Name: m.Group}, Cluster: m.Cluster, LeaderEpoch: -1})
 	}
 	was := s.at
 	s.at = m.Cluster
@@ -109,24 +103,17 @@ func (s *step) controlProcess(m *world.Member, c *world.Command) error {
 	switch {
 	case c.Verb == world.ControlPoll:
 		return s.controlPoll(m, c.How)
-	case c.Verb == world.CommitOffset && s.hasLeftForNotPolling(m):
-		s.commitLate(m)
 	case c.Verb == world.CommitOffset:
-		if !s.canCommit(m) {
-			return &line.Error{Key: line.ErrCannotCommit, Got: c.Who}
-		}
-		s.commitPositions(m)
+		hasReturned := func(m *world.Member) bool { return !m.InCall() }
+		s.awaitMembers(hasReturned, m)
+		m.Commit(s.w.Now)
+		s.awaitMembers(hasReturned, m)
 	case c.Verb == world.CloseClient:
 		s.closeApplications(m)
 	default:
 		s.crashMember(m)
 	}
 	return nil
-}
-
-// hasLeftForNotPolling reports whether only its application keeps a member out of its group.
-func (s *step) hasLeftForNotPolling(m *world.Member) bool {
-	return m.Epoch == 0 && (m.Busy() || m.Hung) && s.w.ReachesCoordinator(m)
 }
 
 // changesPoll reports whether an action of controlPoll would have an effect.
@@ -150,6 +137,7 @@ func (s *step) controlPoll(m *world.Member, action string) error {
 	if !changesPoll(m, action) {
 		return &line.Error{Key: line.ErrAlready}
 	}
+	m.Rouse(s.w.Now)
 	var reason why.Why
 	switch action {
 	case "pause":
@@ -157,12 +145,11 @@ func (s *step) controlPoll(m *world.Member, action string) error {
 		reason = why.ConsumerPaused
 	case "hang":
 		s.renewOffsets(m, m.Config.AutoCommit)
+		s.memberActs(m) // its last poll
 		m.Hung, reason = true, why.ConsumerHung
-		s.watchPoll(m)
 	case "resume":
 		m.SetPaused(false)
 		m.Hung, reason = false, why.ConsumerResumed
-		s.watchPoll(m)
 	case "rewind", "skip":
 		reason = why.ApplicationSeeked
 		to := consumer.Earliest
@@ -176,21 +163,15 @@ func (s *step) controlPoll(m *world.Member, action string) error {
 		}
 	}
 	s.emit(s.memberEvent(event.PollChanged, m, reason))
+	s.memberActs(m)
 	return nil
 }
 
-func (s *step) groupOf(m *world.Member) *consumer.Group { return s.w.Group(m.Cluster, m.Group) }
+func (s *step) groupOf(m *world.Member) *world.Group { return s.w.Group(m.Cluster, m.Group) }
 
 func (s *step) memberEvent(kind event.Kind, m *world.Member, reason why.Why) event.Event {
 	e := event.Event{Kind: kind, Node: m.ID, Peer: s.groupOf(m).Coordinator, Topic: -1,
 		Group: m.Group, Why: reason}
 	eventview.MemberFields{Epoch: int64(m.Epoch)}.Put(&e)
-	return e
-}
-
-func (s *step) partitionEvent(kind event.Kind, m *world.Member, p *world.Position,
-	reason why.Why) event.Event {
-	e := s.memberEvent(kind, m, reason)
-	e.Topic, e.Part, e.From, e.To = m.Topic, p.Partition, p.Offset, p.Offset
 	return e
 }

@@ -63,7 +63,7 @@ func (s *step) applies(m *world.Member, c *world.Command) bool {
 	if c.Verb == world.ControlPoll {
 		return changesPoll(m, c.How)
 	}
-	return c.Verb != world.CommitOffset || s.canCommit(m)
+	return c.Verb != world.CommitOffset || len(m.Owned) > 0
 }
 
 // moveCopyReader takes a stopped copy reader to its member's cluster.

@@ -6,7 +6,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/broker"
-	"highwater/core/consumer"
 	"highwater/core/effect"
 	"highwater/core/event"
 	"highwater/core/eventview"
@@ -21,7 +20,7 @@ import (
 // that repeat an offset are not simulated.
 func (s *step) renewOffsets(m *world.Member, commits bool) {
 	g := s.groupOf(m)
-	if commits && s.canCommit(m) {
+	if commits && s.w.ReachesCoordinator(m) && g.Session(m) != nil {
 		for _, p := range m.Owned {
 			g.Offset(m.TP(p.Partition)).CommittedAt = s.w.Now
 		}
@@ -29,13 +28,14 @@ func (s *step) renewOffsets(m *world.Member, commits bool) {
 }
 
 // expires reports whether an offset of an empty group is going to expire.
-func expires(o consumer.Offset) bool { return o.Committed >= 0 && !o.Pending }
+func expires(o world.GroupOffset) bool { return o.Committed >= 0 && !o.Pending }
 
 // scheduleExpiry finds the periodic check that removes an empty group's next offset.
-func (s *step) scheduleExpiry(g *consumer.Group) {
+func (s *step) scheduleExpiry(g *world.Group) {
 	config := s.w.Clusters[g.Cluster].Config
 	retention := config.OffsetsRetention()
 	if len(g.Sessions) > 0 {
+		g.Expiry = world.Expiry{}
 		return
 	}
 	g.Expiry.EmptySince = cmp.Or(g.Expiry.EmptySince, s.w.Now)
@@ -53,25 +53,27 @@ func (s *step) scheduleExpiry(g *consumer.Group) {
 }
 
 // expireOffsets writes tombstones for a group's expired offsets, and ends a group without offsets.
-func (s *step) expireOffsets(g *consumer.Group) {
+func (s *step) expireOffsets(g *world.Group) {
 	retention := s.w.Clusters[g.Cluster].Config.OffsetsRetention()
 	g.Expiry.At = 0
 	for i := range g.Offsets {
 		o := &g.Offsets[i]
 		if expires(*o) && g.RetainedFrom(o).Add(retention) <= s.w.Now {
 			s.expireOffset(g.Coordinator, g.Name, *o)
+			o.Committed = -1
 		}
 	}
-	s.refreshGroup(g)
 	if !slices.ContainsFunc(g.Offsets,
-		func(o consumer.Offset) bool { return o.Committed >= 0 || o.Pending }) {
-		g.Recreate(false)
+		func(o world.GroupOffset) bool { return o.Committed >= 0 || o.Pending }) {
+		s.broker(g.Coordinator, func(b *broker.Broker, e *effect.Effects) {
+			b.DeleteGroup(s.w.Now, g.Name, e)
+		})
 		g.Expiry.Dead = true
 	}
 }
 
 // expireOffset writes the tombstone for one committed offset.
-func (s *step) expireOffset(coordinator api.NodeID, name string, o consumer.Offset) {
+func (s *step) expireOffset(coordinator api.NodeID, name string, o world.GroupOffset) {
 	cluster := coordinator.Cluster()
 	config := s.w.Clusters[cluster].Config
 	s.broker(coordinator, func(b *broker.Broker, out *effect.Effects) {
@@ -113,7 +115,7 @@ func (s *step) checkUnsubscribedOffset(coordinator api.NodeID, partition int32, 
 	_, timestamp, stable := group.Latest(offsets, c.Group, c.Topic, c.Partition)
 	due := api.FromMS(timestamp).Add(b.Config.OffsetsRetention())
 	if _, blocked := s.underMinISR(cluster, c.Group); due <= s.w.Now && stable && !blocked {
-		s.expireOffset(coordinator, c.Group, consumer.Offset{TP: tp, Committed: c.Offset.Offset})
+		s.expireOffset(coordinator, c.Group, world.GroupOffset{TP: tp, Committed: c.Offset.Offset})
 		return
 	}
 	s.w.EditBroker(coordinator).CheckOffsets(s.w.Now, due)

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"slices"
 
 	"highwater/core/api"
 	"highwater/core/event"
@@ -11,7 +12,7 @@ import (
 )
 
 // closeApplications shuts members and their copy readers down cleanly. An application notices the
-// request at its next poll, so time passes until each has processed its batch.
+// request at its next poll, so time passes until each has processed its batch, and has left.
 func (s *step) closeApplications(members ...*world.Member) {
 	var processes []*world.Member
 	for _, m := range members {
@@ -20,41 +21,22 @@ func (s *step) closeApplications(members ...*world.Member) {
 			processes = append(processes, reader)
 		}
 	}
-	end := s.w.Now
-	for _, m := range processes {
-		if m.Busy() {
-			s.closing, end = append(s.closing, m.ID), max(end, m.Batch.End)
-		} else if m.Running {
-			s.closeMember(m)
+	// A copy reader may start while the others close.
+	for slices.ContainsFunc(processes, func(m *world.Member) bool { return m.Running }) &&
+		s.fell < fallsMax {
+		running := slices.DeleteFunc(slices.Clone(processes),
+			func(m *world.Member) bool { return !m.Running })
+		for _, m := range running {
+			s.renewOffsets(m, m.Config.AutoCommit)
+			m.Shutdown()
 		}
+		s.awaitMembers(func(m *world.Member) bool { return !m.Running }, running...)
 	}
-	if len(s.closing) == 0 {
-		return
-	}
-	at := s.at
-	s.rearm()
-	s.scheduleMembers()
-	s.runUntil(end)
-	s.at, s.closing = at, nil
-	for _, m := range processes {
-		if m.Running { // a copy reader that has started meanwhile
-			s.closeMember(m)
-		}
-	}
-}
-
-// closeMember is KafkaConsumer.close.
-func (s *step) closeMember(m *world.Member) {
-	s.emit(s.memberEvent(event.PollChanged, m, why.ConsumerClosed))
-	s.autoCommit(m)
-	s.leave(m, why.ConsumerClosed)
-	m.Stop()
 }
 
 func (s *step) crashMember(m *world.Member) {
 	s.renewOffsets(m, m.Config.AutoCommit && m.Polling())
-	s.noteUnowned(m, m.Partitions())
-	m.Stop()
+	s.stopMember(m)
 	s.emit(s.memberEvent(event.PollChanged, m, why.ConsumerCrashed))
 }
 

@@ -9,7 +9,7 @@ import (
 
 	"highwater/book/lesson"
 	"highwater/core/api"
-	"highwater/core/consumer"
+	"highwater/core/assignor"
 	"highwater/core/why"
 	"highwater/sim"
 	"highwater/tests/support/suite"
@@ -99,7 +99,7 @@ func TestGroupsRecoverFromRandomFaults(t *testing.T) {
 }
 
 func requireExclusiveOwners(t *testing.T, r *sim.Run) {
-	var taken consumer.Set
+	var taken assignor.Set
 	for _, m := range r.W.Members {
 		if r.W.Groups[0].Session(&m) != nil {
 			require.Zero(t, taken&m.Partitions())

@@ -47,8 +47,9 @@ func (s *step) silentWaits(m *world.Member) (waits []event.Event) {
 		if e, isUnread := s.remoteWait(m, p); isUnread {
 			waits = append(waits, e)
 		}
+		o := g.Offset(m.TP(p.Partition))
 		needsCoordinator = needsCoordinator ||
-			m.Config.AutoCommit && p.Offset != g.Offset(m.TP(p.Partition)).Committed
+			m.Config.AutoCommit && o != nil && p.Offset != o.Committed
 	}
 	e, blocked := s.underMinISR(m.Cluster, m.Group)
 	if !blocked {
@@ -56,12 +57,6 @@ func (s *step) silentWaits(m *world.Member) (waits []event.Event) {
 	}
 	if blocked && needsCoordinator {
 		e.Node = m.ID
-		waits = append(waits, e)
-	}
-	wouldJoinClassic := m.Config.Classic && g.Classic.On && len(m.Owned) == 0 && !m.Rejected
-	if wouldJoinClassic && !g.Accepts(m) && s.w.ReachesCoordinator(m) {
-		e := s.memberEvent(event.PollFailed, m, why.NoCommonAssignor)
-		e.Topic, e.Code = m.Topic, errcode.InconsistentGroupProtocol
 		waits = append(waits, e)
 	}
 	return waits

@@ -166,7 +166,7 @@ func (s *step) ring(a world.Alarm) event.Cause {
 		s.makerActs(a.Node)
 	case a.Kind == event.TimerMaintenance:
 		s.maintain(a.Node.Cluster())
-	case a.Kind == event.TimerConsumer:
+	case a.Kind == event.TimerConsumer && a.Node.IsClient():
 		s.fireMemberTimers(s.w.MemberByID(a.Node))
 	case produces(a.Node):
 		s.createForIdle(a.Node)
@@ -226,6 +226,9 @@ func (s *step) handle(m network.Message) {
 		s.initProducerID(&m)
 		return
 	}
+	if q, isOfMember := m.Request.Body.(*api.MetadataRequest); isOfMember {
+		s.serveMetadata(&m, q)
+	}
 	in := broker.Incoming{Msg: m.ID, From: m.From, Request: m.Request}
 	s.broker(m.To, func(b *broker.Broker, e *effect.Effects) {
 		b.Handle(s.w.Now, in, e)
@@ -235,12 +238,15 @@ func (s *step) handle(m network.Message) {
 			b.StirFetch(s.w.Now, in.From)
 		}
 	})
-	if m.Request.Kind == api.FetchMetadata && produces(m.From) {
+	if m.Request.Kind == api.FetchMetadata && produces(m.From) && !m.OfConsumer() {
 		s.createForSends(m.From, m.To.Cluster())
 	}
-	if q, isFind := m.Request.Body.(*api.FindCoordinatorRequest); isFind &&
-		q.KeyType != api.GroupCoordinator {
-		s.retryInternal(m.To.Cluster(), metadata.TransactionState, q.Key)
+	if q, isFind := m.Request.Body.(*api.FindCoordinatorRequest); isFind {
+		topic := metadata.TransactionState
+		if q.KeyType == api.GroupCoordinator {
+			topic = metadata.ConsumerOffsets
+		}
+		s.retryInternal(m.To.Cluster(), topic, q.Key)
 	}
 }
 

@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"highwater/core/api"
+	"highwater/core/consumer"
 	"highwater/core/decision"
 	"highwater/core/event"
 	"highwater/core/eventview"
@@ -38,7 +38,25 @@ func (s *step) reportRead(e *event.Event, l *log.Log, committed bool) {
 	if s.observer == nil {
 		return
 	}
-	d := decision.Report{Event: *e, Offsets: polled(l, committed, e), Log: l.Clone()}
+	s.reportOffsets(e, l, committed, polled(l, committed, e))
+}
+
+// reportPolled is reportRead for a member, whose records the log may no longer have.
+func (s *step) reportPolled(e *event.Event, got *consumer.Polled, l *log.Log, committed bool) {
+	if s.observer == nil {
+		return
+	}
+	var offsets []int64
+	got.Each(func(r *record.Record, _ int32) { offsets = append(offsets, r.Offset) })
+	if l.Segments == nil {
+		s.observer.Decisions().Add(decision.Report{Event: *e, Offsets: offsets})
+		return
+	}
+	s.reportOffsets(e, l, committed, offsets)
+}
+
+func (s *step) reportOffsets(e *event.Event, l *log.Log, committed bool, offsets []int64) {
+	d := decision.Report{Event: *e, Offsets: offsets, Log: l.Clone()}
 	if committed {
 		d.Others = slices.DeleteFunc(polled(l, false, e), func(offset int64) bool {
 			_, isGiven := slices.BinarySearch(d.Offsets, offset)
@@ -106,13 +124,16 @@ func (s *step) reportReset(e *event.Event, l *log.Log) {
 
 // reportResume says that a member goes on at its group's offset, and has accepted the leader's
 // epoch.
-func (s *step) reportResume(m *world.Member, p *world.Position, leader api.NodeID) {
-	if s.observer == nil || p.Offset < 0 {
+func (s *step) reportResume(m *world.Member, partition int32) {
+	_, r := s.w.ActiveLeader(m.Cluster, m.TP(partition))
+	o := s.groupOf(m).Offset(m.TP(partition))
+	if s.observer == nil || r == nil || o == nil {
 		return
 	}
+	p := world.Position{Partition: partition, Offset: o.Committed, Epoch: o.Epoch}
 	d := decision.Report{Verdict: decision.Resumes,
-		Event: s.partitionEvent(event.None, m, p, why.None)}
-	r := s.w.Broker(leader).Replica(m.Topic, p.Partition)
+		Event: m.PartitionEvent(event.None, &p, why.None)}
+	d.Event.Peer = s.groupOf(m).Coordinator
 	if p.Epoch >= 0 {
 		d.Test = decision.Test{Rule: decision.FreshEpoch, Value: int64(r.LeaderEpoch),
 			Limit: int64(p.Epoch)}

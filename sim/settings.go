@@ -98,7 +98,8 @@ func (s *step) settingsOwner(c *world.Command) (settings.Owner, []string) {
 	case c.Verb == world.MakeMember, c.Verb == world.RestartGroup,
 		restarts && s.w.Member(c.Who) != nil:
 		return settings.Consumer, append(slices.DeleteFunc(settings.Consumer.Names(),
-			func(name string) bool { return !consumer.Models(name) }), consumer.CommitSyncKey)
+			func(name string) bool { return !consumer.Models(name) }), consumer.CommitSyncKey,
+			consumer.ListenerKey)
 	case c.Verb == world.MakeTopic, c.Verb == world.Alter:
 		// The model has every topic setting but those that Kafka 4.0 removed.
 		if rules := s.home().Config.Log.Rules; rules.Version == log.V39 {

@@ -50,8 +50,6 @@ type step struct {
 	uncounted bool
 	// stopping is the broker whose controlled shutdown the step is waiting for.
 	stopping api.NodeID
-	// closing are the members that the step is waiting for, which close at the end of their batch.
-	closing []api.NodeID
 	// unmodelled are the settings to warn of once the command has succeeded.
 	unmodelled unmodelled
 	// spent are a broker's effects that have been carried out, or nil.

@@ -57,7 +57,7 @@ func (s *step) fromStore(reader api.NodeID, b *broker.Broker, r *broker.Replica,
 	store, limit := b.Store, b.Config.RemoteWaitMS
 	e := event.Event{Kind: event.RemoteUnread, Node: reader, Peer: b.ID, Topic: r.Topic,
 		Part: r.Part, From: got.From, To: got.From - 1, B: limit}
-	one := store.Takes(1, min(got.RemoteBytes, world.FetchBytes))
+	one := store.Takes(1, min(got.RemoteBytes, consumer.FetchBytes))
 	took = store.Takes(got.RemoteFetches, got.RemoteBytes)
 	switch {
 	case store.Down:
@@ -73,12 +73,6 @@ func (s *step) fromStore(reader api.NodeID, b *broker.Broker, r *broker.Replica,
 	return e.Kind == event.RemoteRead, took
 }
 
-// remote is how a leader serves the members of groups from remote storage.
-func (s *step) remote(leader api.NodeID) consumer.Remote {
-	b := s.w.Broker(leader)
-	return consumer.NewRemote(b.Store, b.Config.RemoteWaitMS, world.FetchBytes)
-}
-
 // remoteWait returns the event for a position at which remote storage gives a member nothing.
 func (s *step) remoteWait(m *world.Member, p world.Position) (e event.Event, waits bool) {
 	leader, r := s.w.ActiveLeader(m.Cluster, m.TP(p.Partition))
@@ -91,7 +85,7 @@ func (s *step) remoteWait(m *world.Member, p world.Position) (e event.Event, wai
 	case consumer.NoRemoteStorage:
 		e.Code, e.Why = errcode.UnknownServerError, why.StoreFails
 	case consumer.SlowRemoteStorage:
-		_, takes := s.remote(leader).ServedTo(r.Log, p.Offset, p.Offset+1)
+		takes, _ := s.w.Broker(leader).RemoteRead(r.Log, p.Offset, consumer.FetchBytes)
 		e.Why, e.A = why.StoreTooSlow, takes.MS()
 	}
 	return e, e.Why != why.None

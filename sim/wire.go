@@ -134,6 +134,10 @@ func (s *step) deliver(id int64) event.Cause {
 	switch {
 	case !m.Answer:
 		s.serve(m.Conn)
+	case m.OfConsumer():
+		member := s.w.MemberByID(m.To)
+		member.OnResponse(m.Request.Node, m.Response)
+		s.memberActs(member)
 	case produces(m.To):
 		p, answer := s.client(m.To), *m.Response
 		answer.Node = m.Request.Node
@@ -152,6 +156,9 @@ func (s *step) deliver(id int64) event.Cause {
 
 // tellLost tells of a message that will never arrive.
 func (s *step) tellLost(m *network.Message, reason why.Why) {
+	if m.OfConsumer() && reason != why.DroppedByCommand {
+		return // what comes of that is told
+	}
 	if m.Internal() && (reason == why.BrokerIsDown || reason == why.ConnClosed) {
 		return // who sent it hears of that at once
 	}
@@ -212,6 +219,11 @@ func (s *step) connected(id int64) {
 		s.lose(c, why.ConnNotMade)
 		return
 	}
+	if c.OfConsumer() {
+		s.w.MemberByID(client).OnConnect(called)
+		s.memberActs(s.w.MemberByID(client))
+		return
+	}
 	e := plain(event.Connected, client)
 	e.Peer, e.A = node, id
 	s.emit(e)
@@ -227,6 +239,13 @@ func (s *step) lose(c *network.Conn, reason why.Why) {
 }
 
 func (s *step) tellClosed(c *network.Conn, reason why.Why) {
+	if c.OfConsumer() {
+		if m := s.w.MemberByID(c.Client); reason != why.ConnClosedByClient {
+			m.OnDisconnect(nodeOf(c))
+			s.memberActs(m)
+		}
+		return
+	}
 	e := plain(event.Disconnected, c.Client)
 	e.Peer, e.A, e.Why = c.Node, c.ID, reason
 	s.emit(e)

@@ -39,7 +39,7 @@ func memberLines(w *world.World, m *world.Member) []shown.Line {
 	g := w.Group(m.Cluster, m.Group)
 	head := fmt.Sprintf("group=%s epoch=%d records=%d", m.Group, m.Epoch, m.Records)
 	if session := g.Session(m); session != nil {
-		head += fmt.Sprintf(" assigned=%d", g.Described(session).Len())
+		head += fmt.Sprintf(" assigned=%d", w.Described(g, session).Len())
 	}
 	out := []shown.Line{waiting(head, string(w.MemberWait(m)))}
 	for _, p := range m.Owned {

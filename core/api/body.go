@@ -14,7 +14,8 @@ type Body interface {
 	Mix(k *key.Key)
 }
 
-// FetchRequest is a follower's fetch (FetchRequest with a replica id).
+// FetchRequest is the fetch of a follower or of a consumer. A consumer's ListOffsets request has
+// the same form, with a timestamp in place of each offset.
 type FetchRequest struct {
 	Replica   NodeID
 	Epoch     int64 // broker epoch of the replica (KIP-903)
@@ -22,7 +23,9 @@ type FetchRequest struct {
 	// Steady says that the answer before had nothing new. It is not on the wire: if this one has
 	// nothing either, both sides let it stand for all that would follow in vain.
 	Steady bool
-	Parts  []FetchPart
+	// ReadCommitted is a consumer's isolation level.
+	ReadCommitted bool
+	Parts         []FetchPart
 }
 
 // FetchPart asks for one partition.
@@ -56,6 +59,8 @@ type FetchedPart struct {
 	EndOffset int64
 	Batches   []record.Batch
 	Size      int
+	// Aborted are the transactions that a read_committed consumer has to leave out.
+	Aborted []AbortedTxn
 	// Leader and LeaderEpoch say who leads, if the one who was asked does not (KIP-951).
 	Leader      NodeID
 	LeaderEpoch int32

@@ -16,7 +16,7 @@ func (b *FetchRequest) Mix(k *key.Key) {
 	k.Int(int64(b.Replica))
 	k.Int(int64(b.Epoch))
 	k.Int(int64(b.MaxWaitMS))
-	k.Bool(b.Steady)
+	k.Int(key.Flag(b.Steady) | key.Flag(b.ReadCommitted)<<1)
 	mixAll(k, len(b.Parts), func(i int) { b.Parts[i].Mix(k) })
 }
 
@@ -178,7 +178,8 @@ func (b *TxnOffsetCommitRequest) Mix(k *key.Key) {
 	k.Int(int64(b.ProducerID))
 	k.Int(int64(b.ProducerEpoch))
 	k.Int(int64(b.GenerationID))
-	k.Text(b.MemberID)
+	MixFields(k, b.MemberID)
+	k.Text(b.InstanceID)
 	mixAll(k, len(b.Offsets), func(i int) { b.Offsets[i].Mix(k) })
 	k.Int(int64(b.Version))
 }
@@ -236,6 +237,9 @@ func (b *FetchedPart) Mix(k *key.Key) {
 	k.Int(int64(b.EndOffset))
 	mixAll(k, len(b.Batches), func(i int) { b.Batches[i].Mix(k) })
 	k.Int(int64(b.Size))
+	for _, t := range b.Aborted {
+		k.Two(t.ProducerID, t.FirstOffset)
+	}
 	k.Two(b.MTRO, b.MXRO)
 }
 

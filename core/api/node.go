@@ -85,10 +85,17 @@ const bootstrapFirst = math.MinInt32
 // Bootstrap is what a client calls a broker of which it knows nothing but the address.
 func Bootstrap(id int32) int32 { return bootstrapFirst + id }
 
+// Coordinator is what a consumer calls a broker as its group's coordinator, so that heartbeats have
+// a connection on which no fetch waits.
+func Coordinator(id int32) int32 { return math.MaxInt32 - id }
+
 // Address is the broker that a client means by a node id, and over which channel it speaks to it.
 func Address(node int32) (id int32, c Channel) {
 	if node < NoNode {
 		return node - bootstrapFirst, BootstrapChannel
+	}
+	if node > math.MaxInt32/2 {
+		return math.MaxInt32 - node, CoordinatorChannel
 	}
 	return node, ClientChannel
 }
@@ -122,10 +129,12 @@ const (
 	// MirrorChannel is MirrorMetadataManager's: to the coordinator of mirrors, to the controller,
 	// and to brokers of the source.
 	MirrorChannel
+	// CoordinatorChannel is a consumer's to its group's coordinator.
+	CoordinatorChannel
 )
 
 var channelNames = [...]string{"client", "bootstrap", "fetch", "heartbeat", "metadata", "partition",
-	"verify", "markers", "producer-ids", "compaction", "mirror"}
+	"verify", "markers", "producer-ids", "compaction", "mirror", "coordinator"}
 
 // String is the channel's name.
 func (c Channel) String() string {

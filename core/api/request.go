@@ -94,7 +94,10 @@ var requestNames = map[RequestKind]string{Produce: "Produce", InitProducerID: "I
 	OffsetFetch:              "OffsetFetch",
 	DescribeConfigs:          "DescribeConfigs",
 	IncrementalAlterConfigs:  "IncrementalAlterConfigs",
-	BumpLeaderEpochs:         "BumpLeaderEpochs"}
+	BumpLeaderEpochs:         "BumpLeaderEpochs",
+	JoinGroup:                "JoinGroup", SyncGroup: "SyncGroup", Heartbeat: "Heartbeat",
+	LeaveGroup: "LeaveGroup", OffsetCommit: "OffsetCommit",
+	ConsumerGroupHeartbeat: "ConsumerGroupHeartbeat"}
 
 // String is Kafka's name of the API.
 func (k RequestKind) String() string {

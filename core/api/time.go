@@ -124,3 +124,11 @@ func clip(s string) string {
 	}
 	return s
 }
+
+// OrNever reads a timer that is 0 while it is not set.
+func (t Time) OrNever() Time {
+	if t == 0 {
+		return Never
+	}
+	return t
+}

@@ -105,7 +105,8 @@ type TxnOffsetCommitRequest struct {
 	ProducerID      int64
 	ProducerEpoch   int16
 	GenerationID    int32 // -1 when the application gave no metadata of its group (KIP-447)
-	MemberID        string
+	MemberID        MemberID
+	InstanceID      string
 	Offsets         []TxnOffset
 	Version         int16
 }

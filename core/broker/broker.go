@@ -38,6 +38,9 @@ type Broker struct {
 	// partition of __transaction_state. Verifies wait for what a coordinator says.
 	Txn      *txn.Coordinator
 	Verifies []Verifying
+	// GroupShards make it the coordinator of some groups. deferred never changes in place.
+	GroupShards []GroupShard
+	deferred    []deferred
 	// Allocate is the AllocateProducerIds that is under way.
 	Allocate Call
 	// HasProducerIDs says that it has got a block of them in this life.
@@ -170,6 +173,7 @@ func (b *Broker) Clone() *Broker {
 	c := *b
 	c.ownsTxn, c.lineage = false, nil
 	c.Verifies = slices.Clone(b.Verifies)
+	c.GroupShards = slices.Clone(b.GroupShards)
 	c.Replicas = slices.Clone(b.Replicas)
 	c.Fetchers = slices.Clone(b.Fetchers)
 	c.Produces = slices.Clone(b.Produces)

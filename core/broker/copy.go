@@ -171,9 +171,11 @@ func (b *Broker) lostSource(node api.NodeID, reason why.Why) {
 
 // outsider tells that a fetch comes from another cluster: as a consumer's it reads committed
 // records and counts for no ISR.
-func (b *Broker) outsider(id api.NodeID) bool { return id.Cluster() != b.ID.Cluster() }
+func (b *Broker) outsider(id api.NodeID) bool {
+	return id.IsClient() || id.Cluster() != b.ID.Cluster()
+}
 
-// serveOutsiders answers the fetches of other clusters that wait for the high watermark.
+// serveOutsiders answers the fetches of consumers and other clusters that wait for the high watermark.
 func (b *Broker) serveOutsiders(now api.Time, tp api.TP, e *effect.Effects) {
 	for i := range b.Fetches {
 		if b.outsider(b.Fetches[i].Replica) && b.Fetches[i].asks(tp) {

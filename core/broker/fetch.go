@@ -13,7 +13,7 @@ import (
 	"highwater/core/why"
 )
 
-// DelayedFetch is a follower's fetch that waits at the leader until there is something to answer.
+// DelayedFetch is a fetch that waits at the leader until there is something to answer.
 type DelayedFetch struct {
 	Msg     int64
 	Replica api.NodeID
@@ -23,6 +23,8 @@ type DelayedFetch struct {
 	// says anything new, so that they need not be played.
 	At, Deadline api.Time
 	Number       api.RequestID
+	// isRemote says that it waits for remote storage, and so until its deadline.
+	isRemote bool
 }
 
 // Steady tells that the fetch stands for a row of fetches that all wait in vain.
@@ -37,6 +39,11 @@ func (b *Broker) handleFetch(now api.Time, in Incoming, e *effect.Effects) {
 	d := DelayedFetch{Msg: in.Msg, Replica: q.Replica, Request: q, At: now, Number: in.Request.ID}
 	if b.lacks(q) {
 		out = b.reread(&d, e) // what the fetch has let through has led to another append
+	}
+	if delay := b.remoteDelay(q); delay > 0 {
+		d.Deadline, d.isRemote = now.Add(delay), true
+		b.Fetches = append(b.Fetches, d)
+		return
 	}
 	if worth(out) {
 		b.answerFetch(&d, out, e)
@@ -66,7 +73,7 @@ func (b *Broker) FetchNow(now api.Time, q *api.FetchRequest, e *effect.Effects) 
 	out := &api.FetchResponse{Parts: make([]api.FetchedPart, 0, len(q.Parts))}
 	for i := range q.Parts {
 		ask := &q.Parts[i]
-		got := b.read(ask, q.Replica, e)
+		got := b.read(ask, q, e)
 		out.Parts = append(out.Parts, got)
 		if got.Code == errcode.None && !got.Diverges {
 			b.followerAt(now, q, ask, e)
@@ -81,16 +88,21 @@ func (b *Broker) Peek(q *api.FetchRequest, e *effect.Effects) *api.FetchResponse
 }
 
 // read is Partition.fetchRecords without the books.
-func (b *Broker) read(ask *api.FetchPart, from api.NodeID, e *effect.Effects) api.FetchedPart {
-	r, out := b.admit(ask, from, e)
+func (b *Broker) read(ask *api.FetchPart, q *api.FetchRequest, e *effect.Effects) api.FetchedPart {
+	r, out := b.admit(ask, q.Replica, e)
 	if out.Code != errcode.None {
 		return out
 	}
 	iso := log.ReadLogEnd
-	if b.outsider(from) {
+	if q.ReadCommitted {
+		iso = log.ReadCommitted
+	} else if b.outsider(q.Replica) {
 		iso = log.ReadUncommitted
 	}
 	out = replica.Read(r.Log, *ask, iso, int(ask.MaxBytes))
+	if q.Replica.IsClient() {
+		b.withholdRemote(r, ask, &out)
+	}
 	out.LastStable = r.Log.LastStableOffset()
 	out.MTRO, out.MXRO = int64(r.limits().MTRO), int64(r.limits().MXRO)
 	return out
@@ -104,12 +116,18 @@ func (b *Broker) admit(ask *api.FetchPart, from api.NodeID, e *effect.Effects) (
 	if code == errcode.None && r.book(from) == nil && !b.outsider(from) {
 		code = errcode.NotLeaderOrFollower
 	}
+	if b.denies(from, ask.Topic) {
+		r, code = nil, errcode.TopicAuthorizationFailed
+	}
 	out := api.FetchedPart{TP: ask.TP, Code: code}
 	if r == nil || code == errcode.None {
 		return r, out
 	}
 	if !b.Config.OldFetch {
 		out.Leader, out.LeaderEpoch = r.Leader, r.LeaderEpoch
+	}
+	if from.IsClient() {
+		return r, out
 	}
 	x := event.Event{Kind: event.FetchRefused, Node: from, Peer: b.ID, Topic: ask.Topic,
 		Part: ask.Partition, Code: code, A: int64(r.LeaderEpoch), B: int64(ask.LeaderEpoch)}
@@ -189,7 +207,7 @@ func worth(out *api.FetchResponse) bool {
 func (b *Broker) answerFetch(d *DelayedFetch, out *api.FetchResponse, e *effect.Effects) {
 	for i := range out.Parts {
 		p := &out.Parts[i]
-		if p.Code != errcode.None || p.Diverges {
+		if p.Code != errcode.None || p.Diverges || b.outsider(d.Replica) {
 			continue
 		}
 		if f := b.own(p.TP).book(d.Replica); f != nil {
@@ -217,6 +235,9 @@ func (b *Broker) unsaid(d *DelayedFetch) bool {
 // unsay takes what a follower was told last for not heard: it has closed the connection. Its next
 // fetch is answered in time then, and those that follow can rest.
 func (b *Broker) unsay(d *DelayedFetch) {
+	if d.Replica.IsClient() {
+		return
+	}
 	for i := range d.Request.Parts {
 		if f := b.own(d.Request.Parts[i].TP).book(d.Replica); f != nil {
 			f.SentHW = -1
@@ -241,7 +262,7 @@ func (b *Broker) mayYetJoin(d *DelayedFetch) bool {
 // wakeJoiners gives the fetches of followers a deadline again that may join an ISR now.
 func (b *Broker) wakeJoiners(now api.Time) {
 	for i := range b.Fetches {
-		if d := &b.Fetches[i]; d.Steady() && b.mayYetJoin(d) {
+		if d := &b.Fetches[i]; d.Steady() && !d.Replica.IsClient() && b.mayYetJoin(d) {
 			b.stir(now, d)
 		}
 	}
@@ -252,7 +273,7 @@ func (b *Broker) wakeJoiners(now api.Time) {
 func (b *Broker) completeFetches(now api.Time, tp api.TP, e *effect.Effects) {
 	for i := 0; i < len(b.Fetches); i++ {
 		d := b.Fetches[i]
-		if !d.asks(tp) {
+		if !d.asks(tp) || d.isRemote {
 			continue
 		}
 		out := b.reread(&d, e)
@@ -278,7 +299,7 @@ func (d *DelayedFetch) asks(tp api.TP) bool {
 func (b *Broker) reread(d *DelayedFetch, e *effect.Effects) *api.FetchResponse {
 	out := &api.FetchResponse{Parts: make([]api.FetchedPart, 0, len(d.Request.Parts))}
 	for i := range d.Request.Parts {
-		out.Parts = append(out.Parts, b.read(&d.Request.Parts[i], d.Replica, e))
+		out.Parts = append(out.Parts, b.read(&d.Request.Parts[i], d.Request, e))
 	}
 	return out
 }

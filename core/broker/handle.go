@@ -22,12 +22,20 @@ type Incoming struct {
 func (b *Broker) Handle(now api.Time, in Incoming, e *effect.Effects) {
 	r := in.Request
 	answer := api.Response{Request: r.ID, Kind: r.Kind, Node: b.ID.Local()}
+	if q, isOfGroup := r.Body.(*api.GroupRequest); isOfGroup {
+		b.coordinateGroup(now, in, q, e)
+		return
+	}
 	switch r.Kind {
 	case api.Produce:
 		b.produce(now, in, e)
 		return
 	case api.FetchMetadata:
-		answer.Topics, answer.Leaders, answer.Brokers = b.Metadata()
+		if q, namesTopics := r.Body.(*api.MetadataRequest); namesTopics {
+			answer = b.MetadataFor(q)
+		} else {
+			answer.Topics, answer.Leaders, answer.Brokers = b.Metadata()
+		}
 		answer.OldFetch = b.Config.OldFetch
 	case api.Fetch:
 		b.handleFetch(now, in, e)
@@ -36,7 +44,11 @@ func (b *Broker) Handle(now api.Time, in Incoming, e *effect.Effects) {
 	case api.OffsetForLeaderEpoch:
 		answer.Body = b.epochEnds(r.Body.(*api.FetchRequest), e)
 	case api.ListOffsets:
-		answer.Body = b.listOffsets(r.Body.(*api.ListOffsetsRequest))
+		if q, isConsumers := r.Body.(*api.FetchRequest); isConsumers {
+			answer.Body = b.consumerOffsets(q, e)
+		} else {
+			answer.Body = b.listOffsets(r.Body.(*api.ListOffsetsRequest))
+		}
 	case api.FindCoordinator:
 		answer.Body = b.findCoordinator(r.Body.(*api.FindCoordinatorRequest))
 	case api.InitProducerID, api.AddPartitionsToTxn, api.AddOffsetsToTxn, api.EndTxn:

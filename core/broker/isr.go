@@ -188,6 +188,7 @@ func (b *Broker) raiseHW(now api.Time, r *Replica, e *effect.Effects) {
 	}
 	b.wakeFetches(now, r.TP())
 	b.serveOutsiders(now, r.TP(), e)
+	b.completeDeferred(now, r.TP(), e)
 }
 
 // replicatedTo is how far a leader's followers allow its high watermark to go.

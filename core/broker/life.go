@@ -139,7 +139,7 @@ func (b *Broker) Down(now api.Time, clean bool, e *effect.Effects) {
 	b.Life.Phase, b.Life.Call, b.Life.Steady, b.Life.NextAt = Starting, Call{}, false, api.Never
 	b.Life.GiveUpAt, b.HasProducerIDs = 0, false
 	b.News, b.Alter = Call{}, Call{}
-	b.Fetchers, b.Produces, b.Fetches = nil, nil, nil
+	b.Fetchers, b.Produces, b.Fetches, b.GroupShards, b.deferred = nil, nil, nil, nil, nil
 	b.Txn, b.Verifies, b.Allocate, b.Quota = nil, nil, Call{}, mirror.Quota{}
 	checkpointed := b.checkpointed(now)
 	b.Tasks = idleTasks()

@@ -21,6 +21,10 @@ func (b *Broker) Mix(k *key.Key) {
 	b.Alter.mix(k, b.ID)
 	b.Allocate.mix(k, b.ID)
 	b.mixTransactions(k)
+	if b.GroupShards != nil || b.deferred != nil {
+		api.MixFields(k, b.GroupShards)
+		api.MixFields(k, b.deferred)
+	}
 	k.Two(int64(len(b.Replicas)), int64(len(b.Fetchers)))
 	for _, r := range b.Replicas {
 		r.mix(k, b.ID)
@@ -184,7 +188,7 @@ func (d *DelayedProduce) mix(k *key.Key, owner api.NodeID) {
 
 func (d *DelayedFetch) mix(k *key.Key) {
 	k.ID(key.Messages, d.Msg)
-	k.Int(int64(d.Replica))
+	k.Int(int64(d.Replica)<<1 | key.Flag(d.isRemote))
 	k.ID(key.Requests.Of(d.Replica.Number()), int64(d.Number))
 	d.Request.Mix(k)
 	k.Times(int64(d.At), int64(d.Deadline))

@@ -6,8 +6,9 @@ import (
 	"highwater/core/api"
 	"highwater/core/effect"
 	"highwater/core/errcode"
+	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/group"
-	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/record"
 	"highwater/core/txn"
@@ -31,8 +32,8 @@ func (b *Broker) ledger(id string) (tp api.TP, ok bool) {
 // (GroupCoordinatorService.commitTransactionalOffsets).
 func (b *Broker) commitInTransaction(now api.Time, in Incoming, e *effect.Effects) {
 	q := in.Request.Body.(*api.TxnOffsetCommitRequest)
-	tp, ok := b.ledger(q.GroupID)
-	if !ok || !b.Leads(tp) {
+	shard := b.ShardOf(q.GroupID)
+	if shard == nil {
 		e.Reply(in.Msg, api.Response{Node: b.ID.Local(),
 			Body: committed(q, errcode.NotLeaderOrFollower)})
 		return
@@ -44,11 +45,16 @@ func (b *Broker) commitInTransaction(now api.Time, in Incoming, e *effect.Effect
 			Body: judged(q, errcode.UnknownTopicOrPartition)})
 		return
 	}
+	member := api.Member{MemberID: q.MemberID, InstanceID: q.InstanceID, Generation: q.GenerationID}
+	if code := shard.Group(q.GroupID).CheckCommit(&member, true); code != errcode.None {
+		e.Reply(in.Msg, api.Response{Node: b.ID.Local(), Body: judged(q, code)})
+		return
+	}
 	data := group.Batch(q.GroupID, b.namedOffsets(q.Offsets),
 		group.Writer{ProducerID: q.ProducerID, ProducerEpoch: q.ProducerEpoch}, now.MS())
 	write := *in.Request
 	write.Acks, write.TimeoutMS = -1, offsetsTimeoutMS
-	write.Parts = []api.RequestPart{{TP: tp, Data: data}}
+	write.Parts = []api.RequestPart{{TP: shard.TP, Data: data}}
 	b.verify(now, Incoming{Msg: in.Msg, From: in.From, Request: &write}, e)
 }
 
@@ -83,26 +89,78 @@ func judged(q *api.TxnOffsetCommitRequest, code errcode.Code) *api.TxnOffsetComm
 	return a
 }
 
-// CommitOffset writes an offset that a consumer commits by itself.
-func (b *Broker) CommitOffset(now api.Time, id string, o api.TxnOffset,
-	e *effect.Effects) errcode.Code {
-	tp, ok := b.ledger(id)
-	switch {
-	case !ok:
-		return errcode.CoordinatorNotAvailable
-	case b.Image.Partition(o.TP) == nil:
-		return errcode.UnknownTopicOrPartition
+// latest is a group's last commit for a partition, whether or not that is replicated.
+func (b *Broker) latest(shard *GroupShard, name string, tp api.TP) (o group.Offset, stable bool) {
+	l := b.Replica(shard.Topic, shard.Partition).Log
+	shard.offsets.Replay(l, l.EndOffset)
+	o, _, stable = shard.offsets.Latest(name, b.Image.Topics[tp.Topic].Name, tp.Partition)
+	return o, stable
+}
+
+// stableOffsets serves an OffsetFetch request with require_stable (KIP-447).
+func (b *Broker) stableOffsets(shard *GroupShard,
+	q *api.GroupRequest) (offsets []api.TxnOffset, code errcode.Code) {
+	for _, asked := range q.Offsets {
+		o, stable := b.latest(shard, q.Group, asked.TP)
+		if !stable {
+			return nil, errcode.UnstableOffsetCommit
+		}
+		offsets = append(offsets, api.TxnOffset{TP: asked.TP, CommittedOffset: o.Offset,
+			CommittedLeaderEpoch: o.Epoch})
 	}
-	var d DelayedProduce
-	b.write(&d, tp, e, func(r *Replica) (log.AppendResult, errcode.Code) {
-		data := group.Batch(id, b.namedOffsets([]api.TxnOffset{o}), group.Nobody, now.MS())
-		return r.log().AppendLeader(data, r.LeaderEpoch, now.MS())
-	})
-	if code := d.Answer.Parts[0].Code; code != errcode.None {
+	return offsets, errcode.None
+}
+
+// commitOffsets is OffsetMetadataManager.commitOffset. It writes only the offsets that have changed,
+// and tells of each once it is replicated.
+func (b *Broker) commitOffsets(now api.Time, shard *GroupShard, q *api.GroupRequest,
+	e *effect.Effects) errcode.Code {
+	for _, o := range q.Offsets {
+		if b.denies(q.Client, o.Topic) {
+			return errcode.TopicAuthorizationFailed
+		}
+		if b.Image.Partition(o.TP) == nil {
+			return errcode.UnknownTopicOrPartition
+		}
+	}
+	g := shard.Group(q.Group)
+	if code := g.CheckCommit(&q.Member, false); code != errcode.None {
 		return code
 	}
-	b.appended(now, tp, e)
+	if s := g.Session(q.MemberID); s != nil && g.Classic.On && s.RestInterval == 0 {
+		shard.Edit(q.Group).Session(q.MemberID).Hear(now)
+	}
+	d := deferred{TP: shard.TP, deadline: api.Never}
+	var changed []api.TxnOffset
+	for _, o := range q.Offsets {
+		if last, stable := b.latest(shard, q.Group, o.TP); last.Offset != o.CommittedOffset || !stable {
+			x := event.Event{Kind: event.OffsetCommitted, Node: q.Client, Peer: b.ID, Topic: o.Topic,
+				Part: o.Partition, Group: q.Group, From: o.CommittedOffset, To: o.CommittedOffset}
+			eventview.MemberFields{Epoch: int64(q.Generation)}.Put(&x)
+			changed, d.commits = append(changed, o), append(d.commits, x)
+		}
+	}
+	if changed != nil {
+		b.store(now, d.TP, group.Batch(q.Group, b.namedOffsets(changed), group.Nobody, now.MS()), e)
+		b.deferUntilStored(now, d, e)
+	}
 	return errcode.None
+}
+
+// CommitOffset writes an offset for somebody who sends no request, and returns the high watermark
+// at which it counts as committed.
+func (b *Broker) CommitOffset(now api.Time, id string, o api.TxnOffset,
+	e *effect.Effects) (awaited int64, code errcode.Code) {
+	shard := b.ShardOf(id)
+	switch {
+	case shard == nil:
+		return 0, errcode.CoordinatorNotAvailable
+	case b.Image.Partition(o.TP) == nil:
+		return 0, errcode.UnknownTopicOrPartition
+	}
+	b.store(now, shard.TP, group.Batch(id, b.namedOffsets([]api.TxnOffset{o}), group.Nobody,
+		now.MS()), e)
+	return b.Replica(shard.Topic, shard.Partition).Log.EndOffset, errcode.None
 }
 
 // CommittedOffset is what a group has committed for a partition; see group.Committed.
@@ -118,15 +176,8 @@ func (b *Broker) CommittedOffset(id string, part api.TP) (o group.Offset, stable
 // ExpireOffset removes what a group has committed for a partition of a topic.
 func (b *Broker) ExpireOffset(now api.Time, id, topic string, partition int32, e *effect.Effects) {
 	tp, _ := b.ledger(id)
-	var d DelayedProduce
-	b.write(&d, tp, e, func(r *Replica) (log.AppendResult, errcode.Code) {
-		dead := []record.Record{group.Tombstone(id, topic, partition, now.MS())}
-		return r.log().AppendLeader(record.Build(record.NewSpec(record.None), dead), r.LeaderEpoch,
-			now.MS())
-	})
-	if d.Answer.Parts[0].Code == errcode.None {
-		b.appended(now, tp, e)
-	}
+	dead := []record.Record{group.Tombstone(id, topic, partition, now.MS())}
+	b.store(now, tp, record.Build(record.NewSpec(record.None), dead), e)
 }
 
 func (b *Broker) holdsOffsets(tp api.TP) bool {

@@ -36,6 +36,7 @@ func (b *Broker) Learn(now api.Time, m *metadata.Image, e *effect.Effects) {
 	}
 	b.release(now, e)
 	b.leadTransactions(now, e)
+	b.leadGroups(now, e)
 	b.forgetDeleted(now, was, e)
 	b.wakeJoiners(now)
 	b.Fetch(now, e)

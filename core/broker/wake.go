@@ -24,6 +24,7 @@ func (b *Broker) Wake(now api.Time) (api.Time, event.TimerKind) {
 	}
 	b.wakeFetchers(now, &w)
 	b.wakeTransactions(now, &w)
+	b.wakeGroups(&w)
 	b.wakeController(&w)
 	for _, r := range b.Replicas {
 		if r.Coordinator != nil {
@@ -210,6 +211,8 @@ func (b *Broker) Tick(now api.Time, kind event.TimerKind, e *effect.Effects) {
 		b.mirror(now, e)
 	case event.TimerTxn:
 		b.coordinate(now, e, func(c *txn.Coordinator) txn.Effects { return c.RunOnce(now) })
+	case event.TimerConsumer:
+		b.tickGroups(now, e)
 	case event.TimerCopied:
 		b.finishCopies(now, e)
 	case event.TimerOffsetExpiry:

@@ -5,210 +5,304 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/assignor"
+	"highwater/core/errcode"
+	"highwater/core/why"
 )
 
-// Phase is the state of a classic group's rebalance.
-type Phase uint8
+// classicStage is AbstractCoordinator.MemberState.
+type classicStage uint8
 
-// Phases.
 const (
-	stable     Phase = iota
-	Preparing        // the coordinator waits for every member's JoinGroup request
-	Completing       // it waits for the leader's assignment
+	unjoined classicStage = iota
+	preparingRebalance
+	completingRebalance
+	stable
 )
 
-// Classic is what the coordinator keeps for group.protocol=classic. A Session's Epoch is the
-// generation of its assignment, and Revoking what its member has to give up when it receives that.
-type Classic struct {
-	On    bool
-	Phase Phase
-	// Deadline ends the Preparing phase: the initial delay, or else the rebalance timeout. After
-	// that phase it ends the wait for SyncGroup requests, and is 0 once all have come.
-	Deadline api.Time
-	// Initial is set while a group that was empty waits for more members, and Grown if one came.
-	Initial, Grown bool
-	// Leader computes the assignment. It stays until it leaves or misses a join phase.
-	Leader api.NodeID
-	// Replaced is a static member that returned while its earlier process was Unsynced. The
-	// coordinator still waits for the old member ID, so the Deadline starts a rebalance.
-	Replaced api.NodeID
+// classicState is AbstractCoordinator with ConsumerCoordinator.
+type classicState struct {
+	stage                     classicStage
+	needsRejoin, needsPrepare bool
+	// reason goes into the next JoinGroup request.
+	reason why.Why
+	// join is the request that a rebalance waits for. Once it has its result, that waits for poll.
+	join   api.RequestID
+	result *api.GroupResponse
+	// elected is a leader's JoinGroup response, while it fetches the other members' topics.
+	elected *api.GroupResponse
+	// assignedFor has the partition counts from which it has assigned as the leader.
+	assignedFor []topicCount
+	// prepareBy ends the wait for the commit before a rebalance, or is 0.
+	prepareBy, retryAt, sessionEnd api.Time
+	// isRefused is set once poll has thrown because the group has another protocol.
+	isRefused bool
 }
 
-// Resumes reports whether a member's JoinGroup request would get it the assignment of its instance
-// ID without a rebalance: the group must be stable, and go on selecting the same assignor.
-func (g *Group) Resumes(m *Member) bool {
-	s := g.Instance(m)
-	if s == nil || m.Epoch != 0 || g.Classic.Phase != stable || s.Topic != m.Topic {
+func (s *classicState) beats() bool { return s.stage >= completingRebalance }
+
+func (s *classicState) isRebalancing() bool {
+	return s.stage == preparingRebalance || s.stage == completingRebalance
+}
+
+// Rejoining reports whether a classic member has learned of a rebalance, and lacks its assignment.
+func (c *Client) Rejoining() bool {
+	s := &c.classic
+	return s.isRebalancing() || s.stage == stable && (s.needsRejoin || s.result != nil)
+}
+
+// runClassic is an iteration of ClassicKafkaConsumer.poll, and then one of the heartbeat thread.
+func (t turn) runClassic(isInPoll bool) {
+	if t.classic.elected != nil && len(t.meta.counts) > len(t.meta.others) {
+		t.sendSync(t.classic.elected)
+	}
+	if isInPoll && !t.Rejected {
+		t.pollDeadline = t.now.Add(t.Config.MaxPollInterval)
+		if t.ensureCoordinator() && t.joinIfNeeded() {
+			t.autoCommitIfDue()
+			t.updatePositions()
+		}
+		t.collect()
+		t.sendFetches()
+	}
+	switch {
+	case !t.beats() || !t.ensureCoordinator():
+	case t.now >= t.classic.sessionEnd:
+		t.forgetCoordinator()
+	case t.now >= t.pollDeadline:
+		t.leaveClassic(t.lateReason())
+	case t.now >= t.heartbeatAt:
+		t.heartbeatAt = t.now.Add(t.Config.HeartbeatInterval())
+		t.send(t.coordinator, api.Heartbeat, t.request())
+	}
+}
+
+func (t turn) onHeartbeat(q *api.GroupRequest, code errcode.Code) {
+	switch code {
+	case errcode.RebalanceInProgress:
+		t.classic.needsRejoin = t.classic.needsRejoin || t.classic.stage == stable
+	case errcode.IllegalGeneration, errcode.UnknownMemberID, errcode.FencedInstanceID:
+		if t.isCurrent(q) {
+			t.onFenced(code)
+			return
+		}
+	case errcode.None:
+	default:
+		t.heartbeatFailures++
+		t.heartbeatAt = t.now.Add(backoff(t.heartbeatFailures))
+		return
+	}
+	t.heartbeatFailures, t.classic.sessionEnd = 0, t.now.Add(t.Config.SessionTimeout())
+}
+
+// isCurrent is CoordinatorResponseHandler.generationUnchanged.
+func (c *Client) isCurrent(q *api.GroupRequest) bool {
+	return q.Generation == c.generation && q.Number == c.memberID
+}
+
+// onFenced is resetStateOnResponseError.
+func (t turn) onFenced(code errcode.Code) {
+	if code == errcode.FencedInstanceID {
+		t.reject(code, why.InstanceFenced)
+		return
+	}
+	t.resetGeneration(code != errcode.IllegalGeneration)
+}
+
+// resetGeneration is resetStateAndRejoin.
+func (c *Client) resetGeneration(forgetsID bool) {
+	c.Epoch, c.generation = 0, api.NoGeneration
+	if forgetsID {
+		c.memberID = 0
+	}
+	c.classic.stage, c.classic.needsRejoin, c.classic.needsPrepare = unjoined, true, true
+}
+
+// leaveClassic is maybeLeaveGroup. A static member says nothing, and its session has to time out.
+func (t turn) leaveClassic(reason why.Why) {
+	if t.hasCoordinator() && t.classic.stage != unjoined && t.memberID != 0 &&
+		t.Config.InstanceID == "" {
+		q := t.request()
+		q.Reason = reason
+		t.send(t.coordinator, api.LeaveGroup, q)
+	}
+	t.resetGeneration(true)
+	t.leftFor, t.e.goesOn = reason, true
+}
+
+// MissesPartitions reports whether the client leads its group, and has assigned another number of a
+// topic's partitions than a function gives.
+func (c *Client) MissesPartitions(count func(topic int32) int) bool {
+	return slices.ContainsFunc(c.classic.assignedFor,
+		func(known topicCount) bool { return count(known.asked) != int(known.Partitions) })
+}
+
+// joinIfNeeded is joinGroupIfNeeded. It reports whether the member has its assignment.
+func (t turn) joinIfNeeded() bool {
+	s := &t.classic
+	if !s.needsRejoin && s.join == 0 && t.MissesPartitions(t.PartitionCount) {
+		s.needsRejoin, s.reason = true, why.MetadataChanged
+	}
+	for s.needsRejoin || s.join != 0 {
+		if !t.ensureCoordinator() || t.now < s.retryAt || s.needsPrepare && !t.prepareJoin() {
+			return false
+		}
+		if s.join == 0 {
+			q := t.request()
+			q.Subscription, q.Reason = t.subscription(), cmp.Or(s.reason, why.MembersChanged)
+			s.stage, s.join = preparingRebalance, t.send(t.coordinator, api.JoinGroup, q)
+		}
+		if s.result == nil || !t.endJoin() {
+			return false
+		}
+	}
+	return true
+}
+
+// prepareJoin is onJoinPrepare: it commits, and revokes what the protocol demands. It reports
+// whether that is done.
+func (t turn) prepareJoin() bool {
+	s := &t.classic
+	s.prepareBy = cmp.Or(s.prepareBy, t.now.Add(t.Config.MaxPollInterval))
+	if t.Config.AutoCommit && t.Config.Strategy.Eager() {
+		t.hold(t.Partitions())
+	}
+	if t.Config.AutoCommit && !t.commitBeforeJoin() && t.now < s.prepareBy {
 		return false
 	}
-	after := Group{Sessions: slices.Clone(g.Sessions)}
-	after.Instance(m).TakeOver(m)
-	return after.selectAssignor() == g.selectAssignor()
+	if t.generation == api.NoGeneration || t.memberID == 0 {
+		t.loseAll()
+	} else if t.Config.Strategy.Eager() {
+		t.revoke(t.Partitions(), why.EagerRebalance)
+	}
+	s.needsPrepare, s.prepareBy, t.commits.beforeJoin, t.meta.others = false, 0, commit{}, nil
+	return true
 }
 
-// JoinClassic handles a JoinGroup request.
-func (g *Group) JoinClassic(m *Member, now api.Time) {
-	empty, resumes := len(g.Sessions) == 0, g.Resumes(m)
-	s := cmp.Or(g.Session(m), g.Instance(m))
-	if s == nil {
-		s = g.add(m)
-		g.Classic.Grown = g.Classic.Initial
-		if g.Leads(s) {
-			g.Classic.Leader = 0 // that was the client's earlier process, with another member ID
+// endJoin takes the result of a rebalance, and reports whether the same poll goes on.
+func (t turn) endJoin() bool {
+	s, a := &t.classic, t.classic.result
+	s.join, s.result, t.e.goesOn = 0, nil, true
+	s.needsRejoin = s.needsRejoin || a.Code != errcode.None
+	switch a.Code {
+	case errcode.None:
+		t.completeJoin(a.Assigned)
+	case errcode.UnknownMemberID, errcode.IllegalGeneration, errcode.RebalanceInProgress,
+		errcode.MemberIDRequired:
+	case errcode.FencedInstanceID:
+		t.reject(a.Code, why.InstanceFenced)
+		return false
+	case errcode.InconsistentGroupProtocol:
+		if !s.isRefused {
+			t.throw(a.Code, why.NoCommonAssignor)
 		}
-	} else if g.Leads(s) {
-		g.Classic.Leader = m.ID
-	}
-	s.TakeOver(m)
-	s.HeardAt, s.ExpiresAt = now, api.Never
-	if resumes {
-		g.resume(s)
-		return
-	}
-	s.Topic, s.Epoch, s.Assigned, s.Revoking = m.Topic, m.Epoch, m.Partitions(), 0
-	s.Joined = true
-	if empty {
-		g.Classic = Classic{On: true, Phase: Preparing, Initial: true,
-			Deadline: now.Add(initialRebalanceDelay)}
-	}
-	g.prepareRebalance(now)
-}
-
-// resume gives a session to a new process, which knows nothing of what the old one still had to do.
-// Partitions that the old one had to give up stay without an owner until the next rebalance.
-func (g *Group) resume(s *Session) {
-	if s.Unsynced {
-		g.Classic.Replaced = s.Client
-	}
-	for _, other := range g.subscribers(s.Topic) {
-		other.Target &^= s.Revoking
-	}
-	s.Revoking = 0
-}
-
-// Leads reports whether a session is that of the leader.
-func (g *Group) Leads(s *Session) bool { return s.Client == g.Classic.Leader }
-
-// SkipAssignment is what a static leader does when it resumes: it takes the present partition
-// counts as those that the assignment was made for. It reports whether any count differed.
-func (g *Group) SkipAssignment(partitions func(topic int32) int) (differed bool) {
-	for i := range g.Sessions {
-		s := &g.Sessions[i]
-		differed = differed || s.Partitions != partitions(s.Topic)
-		s.Partitions = partitions(s.Topic)
-	}
-	return differed
-}
-
-// prepareRebalance starts a rebalance unless one is under way, and completes its first phase if
-// every member has joined.
-func (g *Group) prepareRebalance(now api.Time) {
-	if g.Classic.Phase != Preparing {
-		g.Classic = Classic{On: true, Phase: Preparing, Leader: g.Classic.Leader,
-			Deadline: now.Add(g.RebalanceTimeout())}
-		for i := range g.Sessions {
-			g.Sessions[i].Unsynced = false
-		}
-	}
-	if len(g.Sessions) == 0 || !g.Classic.Initial && len(g.Awaited()) == 0 {
-		g.completeJoin(now)
-	}
-}
-
-// RebalanceTimeout is the longest max.poll.interval.ms of the members.
-func (g *Group) RebalanceTimeout() (longest api.Span) {
-	for i := range g.Sessions {
-		longest = max(longest, g.Sessions[i].Config.MaxPollInterval)
-	}
-	return longest
-}
-
-// Awaited returns the sessions that owe the coordinator a JoinGroup request or, after the Preparing
-// phase, a SyncGroup request.
-func (g *Group) Awaited() []Session {
-	return slices.DeleteFunc(slices.Clone(g.Sessions), func(s Session) bool {
-		if g.Classic.Phase == Preparing {
-			return s.Joined
-		}
-		return !s.Unsynced
-	})
-}
-
-// PassDeadline ends the Preparing phase, in which only static members may still be awaited. It goes
-// on if the initial delay brought another member, or if nobody has joined. After that phase, the
-// deadline starts a rebalance.
-func (g *Group) PassDeadline(now api.Time) {
-	switch {
-	case g.Classic.Phase != Preparing:
-		g.prepareRebalance(now)
-	case g.Classic.Grown:
-		g.Classic.Grown, g.Classic.Deadline = false, now.Add(initialRebalanceDelay)
-	case len(g.Awaited()) == len(g.Sessions):
-		g.Classic.Deadline = now.Add(max(g.RebalanceTimeout(), initialRebalanceDelay))
+		s.retryAt, s.isRefused = t.pause(), true
+		return false
 	default:
-		g.completeJoin(now)
+		return false
 	}
+	return true
 }
 
-// completeJoin begins a generation. Every session starts anew and owes a SyncGroup request, even
-// that of a static member which has not joined.
-func (g *Group) completeJoin(now api.Time) {
-	g.Epoch++
-	if len(g.Sessions) == 0 {
-		g.Classic = Classic{On: true}
+// completeJoin is onJoinComplete. The timer of auto commit starts again.
+func (t turn) completeJoin(assigned assignor.Set) {
+	s := &t.classic
+	if s.stage != stable {
+		t.resetGeneration(true)
 		return
 	}
-	var leader api.NodeID
-	for i := range g.Sessions {
-		s := &g.Sessions[i]
-		if s.Joined && (leader == 0 || g.Leads(s)) {
-			leader = s.Client
-		}
-		s.Joined, s.Unsynced = false, true
-		s.HeardAt, s.ExpiresAt = now, api.Never
+	t.Epoch, t.Identity = t.generation, t.request().Member
+	s.needsPrepare, s.isRefused, s.reason, t.leftFor = true, false, why.None, why.None
+	if revoked := t.Partitions() &^ assigned; revoked != 0 {
+		t.revoke(revoked, why.CooperativeRebalance)
+		s.needsRejoin, s.reason = true, why.PartitionsRevoked
 	}
-	g.Classic = Classic{On: true, Phase: Completing, Leader: leader,
-		Deadline: now.Add(g.RebalanceTimeout())}
-}
-
-// ReceiveSync notes a member's SyncGroup request, outside the Preparing phase.
-func (g *Group) ReceiveSync(s *Session) {
-	s.Unsynced = false
-	if len(g.Awaited()) == 0 && g.Classic.Replaced == 0 {
-		g.Classic.Deadline = 0
+	t.commits.autoAt = t.now.Add(t.Config.CommitInterval)
+	t.assign(assigned, why.ClassicAssigned)
+	if !s.needsRejoin && t.MissesPartitions(t.PartitionCount) {
+		s.needsRejoin, s.reason = true, why.MetadataChanged
 	}
 }
 
-// Sync takes the leader's assignment. A partition that a cooperative member still owns is given to
-// nobody: that member revokes it and rejoins, and the next rebalance assigns it.
-func (g *Group) Sync(partitions func(topic int32) int) {
-	g.Classic.Phase = stable
-	assign := g.stickyAssignor()
-	switch g.selectAssignor() {
-	case Range:
-		assign = assignRanges
-	case RoundRobin:
-		assign = assignRoundRobin
+// onJoin is JoinGroupResponseHandler. Heartbeats begin with it.
+func (t turn) onJoin(id api.RequestID, q *api.GroupRequest, a *api.GroupResponse) {
+	s := &t.classic
+	switch {
+	case id != s.join:
+		return
+	case a.Code == errcode.MemberIDRequired:
+		t.memberID, t.generation = a.Member.Number, api.NoGeneration
+	case a.Code == errcode.UnknownMemberID && t.isCurrent(q):
+		t.resetGeneration(true)
+	case a.Code != errcode.None:
+	case s.stage != preparingRebalance:
+		a = &api.GroupResponse{Code: errcode.IllegalGeneration}
+	default:
+		s.stage, t.memberID, t.generation = completingRebalance, a.Member.Number, a.Member.Generation
+		s.sessionEnd = t.now.Add(t.Config.SessionTimeout())
+		t.heartbeatAt = t.now.Add(t.Config.HeartbeatInterval())
+		t.pollDeadline = t.now.Add(t.Config.MaxPollInterval)
+		t.followGroupTopics(a)
+		return
 	}
-	var done []int32
-	for i := range g.Sessions {
-		topic := g.Sessions[i].Topic
-		if slices.Contains(done, topic) {
-			continue
-		}
-		done = append(done, topic)
-		subscribers, owned := g.subscribers(topic), Set(0)
-		for _, s := range subscribers {
-			if s.Config.Strategy.Eager() {
-				s.Assigned = 0
-			}
-			s.Target, s.Partitions, owned = s.Assigned, partitions(topic), owned|s.Assigned
-		}
-		assign(subscribers, partitions(topic))
-		for _, s := range subscribers {
-			s.Epoch, s.Revoking = g.Epoch, s.Assigned&^s.Target
-			s.Assigned = s.Target &^ (owned &^ s.Assigned)
-			s.Synced = s.Assigned
+	s.result = a
+}
+
+// followGroupTopics lets a leader fetch metadata before it assigns, if another member has another
+// topic (updateGroupSubscription). Otherwise it assigns from what it has.
+func (t turn) followGroupTopics(a *api.GroupResponse) {
+	t.meta.others = nil
+	for _, m := range a.Members {
+		isOwn := m.Topic == t.Topic || len(t.meta.counts) > 0 && m.Topic == t.meta.counts[0].asked
+		if !isOwn && !slices.Contains(t.meta.others, m.Topic) {
+			t.meta.others = append(t.meta.others, m.Topic)
 		}
 	}
+	if t.meta.others == nil {
+		t.sendSync(a)
+		return
+	}
+	t.classic.elected, t.meta.isWanted = a, true
+	t.meta.counts = t.meta.counts[:min(len(t.meta.counts), 1)]
+}
+
+// sendSync sends SyncGroup, with the assignment if the member leads (onLeaderElected).
+func (t turn) sendSync(a *api.GroupResponse) {
+	s, q := &t.classic, t.request()
+	s.elected, s.assignedFor = nil, nil
+	if a.Members != nil {
+		s.assignedFor = t.meta.counts
+	}
+	members := make([]assignor.Member, len(a.Members))
+	for i, m := range a.Members {
+		members[i] = assignor.Member{Name: m.Name, InstanceID: m.InstanceID, Topic: m.Topic,
+			Owned: m.Owned, Generation: m.OwnedIn}
+	}
+	a.Assignor.Assign(members, t.PartitionCount)
+	for i := 0; i < len(members) && !a.SkipsAssignment; i++ {
+		q.Members = append(q.Members, a.Members[i])
+		q.Members[i].Assigned = members[i].Target
+	}
+	if !t.hasCoordinator() {
+		s.result = &api.GroupResponse{Code: errcode.CoordinatorNotAvailable}
+		return
+	}
+	s.join = t.send(t.coordinator, api.SyncGroup, q)
+}
+
+// onSync is SyncGroupResponseHandler.
+func (t turn) onSync(id api.RequestID, q *api.GroupRequest, a *api.GroupResponse) {
+	s := &t.classic
+	switch isUnknown := a.Code == errcode.UnknownMemberID || a.Code == errcode.IllegalGeneration; {
+	case id != s.join:
+		return
+	case isUnknown && t.isCurrent(q):
+		t.onFenced(a.Code)
+	case a.Code != errcode.None:
+	case s.stage != completingRebalance:
+		a = &api.GroupResponse{Code: errcode.IllegalGeneration}
+	default:
+		s.stage, s.needsRejoin = stable, false
+	}
+	s.result = a
 }

@@ -9,17 +9,15 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/assignor"
 	"highwater/core/configvalue"
+	"highwater/core/group"
 )
 
 // Broker defaults of Kafka 4.2.
 const (
-	HeartbeatInterval = 5 * api.Second  // group.consumer.heartbeat.interval.ms
-	SessionTimeout    = 45 * api.Second // group.consumer.session.timeout.ms
-
-	initialRebalanceDelay = 3 * api.Second  // group.initial.rebalance.delay.ms
-	minSessionTimeout     = 6 * api.Second  // group.min.session.timeout.ms
-	maxSessionTimeout     = 30 * api.Minute // group.max.session.timeout.ms
+	minSessionTimeout = 6 * api.Second  // group.min.session.timeout.ms
+	maxSessionTimeout = 30 * api.Minute // group.max.session.timeout.ms
 )
 
 // classicOnly are the configs that KIP-848 moved to the broker.
@@ -35,8 +33,11 @@ const (
 	NoReset  = "none"
 )
 
-// CommitSyncKey is a setting of the simulated application, which Kafka does not have.
-const CommitSyncKey = "highwater.commit.sync"
+// Settings of the simulated application, which Kafka does not have.
+const (
+	CommitSyncKey = "highwater.commit.sync"
+	ListenerKey   = "highwater.rebalance.listener"
+)
 
 // Config holds the consumer configs that are modelled.
 type Config struct {
@@ -49,14 +50,16 @@ type Config struct {
 	AllowsAutoCreate bool     // allow.auto.create.topics
 
 	// The other fields are zero by default, and the methods below give the values in effect.
-	Strategy       Strategy // partition.assignment.strategy
-	Session        api.Span // session.timeout.ms
-	Heartbeat      api.Span // heartbeat.interval.ms
-	MetadataAge    api.Span // metadata.max.age.ms
-	MaxPollRecords int64    // max.poll.records
-	InstanceID     string   // group.instance.id
+	Strategy       assignor.Strategy // partition.assignment.strategy
+	Session        api.Span          // session.timeout.ms
+	Heartbeat      api.Span          // heartbeat.interval.ms
+	MetadataAge    api.Span          // metadata.max.age.ms
+	MaxPollRecords int64             // max.poll.records
+	InstanceID     string            // group.instance.id
 	// CommitSync is set if the application commits each batch once it is processed.
 	CommitSync bool
+	// HasListener is set if it has a ConsumerRebalanceListener, which runs only inside poll.
+	HasListener bool
 }
 
 // Protocol names the way in which the member rebalances: eager, cooperative or consumer (KIP-848).
@@ -71,14 +74,14 @@ func (c *Config) Protocol() string {
 }
 
 // SessionTimeout returns how long the coordinator waits for a heartbeat.
-func (c *Config) SessionTimeout() api.Span { return cmp.Or(c.Session, SessionTimeout) }
+func (c *Config) SessionTimeout() api.Span { return cmp.Or(c.Session, group.SessionTimeout) }
 
 // HeartbeatInterval returns the time between heartbeats.
 func (c *Config) HeartbeatInterval() api.Span {
 	if c.Classic {
 		return cmp.Or(c.Heartbeat, 3*api.Second)
 	}
-	return HeartbeatInterval
+	return group.HeartbeatInterval
 }
 
 // MetadataMaxAge returns the time between metadata refreshes.
@@ -144,6 +147,8 @@ func (c *Config) Set(name, value string) (err error) {
 		return setBool(&c.AllowsAutoCreate, name, value)
 	case CommitSyncKey:
 		return setBool(&c.CommitSync, name, value)
+	case ListenerKey:
+		return setBool(&c.HasListener, name, value)
 	case "isolation.level":
 		c.ReadCommitted = value == "read_committed"
 		return oneOf(value, "read_uncommitted", "read_committed")
@@ -195,7 +200,7 @@ func invalidValue(name, value, want string) error {
 }
 
 func (c *Config) setStrategy(list string) error {
-	strategy, unknown, ok := parseStrategy(list)
+	strategy, unknown, ok := assignor.Parse(list)
 	if !ok {
 		return fmt.Errorf("assignor %q in partition.assignment.strategy is not modelled: expected "+
 			"a list of RangeAssignor, RoundRobinAssignor and CooperativeStickyAssignor, or of "+

@@ -4,48 +4,31 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/event"
 	"highwater/core/ledger"
-	"highwater/core/log"
 	"highwater/core/why"
 )
 
-// Member is a consumer that subscribes to a topic, and the application that polls it.
-type Member struct {
-	ID      api.NodeID
-	Name    string
-	Cluster int
-	Group   string
-	Topic   int32
-	Config  Config
-	// Incarnation counts restarts. Epoch is the member epoch, 0 outside the group.
-	Incarnation, Epoch int32
-	// Paused is set from the application's pause until its resume; a Hung member does not poll.
-	// Denied is set once it has learned that it may not read the topic.
-	Running, Paused, Hung, Denied bool
-	// Owned is sorted by partition.
-	Owned []Position
-	// Records counts the records that poll has returned, over all restarts.
-	Records int64
-	// Auto-commits are periodic from StartedAt, heartbeats from LastHeartbeat.
-	StartedAt, LastHeartbeat api.Time
-	// The timers are api.Never while they would change nothing.
-	HeartbeatAt, FetchAt, CommitAt, PollDeadline api.Time
+// usualPollTimeout is what the application passes to poll.
+const usualPollTimeout = 100 * api.Millisecond
 
+// Member is an application with its consumer: it polls, processes what it gets, and may commit.
+type Member struct {
+	Client
+	Cluster int
+	// Paused is set from the application's pause until its resume; a Hung member does not poll.
+	Running, Paused, Hung bool
+	// Records counts the records that the application has got, over all restarts.
+	Records int64
 	// Processing is the application's time per record, and Batch what its last poll returned.
 	Processing api.Span
 	Batch      Batch
+	// CommitDelay lies between a batch's last result and its commit, so that a crash can too.
+	CommitDelay api.Span
 	// Trend follows its backlog since its partitions last changed.
 	Trend
-	// Rejoining is set from when a classic member learns of a rebalance until its assignment.
-	Rejoining bool
-	// Step is how far it has come since then.
-	Step JoinStep
-	// MetadataAt is the refresh at which a classic member notices new partitions, or 0.
-	MetadataAt api.Time
 	// StartsAt is when a process that is being restarted comes back, or 0.
-	StartsAt api.Time
-	// Rejected is set when another process holds its group.instance.id, which is fatal.
-	Rejected bool
+	StartedAt, StartsAt api.Time
 	// CopyOf is the member in whose application this one reads MirrorMaker's copy of the other
 	// cluster's topic, or 0.
 	CopyOf api.NodeID
@@ -54,26 +37,12 @@ type Member struct {
 	// Results and Table are in the application's database.
 	Results ledger.Results
 	Table   ledger.Table
+	Idleness
+
+	// held is what poll has returned, while the application commits it first.
+	held      []Polled
+	isClosing bool
 }
-
-// JoinStep is a classic member's progress in a rebalance. A poll that returns records does not wait
-// for a response, so a busy cooperative member takes one step per batch.
-type JoinStep uint8
-
-// The steps, in order.
-const (
-	NotJoining JoinStep = iota
-	// CommitSent: the auto-commit that precedes JoinGroup has been sent.
-	CommitSent
-	// JoinSent: the heartbeat thread is off until a poll reads the JoinGroup response.
-	JoinSent
-	// SyncSent: heartbeats go on, and a poll will take the assignment.
-	SyncSent
-)
-
-// Silent reports whether a classic member sends no heartbeats, because it is outside poll and has
-// not read its JoinGroup response.
-func (m *Member) Silent() bool { return m.Step == JoinSent && !m.InPoll() }
 
 // Trend says whether a slow member's backlog grows, ignoring small changes.
 type Trend struct {
@@ -102,18 +71,7 @@ type Batch struct {
 	Start, End api.Time
 	// LogEnds is the sum of the owned partitions' end offsets at Start.
 	LogEnds int64
-	// The next poll begins with Partition, and takes what has been fetched of it, up to FetchedTo,
-	// before it turns to the others.
-	Partition int32
-	FetchedTo int64
-	// Under KIP-848 each step of a reconciliation waits for a poll. Reconciling is set if the last
-	// poll began one, and Unreleased holds what it revoked, which heartbeats still report.
-	Reconciling bool
-	Unreleased  Set
 }
-
-// Reported returns the partitions that a KIP-848 member's heartbeats call its own.
-func (m *Member) Reported() Set { return m.Partitions() | m.Batch.Unreleased }
 
 // Busy reports whether the application is processing a batch.
 func (m *Member) Busy() bool { return m.Batch.Records > 0 }
@@ -121,26 +79,26 @@ func (m *Member) Busy() bool { return m.Batch.Records > 0 }
 // Live reports whether the process runs or is about to.
 func (m *Member) Live() bool { return m.Running || m.StartsAt != 0 }
 
+// Polling reports whether the application calls poll.
+func (m *Member) Polling() bool { return m.Running && !m.Hung }
+
 // InPoll reports whether the application is inside poll, where assignments take effect.
-func (m *Member) InPoll() bool { return m.Polling() && !m.Busy() }
+func (m *Member) InPoll() bool { return m.Polling() && !m.Busy() && !m.InCall() && !m.Rejected }
 
-// Position is where a member reads a partition.
-type Position struct {
-	Partition int32
-	// Offset is the next offset to fetch and Epoch the leader epoch before it; -1 if unknown.
-	Offset int64
-	Epoch  int32
-	// Failed is set when the offset is invalid and there is no reset policy.
-	Failed bool
-	// Seek is Earliest or Latest while the application's seek waits for the leader.
-	Seek string
-	// A Paused partition is not fetched. The pause ends when the partition is revoked.
-	Paused bool
-}
+// Holds reports whether the positions are ahead of the application, which is committing first.
+func (m *Member) Holds() bool { return m.held != nil }
 
-// MoveTo sets a new offset, or -1 and the end of the log to seek to.
-func (p *Position) MoveTo(offset int64, seek string) {
-	p.Offset, p.Epoch, p.Failed, p.Seek = offset, -1, false, seek
+// Silent reports whether a classic member sends no heartbeats, because it is outside poll and has
+// not read its JoinGroup response.
+func (m *Member) Silent() bool { return m.Rejoining() && !m.readsNetwork(m.InPoll()) }
+
+// PollDeadline is when the member is going to leave its group for not polling, or api.Never.
+func (m *Member) PollDeadline() api.Time {
+	at := m.pollDeadline.Add(m.slept)
+	if !m.beats() || !m.Hung && (!m.Busy() || m.Batch.End <= at) {
+		return api.Never
+	}
+	return at
 }
 
 // SetPaused pauses or resumes the partitions that the member owns now.
@@ -151,74 +109,101 @@ func (m *Member) SetPaused(paused bool) {
 	}
 }
 
-// Throws reports whether poll throws, and so returns no records of any partition.
-func (m *Member) Throws() bool {
-	return slices.ContainsFunc(m.Owned, func(p Position) bool { return p.Failed })
-}
-
-// Partitions returns the partitions that the member believes it owns.
-func (m *Member) Partitions() (owned Set) {
-	for _, p := range m.Owned {
-		owned |= 1 << p.Partition
-	}
-	return owned
-}
-
-// TP names a partition of the member's topic.
-func (m *Member) TP(partition int32) api.TP { return api.TP{Topic: m.Topic, Partition: partition} }
-
-// Polling reports whether the application calls poll.
-func (m *Member) Polling() bool { return m.Running && !m.Hung }
-
 // Stop ends the process.
 func (m *Member) Stop() {
-	m.Running, m.Paused, m.Hung, m.Denied, m.Owned, m.Epoch = false, false, false, false, nil, 0
-	m.HeartbeatAt, m.FetchAt, m.CommitAt = api.Never, api.Never, api.Never
-	m.PollDeadline, m.MetadataAt, m.StartsAt = api.Never, 0, 0
-	m.Batch, m.Trend, m.Rejoining, m.Rejected = Batch{}, Trend{}, false, false
-	m.Step = NotJoining
-	m.Results.InWork = nil
+	m.forget()
+	m.Running, m.Paused, m.Hung, m.isClosing, m.held = false, false, false, false, nil
+	m.Batch, m.Trend, m.Idleness, m.StartsAt, m.Results.InWork = Batch{}, Trend{}, Idleness{}, 0, nil
 }
 
-// Start begins a new process, which has a new member ID.
-func (m *Member) Start(now api.Time) {
+// Start begins a new process, whose bootstrap.servers lists some brokers.
+func (m *Member) Start(now api.Time, brokers []int32) {
 	m.Stop()
-	m.Incarnation++
-	m.Running, m.StartedAt, m.LastHeartbeat = true, now, now
+	m.Running, m.StartedAt, m.PollTimeout = true, now, usualPollTimeout
+	m.Begin(now, brokers)
 }
 
-// End returns the first offset that the isolation level hides.
-func (c *Config) End(l *log.Log) int64 {
-	if c.ReadCommitted {
-		return l.LastStableOffset()
-	}
-	return l.HW
-}
+// Commit lets the application call commitSync.
+func (m *Member) Commit(now api.Time) { m.CommitSync(m.clock(now)) }
 
-// Validate checks a position against the leader's log. Unless the reason is why.None, the position
-// must move to the returned offset, which is -1 if the reset policy forbids that.
-func (c *Config) Validate(p *Position, l *log.Log) (int64, why.Why) {
-	policy, reason := c.Reset, why.PositionOutOfRange
-	_, epochEnd, known := l.EndOffsetForEpoch(p.Epoch)
-	switch {
-	case p.Seek != "":
-		policy, reason = p.Seek, why.ApplicationSeeked
-	case p.Offset < 0:
-		reason = why.NoCommittedOffset
-	case known && epochEnd < p.Offset: // KIP-320
-		reason = why.PositionTruncated
-		if policy != NoReset {
-			return epochEnd, reason
+// Shutdown asks the application to close its consumer, which it does after its batch.
+func (m *Member) Shutdown() { m.isClosing = true }
+
+// Act is one turn of the application and its client. The Polled of its effects are the records
+// that the application begins to process.
+func (m *Member) Act(now api.Time) Effects {
+	m.Results.Save(now)
+	if m.Busy() && m.Batch.End <= now {
+		m.Batch = Batch{}
+		if m.Config.CommitSync && !m.Hung && !m.InCall() {
+			m.Commit(now)
 		}
-	case p.Offset >= l.LogStart && p.Offset <= l.EndOffset,
-		p.Paused: // only a fetch finds out that an offset is out of range
-		return p.Offset, why.None
 	}
-	switch policy {
-	case Earliest:
-		return l.LogStart, reason
-	case Latest:
-		return max(c.End(l), l.LogStart), reason
+	if m.held != nil && !m.InCall() {
+		return m.release(now)
 	}
-	return -1, reason
+	if m.isClosing && !m.Busy() && !m.InCall() {
+		m.isClosing = false
+		m.Close(m.clock(now))
+		return Effects{Events: []event.Event{m.event(event.PollChanged, why.ConsumerClosed)}}
+	}
+	m.isProcessing = m.Busy() && !m.Hung
+	e := m.RunOnce(m.clock(now), m.InPoll())
+	if m.CommitsFirst && e.Polled != nil {
+		m.held, e.Polled, e.goesOn = e.Polled, nil, true
+		m.Commit(now)
+	}
+	m.process(now, e.Polled)
+	return e
+}
+
+// release processes what has been committed first. If that has failed, the application seeks back.
+func (m *Member) release(now api.Time) Effects {
+	e := Effects{Polled: m.held, goesOn: true}
+	m.held = nil
+	if m.HasCommitted() {
+		m.process(now, e.Polled)
+		return e
+	}
+	for _, got := range slices.Backward(e.Polled) {
+		if p := m.position(got.Partition); p != nil {
+			p.MoveTo(got.From, "")
+			p.retryAt = m.clock(now).Add(m.PollTimeout)
+		}
+	}
+	return Effects{goesOn: true}
+}
+
+func (m *Member) process(now api.Time, polled []Polled) {
+	var records int64
+	for i := range polled {
+		records += polled[i].Records
+	}
+	m.Records += records
+	switch {
+	case polled == nil:
+	case records > 0 && m.Processing > 0:
+		m.Batch = Batch{Records: records, Start: now,
+			End: now.Add(api.Span(records)*m.Processing + m.CommitDelay)}
+	case m.Config.CommitSync:
+		m.Commit(now)
+	}
+}
+
+// NextAct is when Act has something to do by itself.
+func (m *Member) NextAct(now api.Time) api.Time {
+	at := min(m.StartsAt.OrNever(), m.Batch.End.OrNever(), m.Results.NextSave())
+	if !m.Running || m.IsAsleep() {
+		return at
+	}
+	if wake := m.Wake(m.clock(now), m.InPoll()); wake != api.Never {
+		at = min(at, wake.Add(m.slept))
+	}
+	return at
+}
+
+// Detach gives a shallow copy of a member its own lists.
+func (m *Member) Detach() {
+	m.Client, m.Table.Rows = m.Clone(), slices.Clone(m.Table.Rows)
+	m.Results.Saved, m.Results.InWork = slices.Clone(m.Results.Saved), slices.Clone(m.Results.InWork)
 }

@@ -57,6 +57,16 @@ const (
 	InconsistentGroupProtocol Code = 23
 	// UnknownMemberID means a member that its group does not know.
 	UnknownMemberID Code = 25
+	// RebalanceInProgress tells a member of a classic group to rejoin.
+	RebalanceInProgress Code = 27
+	// MemberIDRequired gives a new member the ID with which it has to join again.
+	MemberIDRequired Code = 79
+	// FencedMemberEpoch tells a member of KIP-848 to give up its partitions and to rejoin.
+	FencedMemberEpoch Code = 110
+	// UnreleasedInstanceID means an instance ID whose former member has not left.
+	UnreleasedInstanceID Code = 111
+	// StaleMemberEpoch refuses a commit with another member epoch than the coordinator's.
+	StaleMemberEpoch Code = 113
 	// TopicAuthorizationFailed means a topic that the client may not write.
 	TopicAuthorizationFailed Code = 29
 	// GroupAuthorizationFailed means a group that is not the client's.
@@ -185,6 +195,7 @@ var table = [...]row{
 	{IllegalGeneration, "ILLEGAL_GENERATION", false},
 	{InconsistentGroupProtocol, "INCONSISTENT_GROUP_PROTOCOL", false},
 	{UnknownMemberID, "UNKNOWN_MEMBER_ID", false},
+	{RebalanceInProgress, "REBALANCE_IN_PROGRESS", false},
 	{TopicAuthorizationFailed, "TOPIC_AUTHORIZATION_FAILED", false},
 	{GroupAuthorizationFailed, "GROUP_AUTHORIZATION_FAILED", false},
 	{ClusterAuthorizationFailed, "CLUSTER_AUTHORIZATION_FAILED", false},
@@ -213,6 +224,7 @@ var table = [...]row{
 	{UnsupportedCompressionType, "UNSUPPORTED_COMPRESSION_TYPE", false},
 	{StaleBrokerEpoch, "STALE_BROKER_EPOCH", false},
 	{OffsetNotAvailable, "OFFSET_NOT_AVAILABLE", true},
+	{MemberIDRequired, "MEMBER_ID_REQUIRED", false},
 	{PreferredLeaderNotAvailable, "PREFERRED_LEADER_NOT_AVAILABLE", true},
 	{FencedInstanceID, "FENCED_INSTANCE_ID", false},
 	{EligibleLeadersNotAvailable, "ELIGIBLE_LEADERS_NOT_AVAILABLE", true},
@@ -228,6 +240,9 @@ var table = [...]row{
 	{IneligibleReplica, "INELIGIBLE_REPLICA", false},
 	{NewLeaderElected, "NEW_LEADER_ELECTED", false},
 	{OffsetMovedToTieredStorage, "OFFSET_MOVED_TO_TIERED_STORAGE", false},
+	{FencedMemberEpoch, "FENCED_MEMBER_EPOCH", false},
+	{UnreleasedInstanceID, "UNRELEASED_INSTANCE_ID", false},
+	{StaleMemberEpoch, "STALE_MEMBER_EPOCH", false},
 	{TransactionAbortable, "TRANSACTION_ABORTABLE", false},
 	{FencedStateEpoch, "FENCED_STATE_EPOCH", false},
 	{ReadOnlyTopic, "READ_ONLY_TOPIC", false},

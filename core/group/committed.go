@@ -19,45 +19,95 @@ func Committed(l *log.Log, group, topic string, partition int32) (last Offset, s
 // The timestamp is 0 if the log has neither.
 func Latest(l *log.Log, group, topic string, partition int32) (last Offset, timestamp int64,
 	stable bool) {
+	var x Ledger
+	x.Replay(l, l.EndOffset)
+	return x.Latest(group, topic, partition)
+}
+
+// Ledger is the offsets in a partition of __consumer_offsets up to some offset, so that its reader
+// need not read them all again. Copies share the entries, which never change in place.
+type Ledger struct {
+	ReadTo  int64
+	entries []entry
+}
+
+// entry is a commit and where its record lies. It has a producer while its transaction is open.
+type entry struct {
+	Commit
+	at, timestamp, producerID int64
+}
+
+func (e *entry) isOf(group, topic string, partition int32) bool {
+	return e.Group == group && e.Topic == topic && e.Partition == partition
+}
+
+// Replay reads on, up to an offset.
+func (x *Ledger) Replay(l *log.Log, to int64) {
+	if to <= x.ReadTo {
+		return
+	}
+	x.entries = slices.Clone(x.entries)
 	var scratch record.Scratch
-	last = Offset{Topic: topic, Partition: partition, Offset: -1, Epoch: -1}
-	at := int64(-1)                 // where the record lies that counts
-	pending := map[int64]position{} // by producer id
-	for i := range l.Segments {
-		for _, b := range l.Segments[i].Batches {
+	for i := max(l.SegmentIndex(x.ReadTo), 0); i < len(l.Segments); i++ {
+		for _, b := range l.Segments[i].Batches[l.Segments[i].Find(x.ReadTo):] {
+			if b.BaseOffset >= to {
+				break
+			}
 			if b.Control() {
 				c, err := record.ParseControl(b)
-				p, ok := pending[b.ProducerID]
-				// A commit of the group itself that lies behind the transaction's stands
-				// (OffsetMetadataManager.completeTransaction).
-				if ok && err == nil && c.Type == record.ControlCommit && p.at > at {
-					last, at, timestamp = p.Offset, p.at, p.timestamp
-				}
-				delete(pending, b.ProducerID)
+				x.endTransaction(b.ProducerID, err == nil && c.Type == record.ControlCommit)
 				continue
 			}
-			// What cannot be read is no commit of this group.
+			// What cannot be read is no commit.
 			_ = b.Walk(&scratch, func(r *record.Record) error {
-				g, o, err := parse(r)
-				if err != nil || g != group || o.Topic != topic || o.Partition != partition {
-					return nil
-				}
-				if b.Transactional() {
-					pending[b.ProducerID] = position{o, r.Offset, r.Timestamp}
-				} else {
-					last, at, timestamp = o, r.Offset, r.Timestamp
+				if g, o, err := parse(r); err == nil {
+					x.put(entry{Commit: Commit{Group: g, Offset: o}, at: r.Offset,
+						timestamp: r.Timestamp, producerID: b.ProducerID})
 				}
 				return nil
 			})
 		}
 	}
-	return last, timestamp, len(pending) == 0
+	x.ReadTo = to
 }
 
-// position is a committed offset and where its record lies.
-type position struct {
-	Offset
-	at, timestamp int64
+// put keeps the later record, so a commit of the group itself that lies behind a transaction's
+// stands (OffsetMetadataManager.completeTransaction).
+func (x *Ledger) put(e entry) {
+	i := slices.IndexFunc(x.entries, func(old entry) bool {
+		return old.producerID == e.producerID && old.isOf(e.Group, e.Topic, e.Partition)
+	})
+	if i < 0 {
+		x.entries = append(x.entries, e)
+	} else if x.entries[i].at < e.at {
+		x.entries[i] = e
+	}
+}
+
+func (x *Ledger) endTransaction(producerID int64, isCommitted bool) {
+	for _, e := range x.entries {
+		if e.producerID == producerID && isCommitted {
+			e.producerID = record.NoProducerID
+			x.put(e)
+		}
+	}
+	x.entries = slices.DeleteFunc(x.entries, func(e entry) bool { return e.producerID == producerID })
+}
+
+// Latest is the function of that name, for what the ledger has read.
+func (x *Ledger) Latest(group, topic string, partition int32) (last Offset, timestamp int64,
+	stable bool) {
+	last, stable = Offset{Topic: topic, Partition: partition, Offset: -1, Epoch: -1}, true
+	for i := range x.entries {
+		switch e := &x.entries[i]; {
+		case !e.isOf(group, topic, partition):
+		case e.producerID != record.NoProducerID:
+			stable = false
+		default:
+			last, timestamp = e.Offset, e.timestamp
+		}
+	}
+	return last, timestamp, stable
 }
 
 // Commit is an offset with the group that has committed it.
@@ -67,29 +117,15 @@ type Commit struct {
 }
 
 // All are the offsets that all groups have committed, in the order of their first records.
-func All(l *log.Log) []Commit {
-	var out []Commit
-	var scratch record.Scratch
-	for i := range l.Segments {
-		for _, b := range l.Segments[i].Batches {
-			// What cannot be read is no commit.
-			_ = b.Walk(&scratch, func(r *record.Record) error {
-				g, o, err := parse(r)
-				known := func(c Commit) bool {
-					return c.Group == g && c.Topic == o.Topic && c.Partition == o.Partition
-				}
-				if err == nil && !slices.ContainsFunc(out, known) {
-					out = append(out, Commit{g, o})
-				}
-				return nil
-			})
+func All(l *log.Log) (all []Commit) {
+	var x Ledger
+	x.Replay(l, l.EndOffset)
+	for _, e := range x.entries {
+		if e.producerID == record.NoProducerID && e.Offset.Offset >= 0 {
+			all = append(all, e.Commit)
 		}
 	}
-	for i := range out {
-		c := &out[i]
-		c.Offset, _ = Committed(l, c.Group, c.Topic, c.Partition)
-	}
-	return slices.DeleteFunc(out, func(c Commit) bool { return c.Offset.Offset < 0 })
+	return all
 }
 
 // Tombstone is the record that removes a group's committed offset.

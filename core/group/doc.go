@@ -1,13 +1,12 @@
-// Package group is what a group coordinator keeps of committed offsets, and the records in which it
-// does so in __consumer_offsets.
+// Package group is the group coordinator: the members of a Group under the classic protocol and
+// KIP-848, the committed offsets in a Ledger, and the records of both in __consumer_offsets.
 //
-//	OffsetCommit, TxnOffsetCommit ──▶ Batch ──▶ __consumer_offsets ──▶ Committed
+//	JoinGroup, SyncGroup, heartbeats ──▶ Call ──▶ Record ──┐                     ┌──▶ Load
+//	                                                       ├─▶ __consumer_offsets┤
+//	OffsetCommit, TxnOffsetCommit ──────────────▶ Batch ───┘                     └──▶ Ledger
 //
 // Offsets that are committed as part of a transaction count from its COMMIT marker on, and never
 // after an ABORT; until then a reader that wants stable offsets is sent away.
 //
-// Nothing is kept beside the log: what a group has committed is read from it each time, so that a
-// coordinator that takes over knows the same.
-//
-// It does not know members, generations, or who coordinates.
+// It does not know who coordinates, or when a record is replicated: core/broker does.
 package group

@@ -327,3 +327,11 @@ func (m *Image) DeletedSince(was *Image) (names []string) {
 func Without(ids []api.NodeID, id api.NodeID) []api.NodeID {
 	return slices.DeleteFunc(slices.Clone(ids), func(x api.NodeID) bool { return x == id })
 }
+
+// Current follows a topic's name to one that was created again, or is this cluster's own.
+func (m *Image) Current(topic int32) int32 {
+	if t := &m.Topics[topic]; !t.Exists() && m.TopicIndex(t.Name) >= 0 {
+		return m.TopicIndex(t.Name)
+	}
+	return topic
+}

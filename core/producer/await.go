@@ -1,6 +1,9 @@
 package producer
 
-import "highwater/core/api"
+import (
+	"highwater/core/api"
+	"highwater/core/connection"
+)
 
 // waitPhase is how far the Sender thread is with a request of the TransactionManager.
 type waitPhase uint8
@@ -46,7 +49,7 @@ func (c *Client) awaitNode(now api.Time, node int32, e *Effects) {
 func (c *Client) continueWait(now api.Time, e *Effects) bool {
 	n, _ := c.Node(c.wait.node)
 	if c.wait.phase == awaitingNode {
-		failed := n.Link == Disconnected && (!c.awaitsCoordinator() || c.coordinatorIsLost())
+		failed := n.Link == connection.Disconnected && (!c.awaitsCoordinator() || c.coordinatorIsLost())
 		switch {
 		case !failed && c.usable(now, n.ID, e):
 			c.Txn.reached = c.Txn.reached || c.awaitsCoordinator()
@@ -65,7 +68,7 @@ func (c *Client) continueWait(now api.Time, e *Effects) bool {
 	if now < *c.sleepEnd() {
 		return true
 	}
-	ready := c.wait.phase == sleepingToSend && n.Link == Connected
+	ready := c.wait.phase == sleepingToSend && n.Link == connection.Connected
 	c.wait = senderWait{}
 	if !ready {
 		c.wantMetadata()

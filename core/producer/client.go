@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
-
+	"highwater/core/connection"
 	"highwater/core/errcode"
 	"highwater/core/record"
 	"highwater/core/why"
@@ -145,27 +145,11 @@ func (b *Batch) HasSequence() bool { return b.BaseSeq != api.NoSequence }
 // LastSeq is the sequence of the last record, wrapped as DefaultRecordBatch.incrementSequence does.
 func (b *Batch) LastSeq() int32 { return record.IncrementSequence(b.BaseSeq, b.Count()-1) }
 
-// Link is the state of a connection as the client sees it.
-type Link uint8
-
-// The states of a connection.
-const (
-	Disconnected Link = iota
-	Connecting
-	Connected
-)
-
 // Node is the client's side of its connection to one broker.
 type Node struct {
-	ID            int32
-	Link          Link
-	InFlight      []api.Request // sent and not answered, oldest first
-	Failures      int32         // disconnections in a row
-	SetupFailures int32         // attempts in a row that did not connect
-	TriedAt       api.Time      // when the last attempt to connect began, or its connection ended
-	RetryAt       api.Time      // reconnect back-off: not usable before
-	SetupBy       api.Time      // Connecting: when the attempt is given up
-	DrainFrom     int32         // position of the drain walk on this node
+	ID int32
+	connection.State
+	DrainFrom int32 // position of the drain walk on this node
 	// ReadyAt and DrainedAt are NodeLatencyStats: when the node last had data ready, and when it
 	// last could take it (partitioner.availability.timeout.ms).
 	ReadyAt, DrainedAt api.Time

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"highwater/core/connection"
 	"highwater/core/why"
 )
 
@@ -130,10 +131,10 @@ func TestBackoff(t *testing.T) {
 		{0, 1000, []int64{0, 0}},
 	} {
 		for attempt, want := range c.want {
-			require.Equal(t, want, ExponentialMS(c.initial, c.max, int32(attempt)))
+			require.Equal(t, want, connection.ExponentialMS(c.initial, c.max, int32(attempt)))
 		}
 	}
-	require.Equal(t, int64(1000), ExponentialMS(100, 1000, 1<<30))
+	require.Equal(t, int64(1000), connection.ExponentialMS(100, 1000, 1<<30))
 }
 
 func TestJitterIsAFifthEachWay(t *testing.T) {

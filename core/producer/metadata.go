@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/connection"
 	"highwater/core/key"
 	"highwater/core/why"
 )
@@ -22,7 +23,7 @@ func (c *Client) Bootstrap(brokers []int32) {
 func (c *Client) Warm(now api.Time, topics []api.TopicMeta, leaders []api.Leader, brokers []int32) {
 	for _, id := range brokers {
 		n := c.addNode(id)
-		n.Link, n.SetupBy, n.refused = Connected, api.Never, false
+		n.Link, n.SetupBy, n.refused = connection.Connected, api.Never, false
 	}
 	c.learn(topics, leaders)
 	c.Meta.UpdatedAt, c.Meta.TriedAt, c.Meta.Wanted = now, now, false
@@ -109,13 +110,13 @@ func (c *Client) updateMetadata(now api.Time, e *Effects) {
 	switch {
 	case !known:
 		return
-	case n.Link == Connected:
+	case n.Link == connection.Connected:
 		c.Meta.Request, c.Meta.Node = c.send(
 			now,
 			api.Request{Kind: api.FetchMetadata, Node: id},
 			e,
 		), id
-	case n.Link == Disconnected:
+	case n.Link == connection.Disconnected:
 		c.connect(now, n, e)
 	}
 }

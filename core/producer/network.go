@@ -2,7 +2,7 @@ package producer
 
 import (
 	"highwater/core/api"
-
+	"highwater/core/connection"
 	"highwater/core/errcode"
 	"highwater/core/why"
 )
@@ -12,11 +12,11 @@ import (
 func (c *Client) usable(now api.Time, node int32, e *Effects) bool {
 	n := c.addNode(node)
 	n.ReadyAt = now
-	if n.Link == Disconnected {
+	if n.Link == connection.Disconnected {
 		c.connect(now, n, e)
 		return false
 	}
-	if n.Link != Connected || c.metadataDue(now) || !c.canSendMore(n) {
+	if n.Link != connection.Connected || c.metadataDue(now) || !c.canSendMore(n) {
 		return false
 	}
 	n.DrainedAt = now
@@ -28,12 +28,11 @@ func (c *Client) canSendMore(n *Node) bool { return len(n.InFlight) < int(c.Conf
 
 // connect is NetworkClient.initiateConnect, unless the reconnect back-off holds.
 func (c *Client) connect(now api.Time, n *Node, e *Effects) bool {
-	if n.Link != Disconnected || now < n.RetryAt {
+	if !n.CanConnect(now) {
 		return false
 	}
-	n.Link, n.TriedAt, n.refused = Connecting, now, false
-	setup := c.jittered(c.Config.SetupTimeoutMS, c.Config.SetupTimeoutMaxMS, n.SetupFailures)
-	n.SetupBy = now + api.Time(setup+1)*millisecond
+	n.refused = false
+	n.Begin(now, c.jittered(c.Config.SetupTimeoutMS, c.Config.SetupTimeoutMaxMS, n.SetupFailures))
 	e.Connect = append(e.Connect, n.ID)
 	e.note(Note{Kind: NoteConnect, Node: n.ID, A: int64(n.Failures)})
 	return true
@@ -43,10 +42,10 @@ func (c *Client) connect(now api.Time, n *Node, e *Effects) bool {
 func (c *Client) OnConnect(now api.Time, node int32) Effects {
 	var e Effects
 	n, known := c.Node(node)
-	if c.Closed || !known || n.Link != Connecting {
+	if c.Closed || !known || n.Link != connection.Connecting {
 		return e
 	}
-	n.Link, n.Failures, n.SetupFailures, n.SetupBy = Connected, 0, 0, api.Never
+	n.Establish()
 	e.note(Note{Kind: NoteConnected, Node: node})
 	return e
 }
@@ -55,11 +54,11 @@ func (c *Client) OnConnect(now api.Time, node int32) Effects {
 func (c *Client) OnDisconnect(now api.Time, node int32) Effects {
 	var e Effects
 	n, known := c.Node(node)
-	if c.Closed || !known || n.Link == Disconnected {
+	if c.Closed || !known || n.Link == connection.Disconnected {
 		return e
 	}
 	reason := why.ConnectionLost
-	if n.Link == Connecting {
+	if n.Link == connection.Connecting {
 		reason, n.refused = why.ConnectionRefused, true
 	}
 	c.disconnected(now, node, errcode.NetworkException, reason, &e)
@@ -77,21 +76,9 @@ func (c *Client) disconnected(
 	e *Effects,
 ) {
 	n, _ := c.Node(node)
-	if n.Link == Connecting {
-		n.SetupFailures++
-	} else {
-		n.SetupFailures = 0
-	}
-	n.Link, n.SetupBy = Disconnected, api.Never
-	n.Failures++
-	if n.TriedAt != 0 { // a connection from Warm was never attempted
-		n.TriedAt = now
-	}
+	wait := c.jittered(c.Config.ReconnectBackoffMS, c.Config.ReconnectBackoffMaxMS, n.Failures)
+	lost := n.End(now, wait)
 	c.coordinatorLost(node)
-	wait := c.jittered(c.Config.ReconnectBackoffMS, c.Config.ReconnectBackoffMaxMS, n.Failures-1)
-	n.RetryAt = now + api.Time(wait)*millisecond
-	lost := n.InFlight
-	n.InFlight = nil
 	e.note(Note{Kind: NoteDisconnect, Node: node, A: int64(len(lost)), B: wait, Why: reason,
 		Code: code})
 	if c.metadataDue(now) {
@@ -131,7 +118,7 @@ func (c *Client) poll(now api.Time, e *Effects) {
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		switch {
-		case n.Link == Connecting && now >= n.SetupBy:
+		case n.Link == connection.Connecting && now >= n.SetupBy:
 			e.Close = append(e.Close, n.ID)
 			c.disconnected(now, n.ID, errcode.NetworkException, why.ConnectionRefused, e)
 		case c.overdue(now, n):
@@ -146,35 +133,17 @@ func (c *Client) poll(now api.Time, e *Effects) {
 // overdue is InFlightRequests.hasExpiredRequest. All requests of a client have the same timeout, so
 // the oldest one decides.
 func (c *Client) overdue(now api.Time, n *Node) bool {
-	return len(n.InFlight) > 0 && now >= deadline(&n.InFlight[0])
+	return len(n.InFlight) > 0 && now >= connection.Deadline(&n.InFlight[0])
 }
 
-// deadline is the first millisecond at which a request is older than its timeout.
-func deadline(r *api.Request) api.Time { return r.SentAt + api.Time(r.TimeoutMS+1)*millisecond }
-
-// leastLoaded is NetworkClient.leastLoadedNode: a connected node with the fewest requests, else one
-// that is being connected, else of those that may be connected the one that was tried longest ago,
-// so that a client finds the only broker that lives. The lowest id wins a tie.
+// leastLoaded chooses among the nodes that may be asked. The lowest id wins a tie.
 func (c *Client) leastLoaded(now api.Time) int32 {
-	const connecting, disconnected = 1 << 20, 1 << 21
-	best, least := api.NoNode, disconnected+1
-	var tried api.Time
-	for i := range c.Nodes {
-		if !c.mayAsk(&c.Nodes[i]) {
-			continue
-		}
-		n, load := &c.Nodes[i], disconnected+1
-		switch {
-		case n.Link == Connected && c.canSendMore(n):
-			load = len(n.InFlight)
-		case n.Link == Connecting:
-			load = connecting
-		case n.Link == Disconnected && now >= n.RetryAt:
-			load = disconnected
-		}
-		if load < least || load == disconnected && least == load && n.TriedAt < tried {
-			best, least, tried = n.ID, load, n.TriedAt
-		}
-	}
-	return best
+	return connection.LeastLoaded(now, int(c.Config.MaxInFlight),
+		func(yield func(int32, *connection.State) bool) {
+			for i := range c.Nodes {
+				if n := &c.Nodes[i]; c.mayAsk(n) && !yield(n.ID, &n.State) {
+					return
+				}
+			}
+		})
 }

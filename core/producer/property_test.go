@@ -3,11 +3,11 @@ package producer
 import (
 	"testing"
 
-	"highwater/core/api"
-
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"highwater/core/api"
+	"highwater/core/connection"
 	"highwater/core/errcode"
 	"highwater/core/record"
 	"highwater/tests/support/tally"
@@ -46,7 +46,7 @@ func (r *random) do(t *rapid.T) {
 	case 7, 8:
 		r.pass(rapid.Int64Range(0, 700).Draw(t, "ms"))
 	case 9:
-		if n, _ := r.c.Node(1); n.Link == Connected {
+		if n, _ := r.c.Node(1); n.Link == connection.Connected {
 			r.disconnect()
 		}
 	}

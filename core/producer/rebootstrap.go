@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/connection"
 )
 
 // rebootstrapTriggerMS is the default of metadata.recovery.rebootstrap.trigger.ms (KIP-1102): for
@@ -37,7 +38,7 @@ func (c *Client) rebootstrap() {
 func (c *Client) allBackOff(now api.Time) bool {
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
-		backsOff := n.Link == Disconnected && now < n.RetryAt && n.SetupFailures > 0
+		backsOff := n.Link == connection.Disconnected && now < n.RetryAt && n.SetupFailures > 0
 		if c.mayAsk(n) && !backsOff {
 			return false
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/core/api"
+	"highwater/core/connection"
 )
 
 // outage is a scenario of tests/record/producer/Outages.java. The first brokers go down, or fall
@@ -127,10 +128,10 @@ func (o outage) advance(r *replay, end api.Time) {
 	var steps []string
 	for _, n := range r.Nodes {
 		switch broker, _ := api.Address(n.ID); {
-		case n.Link == Disconnected, broker <= o.down && o.failure == "SILENT":
+		case n.Link == connection.Disconnected, broker <= o.down && o.failure == "SILENT":
 		case broker <= o.down:
 			steps = append(steps, "drop "+nodeName(n.ID))
-		case n.Link == Connecting:
+		case n.Link == connection.Connecting:
 			steps = append(steps, "accept "+nodeName(n.ID))
 		case len(n.InFlight) > 0:
 			steps = append(steps, "answer "+nodeName(n.ID)+" "+o.response(n.InFlight[0]))

@@ -4,10 +4,10 @@ import (
 	"math"
 	"testing"
 
-	"highwater/core/api"
-
 	"github.com/stretchr/testify/require"
 
+	"highwater/core/api"
+	"highwater/core/connection"
 	"highwater/core/errcode"
 	"highwater/core/why"
 )
@@ -184,7 +184,7 @@ func TestUnresolved(t *testing.T) {
 
 func TestExpiryOnTheFirstFlightLeavesNoMark(t *testing.T) {
 	r := primed(t, "delivery.timeout.ms=1500", "request.timeout.ms=1400")
-	r.c.Nodes[0].Link, r.c.Nodes[0].RetryAt = Disconnected, r.now+1000*millisecond
+	r.c.Nodes[0].Link, r.c.Nodes[0].RetryAt = connection.Disconnected, r.now+1000*millisecond
 	r.sendBatches(1)
 	r.pass(1000)
 	require.Len(t, r.wire, 1)
@@ -200,7 +200,7 @@ func TestExpiryOnTheFirstFlightLeavesNoMark(t *testing.T) {
 
 func TestLateAnswerOfAnExpiredBatch(t *testing.T) {
 	r := primed(t, "delivery.timeout.ms=1500", "request.timeout.ms=1400")
-	r.c.Nodes[0].Link, r.c.Nodes[0].RetryAt = Disconnected, r.now+1000*millisecond
+	r.c.Nodes[0].Link, r.c.Nodes[0].RetryAt = connection.Disconnected, r.now+1000*millisecond
 	r.sendBatches(1)
 	r.pass(1500)
 	require.Len(t, r.outcomes, 1)

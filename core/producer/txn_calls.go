@@ -11,8 +11,9 @@ import (
 // Group is what an application says of its consumer group (ConsumerGroupMetadata, KIP-447).
 type Group struct {
 	ID           string
-	GenerationID int32  // -1 when only the group is named
-	MemberID     string // empty when only the group is named
+	GenerationID int32        // -1 when only the group is named
+	MemberID     api.MemberID // zero when only the group is named
+	InstanceID   string
 }
 
 // InitTransactions is KafkaProducer.initTransactions.

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/api"
+	"highwater/core/connection"
 	"highwater/core/errcode"
 	"highwater/core/record"
 	"highwater/tests/support/tally"
@@ -45,7 +46,7 @@ func (r *stumbling) step(t *rapid.T) {
 		r.wait(rapid.Int64Range(0, 700).Draw(t, "ms"))
 	case 9:
 		node := int32(rapid.IntRange(1, 2).Draw(t, "node"))
-		if n, _ := r.c.Node(node); n.Link == Connected {
+		if n, _ := r.c.Node(node); n.Link == connection.Connected {
 			r.cut(node)
 		}
 	}

@@ -121,8 +121,8 @@ func (c *Client) addOffsets(group Group, offsets []api.TxnOffset, result ResultI
 	sorting.Stable(offsets, func(a, b api.TxnOffset) int { return a.TP.Compare(b.TP) })
 	commit := &api.TxnOffsetCommitRequest{TransactionalID: c.Config.TransactionalID,
 		GroupID: group.ID, ProducerID: c.ProducerID.PID, ProducerEpoch: c.ProducerID.Epoch,
-		GenerationID: group.GenerationID, MemberID: group.MemberID, Offsets: offsets,
-		Version: pick(x.V2, offsetCommitV1, offsetCommitV2)}
+		GenerationID: group.GenerationID, MemberID: group.MemberID, InstanceID: group.InstanceID,
+		Offsets: offsets, Version: pick(x.V2, offsetCommitV1, offsetCommitV2)}
 	if x.V2 {
 		x.Started = true
 		c.commitOffsets(commit, result)

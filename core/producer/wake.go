@@ -2,6 +2,7 @@ package producer
 
 import (
 	"highwater/core/api"
+	"highwater/core/connection"
 	"highwater/core/errcode"
 	"highwater/core/why"
 )
@@ -53,12 +54,12 @@ func (c *Client) wakeNodes(busy bool, consider func(api.Time)) {
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		if len(n.InFlight) > 0 {
-			consider(deadline(&n.InFlight[0]))
+			consider(connection.Deadline(&n.InFlight[0]))
 		}
 		switch {
-		case n.Link == Connecting:
+		case n.Link == connection.Connecting:
 			consider(n.SetupBy)
-		case n.Link == Disconnected && busy:
+		case n.Link == connection.Disconnected && busy:
 			consider(n.RetryAt)
 		}
 	}
@@ -135,9 +136,9 @@ func (c *Client) Holds(now api.Time, tp api.TP) Hold {
 func (c *Client) holdsNode(now api.Time, node int32) (why.Why, api.Time) {
 	n, known := c.Node(node)
 	switch {
-	case !known || n.Link != Connected:
+	case !known || n.Link != connection.Connected:
 		until := api.Never
-		if known && n.Link == Disconnected && n.RetryAt > now {
+		if known && n.Link == connection.Disconnected && n.RetryAt > now {
 			until = n.RetryAt
 		}
 		return why.HoldConnection, until
@@ -175,7 +176,7 @@ func (c *Client) Crash() (lost int64) {
 	}
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
-		n.InFlight, n.Link, n.SetupBy = nil, Disconnected, api.Never
+		n.InFlight, n.Link, n.SetupBy = nil, connection.Disconnected, api.Never
 	}
 	c.Meta.Request, c.InitRequest, c.wait = 0, 0, senderWait{}
 	c.Txn.Queue, c.Txn.Waiting, c.Txn.InFlight, c.Txn.Call = nil, false, 0, TxnCall{}

@@ -29,5 +29,9 @@ func Read(l *log.Log, ask api.FetchPart, iso log.Isolation, maxBytes int) api.Fe
 	}
 	r := l.Fetch(ask.Offset, iso, maxBytes)
 	out.Code, out.Batches, out.Size = r.Code, r.Batches, r.Size
+	for _, t := range r.Aborted {
+		out.Aborted = append(out.Aborted,
+			api.AbortedTxn{ProducerID: t.ProducerID, FirstOffset: t.FirstOffset})
+	}
 	return out
 }

@@ -83,6 +83,18 @@ const (
 	NoCommonAssignor
 	// CommitWithoutPositions: a KIP-848 client that has left its group has nothing to commit.
 	CommitWithoutPositions
+	// GenerationStale: a commit carries another generation or member epoch than the coordinator's.
+	GenerationStale
+	// AssignmentAwaited: a commit comes while a rebalance has yet to assign the partitions.
+	AssignmentAwaited
+	// CommitTimedOut: commitSync has not succeeded within default.api.timeout.ms.
+	CommitTimedOut
+	// AssignmentNotStored: the record of a classic group's assignment was not replicated in time.
+	AssignmentNotStored
+	// MemberFaultPending marks a member's next message of one API to be dropped or delayed.
+	MemberFaultPending
+	// OffsetsTimedOut: the committed offsets have not come within default.api.timeout.ms.
+	OffsetsTimedOut
 )
 
 var groupKeys = [...]string{
@@ -126,4 +138,10 @@ var groupKeys = [...]string{
 	"instance-fenced",
 	"no-common-assignor",
 	"commit-without-positions",
+	"generation-stale",
+	"assignment-awaited",
+	"commit-timed-out",
+	"assignment-not-stored",
+	"member-fault-pending",
+	"offsets-timed-out",
 }

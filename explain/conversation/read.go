@@ -144,7 +144,9 @@ func (r *reader) before(h trace.Happening, w *world.World) bool {
 		r.start = w.Clone()
 		r.kept = r.start
 	}
-	if h.Message != nil {
+	if h.Message != nil && h.Message.OfConsumer() {
+		r.message = protocol.Message{Idle: true}
+	} else if h.Message != nil {
 		r.message = protocol.Describe(w, h.Message)
 	}
 	if r.needsPriorWorld(&h) {
@@ -171,6 +173,7 @@ func (r *reader) after(h trace.Happening, w *world.World) bool {
 	r.noteSends(&h, w)
 	turns := r.decisions(&h, w)
 	switch {
+	case h.Message != nil && h.Message.OfConsumer():
 	case h.Message != nil && (!r.message.Idle || len(turns) > 0 || isLate(&h)):
 		turns = slices.Insert(turns, 0, r.delivery(&h, turns))
 	case h.Cause.Kind == event.CauseLine && !h.Resumed:
@@ -208,7 +211,7 @@ func (r *reader) endFlight(m *network.Message) {
 	}
 }
 
-func isFromClient(m network.Message) bool { return m.From.IsClient() }
+func isFromClient(m network.Message) bool { return m.From.IsClient() && !m.OfConsumer() }
 
 // place gives the turns of a happening their addresses and worlds.
 func (r *reader) place(h *trace.Happening, turns []*Turn, after *world.World) {

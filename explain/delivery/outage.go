@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"highwater/core/connection"
 	"highwater/core/producer"
 	"highwater/explain/forecast"
 )
@@ -25,7 +26,7 @@ const (
 
 // pause precedes a retry, of which the first is number 0.
 func pause(c producer.Config, retry int32, percent int64) int64 {
-	ms := producer.ExponentialMS(c.RetryBackoffMS, c.RetryBackoffMaxMS, retry)
+	ms := connection.ExponentialMS(c.RetryBackoffMS, c.RetryBackoffMaxMS, retry)
 	if c.RetryBackoffMaxMS <= c.RetryBackoffMS {
 		return ms
 	}

@@ -101,7 +101,6 @@ func (l *Ledger) Note(h *trace.Happening, w *world.World) {
 		}
 	}
 	l.noteRetries(w, h.Events)
-	l.table.noteLateCommit(w, h.Events)
 	for i := range h.Sent {
 		l.noteRequest(w, &h.Sent[i])
 	}

@@ -69,14 +69,14 @@ func (r *request) groupWithMembers(index int) consumerGroup {
 	for i := range g.Sessions {
 		s := &g.Sessions[i]
 		m := member{id: uuid(s.Client, s.Incarnation), client: r.w.MemberByID(s.Client).Name,
-			instance: s.Config.InstanceID, epoch: s.Epoch, topic: s.Topic}
+			instance: s.InstanceID, epoch: s.Epoch, topic: s.Topic}
 		if g.Classic.On {
 			h := hex.EncodeToString(digest(s.Client, s.Incarnation))
 			m.epoch, m.id = -1, strings.Join([]string{cmp.Or(m.instance, m.client), h[:8], h[8:12],
 				h[12:16], h[16:20], h[20:]}, "-")
 		}
 		for p := range int32(len(r.image().Topics[s.Topic].Parts)) {
-			if g.Described(s).Has(p) {
+			if r.w.Described(g, s).Has(p) {
 				m.assigned = append(m.assigned, p)
 			}
 			if s.Target.Has(p) && !g.Classic.On {

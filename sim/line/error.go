@@ -100,7 +100,6 @@ const (
 	ErrManyLines        = "many-lines"
 	ErrManyBrokers      = "many-brokers"
 	ErrNotMember        = "not-member"
-	ErrCannotCommit     = "cannot-commit"
 	ErrNoMembers        = "no-members"
 	ErrOtherProtocol    = "other-protocol"
 	ErrNoTable          = "no-table"
@@ -209,7 +208,6 @@ var sentences = [...]struct{ key, says string }{
 	{ErrManyLines, "this scenario has too many commands"},
 	{ErrManyBrokers, "too many brokers"},
 	{ErrNotMember, "{got} is not a group member; start one with consumer"},
-	{ErrCannotCommit, "{got} is not in its group or cannot reach the coordinator"},
 	{ErrNoMembers, "group {got} has no consumers that were started with consumer"},
 	{ErrOtherProtocol, "{got} uses another group.protocol; restart-group changes all members"},
 	{ErrNoTable, "show table prints only what consume has read, and {got} is another client"},

@@ -19,7 +19,7 @@ func (n *Net) Send(now api.Time, conn int64, r api.Request) *Message {
 func (n *Net) Answer(now api.Time, id int64, r api.Response) (*Message, bool) {
 	request := n.Message(id)
 	answer := &Message{From: request.To, To: request.From, Answer: true, Request: request.Request,
-		Response: &r}
+		Response: &r, Conn: request.Conn}
 	c := n.Done(id)
 	if c == nil {
 		return answer, false
@@ -66,13 +66,14 @@ func (n *Net) put(now api.Time, c *Conn, m *Message) {
 	if m.Answer {
 		last, broken = &c.LastDown, c.BrokenDown
 	}
-	if c.Internal() {
-		m.ID = n.NextInternal
-		n.NextInternal++
-	} else {
-		m.ID = n.NextMessage
-		n.NextMessage++
+	next := &n.NextMessage
+	if c.OfConsumer() {
+		next = &n.nextOfConsumers
+	} else if c.Internal() {
+		next = &n.NextInternal
 	}
+	m.ID = *next
+	*next++
 	m.Conn, m.Seq = c.ID, n.Stamp()
 	m.Sent, m.Due = now, max(now.Add(n.travel(c)), *last, c.StalledTo)
 	*last = m.Due
@@ -93,8 +94,8 @@ func (n *Net) breakConn(c *Conn, answer bool) {
 	c.BrokenDown = c.BrokenDown || answer
 }
 
-// breakCut is breakConn for what a cut link has lost. Clients' connections go on when the link is
-// healed; brokers notice a reset then, and connect anew.
+// breakCut is breakConn for what a cut link has lost. Producers' connections go on when the link is
+// healed; the others notice a reset then, and connect anew.
 func (n *Net) breakCut(c *Conn, answer bool) {
 	if c.Internal() {
 		n.breakConn(c, answer)

@@ -31,6 +31,18 @@ func (n *Net) Connect(now api.Time, client, node api.NodeID, channel api.Channel
 	}
 }
 
+// ConnectConsumer is Connect for a member of a group, or Open if it starts warm.
+func (n *Net) ConnectConsumer(now api.Time, client, node api.NodeID, channel api.Channel,
+	isWarm bool) {
+	c := &Conn{ID: n.nextOfConsumers, Client: client, Node: node, Channel: channel, Open: isWarm,
+		owner: n.owner()}
+	n.Conns = append(n.Conns, c)
+	n.nextOfConsumers++
+	if !isWarm && !n.IsCut(client, node) {
+		n.expect(now, c)
+	}
+}
+
 // expect sets the moment at which a connection that is being made stands or is refused.
 func (n *Net) expect(now api.Time, c *Conn) {
 	n.settle(c)

@@ -24,6 +24,9 @@ func (n *Net) Mix(k *key.Key) {
 	k.Int(int64(len(n.pending)))
 	for _, p := range n.pending {
 		k.Two(int64(p.Client)|key.Flag(p.IsRequest)<<32, int64(p.Broker))
+		if p.Kind != api.Produce {
+			k.Two(int64(p.Kind), int64(p.Delay))
+		}
 		if p.Send != 0 {
 			k.Two(p.Send, p.Attempt)
 			k.Two(int64(p.Delay), p.attempts<<1|key.Flag(p.isOver))

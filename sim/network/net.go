@@ -25,6 +25,8 @@ type Net struct {
 	NextConn, NextMessage int64
 	// NextInternal numbers what brokers and controllers have among themselves.
 	NextInternal int64
+	// nextOfConsumers numbers what the members of groups have with brokers, from firstOfConsumers.
+	nextOfConsumers int64
 	// NextSeq breaks ties between what falls due at the same moment.
 	NextSeq uint64
 	// waiting counts connections that have a moment of their own: they are being made, or will be
@@ -41,9 +43,14 @@ type mark struct{ _ byte }
 // have smaller ones.
 const FirstInternal int64 = 1 << 48
 
+// firstOfConsumers is above all of those. A member's traffic goes on all the time, as that of
+// brokers does, and so counts as internal.
+const firstOfConsumers int64 = 1 << 56
+
 // New is a wire that nothing is on.
 func New() Net {
-	return Net{NextConn: 1, NextMessage: 1, NextInternal: FirstInternal, NextSeq: 1}
+	return Net{NextConn: 1, NextMessage: 1, NextInternal: FirstInternal, NextSeq: 1,
+		nextOfConsumers: firstOfConsumers}
 }
 
 // Clone shares the connections and messages until either side changes one.
@@ -144,8 +151,11 @@ type Conn struct {
 	owner *mark
 }
 
-// Internal tells a connection between brokers or to the controller.
-func (c *Conn) Internal() bool { return !c.Client.IsClient() }
+// Internal tells a connection that is not of an application's producer.
+func (c *Conn) Internal() bool { return !c.Client.IsClient() || c.OfConsumer() }
+
+// OfConsumer tells a connection of a group's member.
+func (c *Conn) OfConsumer() bool { return c.ID >= firstOfConsumers }
 
 // Message is a request or a response on the wire.
 type Message struct {
@@ -170,16 +180,23 @@ type Message struct {
 	kept key.Kept
 }
 
-// MessageName is m4 for a message of a client, r4 for one among brokers and controllers.
+// MessageName is m4 for a message of a client, r4 for one among brokers and controllers, and g4
+// for one of a group's member.
 func MessageName(id int64) string {
+	if id >= firstOfConsumers {
+		return "g" + strconv.FormatInt(id-firstOfConsumers+1, 10)
+	}
 	if id >= FirstInternal {
 		return "r" + strconv.FormatInt(id-FirstInternal+1, 10)
 	}
 	return "m" + strconv.FormatInt(id, 10)
 }
 
-// Internal tells a message between brokers or to the controller.
+// Internal tells a message that is not of an application's producer.
 func (m *Message) Internal() bool { return m.ID >= FirstInternal }
+
+// OfConsumer tells a message of a group's member.
+func (m *Message) OfConsumer() bool { return m.Conn >= firstOfConsumers }
 
 // noResponse is the response of a request.
 var noResponse api.Response

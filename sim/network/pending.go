@@ -7,13 +7,13 @@ import (
 	"highwater/core/why"
 )
 
-// Pending is a fault that waits for a producer's Produce request or response. It names the message
-// by what that is for, so it means the same in a run with other settings, where a message's number
-// does not.
+// Pending is a fault that waits for a client's request or response. It names the message by what
+// that is for, so it means the same in a run with other settings, where a message's number does not.
 type Pending struct {
 	// Broker 0 stands for any.
 	Client, Broker api.NodeID
 	IsRequest      bool
+	Kind           api.RequestKind
 	// Send is the call of send whose record the request carries, and Attempt counts such requests.
 	// Both begin at 1. With a Send of 0, the fault takes the next message.
 	Send, Attempt int64
@@ -46,6 +46,12 @@ func (n *Net) IsPending(fault Pending) bool {
 	return slices.ContainsFunc(n.pending, func(p pending) bool { return p.Pending == fault })
 }
 
+// Awaits reports whether a fault waits for a client's message of a kind.
+func (n *Net) Awaits(client api.NodeID, kind api.RequestKind) bool {
+	return slices.ContainsFunc(n.pending,
+		func(p pending) bool { return p.Client == client && p.Kind == kind })
+}
+
 // Pending lists the faults that have not met their messages.
 func (n *Net) Pending() (faults []Pending) {
 	for _, p := range n.pending {
@@ -66,7 +72,7 @@ func (n *Net) EndSends(client api.NodeID) {
 // TakePending removes and returns the oldest fault that waits for a message. A message that is
 // already lost meets none.
 func (n *Net) TakePending(m *Message) (fault Pending, isMet bool) {
-	if len(n.pending) == 0 || m.Request.Kind != api.Produce {
+	if len(n.pending) == 0 {
 		return Pending{}, false
 	}
 	n.pending = slices.Clone(n.pending)
@@ -92,7 +98,8 @@ func (p *pending) count(m *Message) {
 }
 
 func (p *pending) matches(m *Message) bool {
-	if p.isOver || p.Send != 0 && (p.attempts != p.Attempt || p.request != m.Request.ID) {
+	if p.isOver || p.Kind != m.Request.Kind ||
+		p.Send != 0 && (p.attempts != p.Attempt || p.request != m.Request.ID) {
 		return false
 	}
 	if p.IsRequest {

@@ -51,7 +51,7 @@ func (g *guesser) guessFromWorld() {
 			topic := got[:max(strings.LastIndex(got, "-"), 0)]
 			g.amend(g.earlier("topic", topic), "partitions", strconv.Itoa(n+1))
 		}
-	case line.ErrLeaderless, line.ErrCannotCommit:
+	case line.ErrLeaderless:
 		g.after("wait", "15s")
 	case line.ErrNoMirror, line.ErrMissing:
 		if w[0] == "mirror" && w.index("from") < 0 || w[0] == "mirrormaker" && w.index("on") < 0 {

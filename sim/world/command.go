@@ -250,6 +250,8 @@ type Command struct {
 	// Keep is what a new client's application keeps: memory or outbox; results, ids or table.
 	// Commit is when a member's application commits a batch: first or after.
 	Keep, Commit string
+	// API is the kind of a member's message that a drop or a delay waits for.
+	API api.RequestKind
 }
 
 // FirstMessage and LastMessage stand for the oldest and the newest message on the way.

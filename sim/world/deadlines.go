@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/broker"
-	"highwater/core/consumer"
 	"highwater/core/mirror"
 	"highwater/core/producer"
 	"highwater/core/txn"
@@ -251,25 +250,24 @@ func (w *World) openTransaction(p *Producer) *txn.Metadata {
 func (w *World) memberDeadlines() (list []Deadline) {
 	for _, g := range w.Groups {
 		for _, s := range g.Sessions {
-			if s.ExpiresAt != api.Never && g.Coordinator != 0 &&
+			if w.sessionEnd(&s) != api.Never && g.Coordinator != 0 &&
 				w.ClusterOf(s.Client) == g.Cluster {
-				d := Deadline{Kind: SessionTimeout, Node: s.Client, TP: noPartition,
-					At: s.ExpiresAt}
-				d.Length, d.Config = s.Timeout()
-				list = append(list, d)
+				list = append(list, Deadline{Kind: SessionTimeout, Node: s.Client, TP: noPartition,
+					At: s.ExpiresAt, Length: s.SessionTimeout, Config: g.sessionConfig()})
 			}
 		}
 		list = append(list, w.groupDeadlines(&g)...)
 	}
-	for _, m := range w.Members {
-		if m.PollDeadline != api.Never && !m.Silent() {
+	for i := range w.Members {
+		m := &w.Members[i]
+		if m.PollDeadline() != api.Never {
 			list = append(list, Deadline{Kind: PollTimeout, Node: m.ID, TP: noPartition,
-				At: m.PollDeadline, Length: m.Config.MaxPollInterval,
+				At: m.PollDeadline(), Length: m.Config.MaxPollInterval,
 				Config: "max.poll.interval.ms"})
 		}
-		if m.MetadataAt != 0 {
+		if at := w.noticesPartitionsAt(m); at != 0 {
 			list = append(list, Deadline{Kind: MetadataRefresh, Node: m.ID, TP: noPartition,
-				At: m.MetadataAt, Length: m.Config.MetadataMaxAge(), Config: "metadata.max.age.ms"})
+				At: at, Length: m.Config.MetadataMaxAge(), Config: "metadata.max.age.ms"})
 		}
 	}
 	return list
@@ -277,7 +275,7 @@ func (w *World) memberDeadlines() (list []Deadline) {
 
 // groupDeadlines has the rebalance timeout only for members that nothing removes or brings back
 // before it.
-func (w *World) groupDeadlines(g *consumer.Group) (list []Deadline) {
+func (w *World) groupDeadlines(g *Group) (list []Deadline) {
 	if g.Coordinator == 0 {
 		return nil
 	}
@@ -292,7 +290,7 @@ func (w *World) groupDeadlines(g *consumer.Group) (list []Deadline) {
 		return list
 	}
 	for _, s := range g.Awaited() {
-		if s.ExpiresAt != api.Never && s.ExpiresAt > g.Classic.Deadline &&
+		if w.sessionEnd(&s) != api.Never && s.ExpiresAt > g.Classic.Deadline &&
 			w.ClusterOf(s.Client) == g.Cluster {
 			list = append(list, Deadline{Kind: RebalanceTimeout, Node: s.Client, TP: noPartition,
 				At: g.Classic.Deadline, Length: g.RebalanceTimeout(),

@@ -97,7 +97,7 @@ func (w *World) MemberByID(id api.NodeID) *Member {
 }
 
 // Group finds a consumer group, or returns nil.
-func (w *World) Group(cluster int, name string) *consumer.Group {
+func (w *World) Group(cluster int, name string) *Group {
 	for i := range w.Groups {
 		if g := &w.Groups[i]; g.Cluster == cluster && g.Name == name {
 			return g
@@ -126,7 +126,7 @@ func (w *World) DescribeGroups() []GroupDescription {
 	return out
 }
 
-func (w *World) describePartition(g *consumer.Group, o consumer.Offset) GroupPartition {
+func (w *World) describePartition(g *Group, o GroupOffset) GroupPartition {
 	p := GroupPartition{TP: o.TP, Position: -1, Committed: o.Committed,
 		End: w.Clusters[g.Cluster].highWatermark(o.TP)}
 	p.Unread = w.observed.audit.Unread(w.Now, g.Cluster, g.Name, o.TP)
@@ -137,7 +137,7 @@ func (w *World) describePartition(g *consumer.Group, o consumer.Offset) GroupPar
 		p.Owner = s.Client
 		m := w.MemberByID(s.Client)
 		for _, owned := range m.Owned {
-			if owned.Partition == o.Partition && s.Of(m) {
+			if owned.Partition == o.Partition && s.MemberID == m.MemberID() {
 				p.Position = owned.Offset
 			}
 		}
@@ -174,23 +174,17 @@ func (w *World) detachGroups() {
 	w.Members, w.Groups = slices.Clone(w.Members), slices.Clone(w.Groups)
 	w.Traffic = slices.Clone(w.Traffic)
 	for i := range w.Members {
-		w.Members[i].Owned = slices.Clone(w.Members[i].Owned)
-		w.Members[i].Table.Rows = slices.Clone(w.Members[i].Table.Rows)
-		results := &w.Members[i].Results
-		results.Saved, results.InWork = slices.Clone(results.Saved), slices.Clone(results.InWork)
+		w.Members[i].Detach()
 	}
 	for i := range w.Groups {
-		g := &w.Groups[i]
-		g.Sessions, g.Offsets = slices.Clone(g.Sessions), slices.Clone(g.Offsets)
+		w.Groups[i].Offsets = slices.Clone(w.Groups[i].Offsets)
 	}
 }
 
 func (w *World) mixGroups(k *key.Key) {
-	for i := range w.Members {
-		w.Members[i].Mix(k)
-	}
-	for i := range w.Groups {
-		w.Groups[i].Mix(k)
+	if w.Members != nil || w.Groups != nil {
+		api.MixFields(k, w.Members)
+		api.MixFields(k, w.Groups)
 	}
 	for _, t := range w.Traffic {
 		k.Two(int64(t.Producer), int64(t.Every))
@@ -218,7 +212,7 @@ func (w *World) mixGroups(k *key.Key) {
 
 // awaitsExpiry reports whether the expiry of a group's offsets counts as a deadline. With the
 // default retention it does so only on its last day, or every stopped group would be pending.
-func (w *World) awaitsExpiry(g *consumer.Group) bool {
+func (w *World) awaitsExpiry(g *Group) bool {
 	isRetention := func(s metadata.Setting) bool { return s.Key == "offsets.retention.minutes" }
 	return g.Expiry.At != 0 && (g.Expiry.At <= w.Now.Add(api.Day) ||
 		slices.ContainsFunc(w.Clusters[g.Cluster].Config.Settings, isRetention))

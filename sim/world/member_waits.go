@@ -48,7 +48,7 @@ func (w *World) MemberWait(m *Member) consumer.Wait {
 		return consumer.OtherProtocol
 	case len(m.Owned) == 0 && !w.ReachesCoordinator(m):
 		return consumer.NoCoordinator
-	case len(m.Owned) == 0 && m.Rejoining:
+	case len(m.Owned) == 0 && m.Rejoining():
 		return consumer.Rebalancing
 	case len(m.Owned) == 0:
 		return consumer.NoPartitions
@@ -78,28 +78,23 @@ func (w *World) PositionWait(m *Member, p Position) consumer.Wait {
 
 // RemoteWait returns why a leader cannot serve an offset from remote storage, or nothing.
 func (w *World) RemoteWait(leader api.NodeID, l *log.Log, offset int64) consumer.Wait {
-	if !l.OnlyRemote(offset) {
+	switch takes, isServed := w.Broker(leader).RemoteRead(l, offset, consumer.FetchBytes); {
+	case isServed:
 		return ""
-	}
-	b := w.Broker(leader)
-	if b.Store.Down {
+	case takes == 0:
 		return consumer.NoRemoteStorage
 	}
-	remote := consumer.NewRemote(b.Store, b.Config.RemoteWaitMS, FetchBytes)
-	if _, takes := remote.ServedTo(l, offset, offset+1); takes > 0 {
-		return consumer.SlowRemoteStorage
-	}
-	return ""
+	return consumer.SlowRemoteStorage
 }
 
-// FetchSource returns the leader that a position reads from, or why it cannot be reached yet. A new
-// position first takes the group's committed offset, which is written to p.
+// FetchSource returns the leader that a position reads from, or why it cannot be reached yet. For a
+// new position it assumes the group's committed offset, which it writes to p.
 func (w *World) FetchSource(m *Member, p *Position) (api.NodeID, *broker.Replica, consumer.Wait) {
 	tp := m.TP(p.Partition)
 	if p.Offset < 0 && p.Seek == "" {
 		g := w.Group(m.Cluster, m.Group)
 		o := g.Offset(tp)
-		if !w.ReachesCoordinator(m) || g.Session(m) == nil {
+		if !w.ReachesCoordinator(m) || o == nil {
 			return 0, nil, consumer.NoCoordinator
 		}
 		if o.Pending {

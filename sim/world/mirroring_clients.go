@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/consumer"
 )
 
 // routeClient is a client of a route. reads is set for a group member.
@@ -67,7 +66,7 @@ func (w *World) bypassesCopy(r *route, list routeClients, c routeClient) bool {
 }
 
 // hasMoved reports whether a group has stopped reading a topic, and reads it in the other cluster.
-func (w *World) hasMoved(g *consumer.Group, tp api.TP) bool {
+func (w *World) hasMoved(g *Group, tp api.TP) bool {
 	if !slices.ContainsFunc(w.Members,
 		func(m Member) bool { return m.Group == g.Name && m.Cluster != g.Cluster }) {
 		return false

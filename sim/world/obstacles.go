@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/consumer"
+	"highwater/core/group"
 	"highwater/core/mirror"
 	"highwater/core/producer"
 	"highwater/sim/audit"
@@ -78,7 +79,7 @@ func (w *World) sampleBatch(p *Producer, b *producer.Batch, sampled Period) {
 
 // hasChosenToWait reports whether a group's application has paused a partition, or has closed all
 // the members that would read it.
-func (w *World) hasChosenToWait(g *consumer.Group, tp api.TP) bool {
+func (w *World) hasChosenToWait(g *Group, tp api.TP) bool {
 	if m, position := w.reader(g, tp); m != nil {
 		return position.Paused
 	}
@@ -88,13 +89,13 @@ func (w *World) hasChosenToWait(g *consumer.Group, tp api.TP) bool {
 }
 
 // isSubscriber reports whether a member belongs to a group and subscribes to a partition's topic.
-func isSubscriber(m *Member, g *consumer.Group, tp api.TP) bool {
+func isSubscriber(m *Member, g *Group, tp api.TP) bool {
 	return m.Cluster == g.Cluster && m.Group == g.Name && m.Topic == tp.Topic
 }
 
 // subscribes reports whether a group has a member, running or not, for a partition that exists,
 // and has not left it for the other cluster.
-func (w *World) subscribes(g *consumer.Group, tp api.TP) bool {
+func (w *World) subscribes(g *Group, tp api.TP) bool {
 	return w.Clusters[g.Cluster].Partition(tp.Topic, tp.Partition) != nil &&
 		slices.ContainsFunc(w.Members, func(m Member) bool { return isSubscriber(&m, g, tp) }) &&
 		!w.hasMoved(g, tp)
@@ -270,7 +271,7 @@ func (w *World) replicationObstacle(leader api.NodeID, r *broker.Replica) Obstac
 
 // readObstacle returns a group's position in a partition, and what keeps it from reading on. A
 // group that has read everything from a working leader has no obstacle, even without members.
-func (w *World) readObstacle(g *consumer.Group, o consumer.Offset) (int64, Obstacle) {
+func (w *World) readObstacle(g *Group, o GroupOffset) (int64, Obstacle) {
 	leader, r := w.ActiveLeader(g.Cluster, o.TP)
 	m, position := w.reader(g, o.TP)
 	offset := o.Committed
@@ -352,7 +353,7 @@ func (w *World) watermarkObstacle(leader api.NodeID, r *broker.Replica) Obstacle
 // Two members can both list the partition as their own: one that has lost its session and has not
 // noticed yet, and the one that has taken over. The member with a session wins, because it is the
 // one that the coordinator still counts as part of the group.
-func (w *World) reader(g *consumer.Group, tp api.TP) (found *Member, position Position) {
+func (w *World) reader(g *Group, tp api.TP) (found *Member, position Position) {
 	for i := range w.Members {
 		m := &w.Members[i]
 		if !isSubscriber(m, g, tp) || !m.Running {
@@ -372,7 +373,7 @@ func (w *World) reader(g *consumer.Group, tp api.TP) (found *Member, position Po
 }
 
 // ownerObstacle is why no running member of a group has a partition.
-func (w *World) ownerObstacle(g *consumer.Group, tp api.TP) Obstacle {
+func (w *World) ownerObstacle(g *Group, tp api.TP) Obstacle {
 	var running, rejected *Member
 	areAllBusy := true
 	for i := range w.Members {
@@ -398,25 +399,26 @@ func (w *World) ownerObstacle(g *consumer.Group, tp api.TP) Obstacle {
 	}
 	for _, s := range g.Sessions {
 		holds := s.Topic == tp.Topic && (s.Assigned | s.Revoking | s.Target).Has(tp.Partition)
-		isExpiring := s.ExpiresAt != api.Never
+		isExpiring := w.sessionEnd(&s) != api.Never
 		// A classic rebalance waits for every session, whichever partitions it holds.
-		delaysRebalance := g.Classic.On && running.Rejoining
+		delaysRebalance := g.Classic.On && running.Rejoining()
 		if isExpiring && (holds || delaysRebalance) {
-			return w.sessionObstacle(&s)
+			return w.sessionObstacle(g, &s)
 		}
 	}
-	isRebalancing := running.Rejoining || g.Classic.Phase == consumer.Preparing ||
-		g.Classic.Phase == consumer.Completing
+	isRebalancing := running.Rejoining() || g.Classic.Phase == group.Preparing ||
+		g.Classic.Phase == group.Completing
+	leader := w.MemberByID(g.Classic.Leader.Client)
 	switch wait := w.MemberWait(running); {
 	case areAllBusy:
 		return Obstacle{Reason: "busy", Client: running.Name}
 	case wait == consumer.NotAllowed, wait == consumer.OtherProtocol:
 		return Obstacle{Reason: audit.Reason(wait), Client: running.Name}
-	case g.Classic.Initial && g.Classic.Phase == consumer.Preparing:
+	case g.Classic.Initial && g.Classic.Phase == group.Preparing:
 		return Obstacle{Reason: initialDelay}
-	case running.MetadataAt != 0 && !running.Rejoining:
-		return Obstacle{Reason: "old-metadata", Client: running.Name,
-			Config: "metadata.max.age.ms", Value: running.Config.MetadataMaxAge().MS()}
+	case leader != nil && w.noticesPartitionsAt(leader) != 0:
+		return Obstacle{Reason: "old-metadata", Client: leader.Name,
+			Config: "metadata.max.age.ms", Value: leader.Config.MetadataMaxAge().MS()}
 	case g.Classic.On && !isRebalancing:
 		return Obstacle{Reason: "unassigned"}
 	}
@@ -424,12 +426,12 @@ func (w *World) ownerObstacle(g *consumer.Group, tp api.TP) Obstacle {
 }
 
 // sessionObstacle is that of a session which gets no heartbeats, and has yet to expire.
-func (w *World) sessionObstacle(s *consumer.Session) Obstacle {
+func (w *World) sessionObstacle(g *Group, s *group.Session) Obstacle {
 	m := w.MemberByID(s.Client)
-	timeout, config := s.Timeout()
-	o := Obstacle{Reason: "session", Client: m.Name, Config: config, Value: timeout.MS()}
-	wasClosed := (!m.Running || !s.Of(m)) && w.observed.audit.WasClosed(m.ID)
-	if s.Config.InstanceID != "" && (s.Away || wasClosed) {
+	o := Obstacle{Reason: "session", Client: m.Name, Config: g.sessionConfig(),
+		Value: s.SessionTimeout.MS()}
+	wasClosed := (!m.Running || s.Incarnation != m.Incarnation) && w.observed.audit.WasClosed(m.ID)
+	if s.InstanceID != "" && (s.Away || wasClosed) {
 		o.Reason = "static-session"
 	}
 	return o

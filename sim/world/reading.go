@@ -2,12 +2,14 @@ package world
 
 import (
 	"cmp"
-	"errors"
 	"hash/crc32"
 	"slices"
 
+	"highwater/core/api"
+	"highwater/core/consumer"
 	"highwater/core/log"
 	"highwater/core/record"
+	"highwater/core/replica"
 	"highwater/text/sorting"
 )
 
@@ -71,9 +73,6 @@ func rowOf(r *record.Record) Row {
 	return Row{Key: string(r.Key), Value: text(r.Value), Offset: r.Offset}
 }
 
-// FetchBytes is max.partition.fetch.bytes.
-const FetchBytes = 1 << 20
-
 // Read reads a log from its start to its end, as a consumer does: aborted transactions are left
 // out if committed, control records always (Fetcher.CompletedFetch).
 func Read(l *log.Log, committed bool) Reading { return ReadFrom(l, committed, l.LogStart) }
@@ -93,7 +92,7 @@ func ReadFrom(l *log.Log, committed bool, from int64) Reading {
 // remote counts the fetches that only the object store can answer.
 func (t *table) remote(l *log.Log) {
 	for at := t.From; at < t.Next && l.OnlyRemote(at); {
-		r := l.Fetch(at, log.ReadUncommitted, FetchBytes)
+		r := l.Fetch(at, log.ReadUncommitted, consumer.FetchBytes)
 		if len(r.Batches) == 0 {
 			return
 		}
@@ -111,67 +110,21 @@ func Poll(l *log.Log, committed bool, from int64, take func(*record.Record) bool
 	if committed {
 		iso = log.ReadCommitted
 	}
-	c := consuming{committed: committed, next: from, take: take}
-	for !c.full {
-		r := l.Fetch(c.next, iso, FetchBytes)
-		next := r.Next(c.next)
-		if len(r.Batches) == 0 || next <= c.next {
-			break
+	for {
+		ask := api.FetchPart{Offset: from, LastEpoch: log.UndefinedEpoch}
+		r := replica.Read(l, ask, iso, consumer.FetchBytes)
+		if len(r.Batches) == 0 || r.Batches[len(r.Batches)-1].NextOffset() <= from {
+			return from
 		}
-		if c.fetched(&r); !c.full {
-			c.next = next
+		if !consumer.Walk(consumer.Visible(r.Batches, r.Aborted), from,
+			func(r *record.Record, _ int32) bool {
+				from = r.Offset
+				return take(r)
+			}) {
+			return from
 		}
+		from = r.Batches[len(r.Batches)-1].NextOffset()
 	}
-	return c.next
-}
-
-type consuming struct {
-	committed bool
-	next      int64
-	take      func(*record.Record) bool
-	full      bool
-	scratch   record.Scratch
-}
-
-func (c *consuming) fetched(r *log.FetchResult) {
-	pending := r.Aborted
-	var aborted []int64
-	for i := range r.Batches {
-		b := &r.Batches[i]
-		for len(pending) > 0 && pending[0].FirstOffset <= b.LastOffset() {
-			aborted = append(aborted, pending[0].ProducerID)
-			pending = pending[1:]
-		}
-		if b.Attributes.Control() {
-			if end, err := record.ParseControl(*b); err == nil && end.Type == record.ControlAbort {
-				aborted = slices.DeleteFunc(aborted, func(id int64) bool {
-					return id == b.ProducerID
-				})
-			}
-			continue
-		}
-		if c.committed && b.Attributes.Transactional() && slices.Contains(aborted, b.ProducerID) {
-			continue
-		}
-		if c.batch(b); c.full {
-			return
-		}
-	}
-}
-
-var errFull = errors.New("the consumer has enough")
-
-func (c *consuming) batch(b *record.Batch) {
-	from := c.next
-	_ = b.Walk(&c.scratch, func(r *record.Record) error {
-		switch {
-		case r.Offset < from:
-		case !c.take(r):
-			c.full, c.next = true, r.Offset
-			return errFull
-		}
-		return nil
-	})
 }
 
 type table struct {

@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/broker"
-	"highwater/core/consumer"
 	"highwater/core/controller"
 	"highwater/core/event"
 	"highwater/core/key"
@@ -34,9 +33,9 @@ type World struct {
 
 	NextClient api.NodeID
 
-	// Members poll continuously, unlike Consumers. Groups is the state of their coordinators.
+	// Members poll continuously, unlike Consumers. Groups follow their coordinators.
 	Members []Member
-	Groups  []consumer.Group
+	Groups  []Group
 	Traffic []Traffic
 	Link    Link
 

@@ -212,7 +212,7 @@ func MessageNamed(w *world.World, id int64) *network.Message { return w.Message(
 func Link(w *world.World, client, node api.NodeID) *network.Conn {
 	for i := len(w.Net.Conns) - 1; i >= 0; i-- {
 		c := w.Net.Conns[i]
-		if c.Client != client || c.Node != node || c.Gone ||
+		if c.Client != client || c.Node != node || c.Gone || c.OfConsumer() ||
 			c.Channel == api.BootstrapChannel && hasTried(w, client, node) {
 			continue
 		}

@@ -30,7 +30,7 @@ func Travels(list []Fetch, id int64) bool {
 // Fetches are the fetches of a partition that travel at this moment.
 func Fetches(w *world.World, topic, part int32) []Fetch {
 	var out []Fetch
-	for _, m := range w.Net.Messages {
+	for _, m := range MessageList(w) {
 		if m.Arrived || m.Lost != why.None || m.Request.Kind != api.Fetch || !m.Internal() {
 			continue
 		}

@@ -40,8 +40,14 @@ func TopicList(w *world.World, in int) []metadata.Topic { return w.Clusters[in].
 // CutList returns the links that are cut.
 func CutList(w *world.World) []network.Cut { return w.Net.Cuts }
 
-// MessageList returns the messages of all nodes, not only those of clients.
-func MessageList(w *world.World) []*Message { return w.Net.Messages }
+// MessageList returns the messages of producers, brokers and controllers. No picture has marks for
+// those of a group's members.
+func MessageList(w *world.World) []*Message {
+	if !slices.ContainsFunc(w.Net.Messages, (*Message).OfConsumer) {
+		return w.Net.Messages
+	}
+	return slices.DeleteFunc(slices.Clone(w.Net.Messages), (*Message).OfConsumer)
+}
 
 // ConsumerList returns the clients of consume commands.
 func ConsumerList(w *world.World) []world.Consumer { return w.Consumers }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/connection"
 	"highwater/core/event"
 	"highwater/core/producer"
 	"highwater/sim/world"
@@ -254,7 +255,7 @@ func (f *flow) producerStatus(name string) nodeview.Text {
 	return say(f.T.Mute)
 }
 
-func isConnecting(n producer.Node) bool { return n.Link == producer.Connecting }
+func isConnecting(n producer.Node) bool { return n.Link == connection.Connecting }
 
 // isWritten reports whether a log has a batch that its producer still keeps.
 func isWritten(w *world.World, b *producer.Batch) bool {

@@ -191,6 +191,7 @@ var table = []row{
 		short("drop-pending", because(why.ResponseDropPending)),
 		short("request-drop-pending", because(why.RequestDropPending)),
 		short("record-fault-pending", because(why.RecordFaultPending)),
+		short("member-fault-pending", because(why.MemberFaultPending)),
 		short("message-delayed", because(why.DelayedByCommand)),
 		short("stalled", because(why.ConnStalled)),
 		short("fetch-delayed", because(why.FollowerDelayed)),

@@ -1,4 +1,4 @@
-package consumer
+package assignor
 
 import (
 	"flag"
@@ -42,22 +42,21 @@ func repeatRebalance(t *testing.T, line string) string {
 	parts := strings.Split(line, " | ")
 	header, members := strings.Fields(parts[0]), parts[1:]
 	strategy := map[string]Strategy{"range": Range, "cooperative-sticky": CooperativeSticky}
-	var g Group
+	var group []Member
 	for _, member := range members {
 		words := strings.Fields(member)
 		name, instance, _ := strings.Cut(words[0], "/")
-		g.Sessions = append(g.Sessions, Session{Name: name,
-			Topic: int32(strings.Index("tu", words[1])), Assigned: parsePartitions(t, words[2]),
-			Config: Config{Classic: true, InstanceID: instance, Strategy: strategy[header[0]]}})
+		group = append(group, Member{Name: name, InstanceID: instance,
+			Topic: int32(strings.Index("tu", words[1])), Owned: parsePartitions(t, words[2])})
 	}
-	g.Sync(func(topic int32) int {
+	strategy[header[0]].Assign(group, func(topic int32) int {
 		count, err := strconv.Atoi(header[1+topic])
 		require.NoError(t, err)
 		return count
 	})
 	for i, member := range members {
 		before, _, _ := strings.Cut(member, " > ")
-		members[i] = before + " > " + formatPartitions(g.Sessions[i].Assigned)
+		members[i] = before + " > " + formatPartitions(group[i].Target)
 	}
 	return strings.Join(parts, " | ")
 }

@@ -1,4 +1,4 @@
-package consumer
+package assignor
 
 import (
 	"slices"
@@ -54,9 +54,9 @@ func (s Strategy) String() string {
 	return strings.Join(names, ",")
 }
 
-// parseStrategy reads a list of class names, with or without their package, or of protocol names.
+// Parse reads a list of class names, with or without their package, or of protocol names.
 // If it fails, it returns the entry that it does not know.
-func parseStrategy(text string) (s Strategy, unknown string, ok bool) {
+func Parse(text string) (s Strategy, unknown string, ok bool) {
 	var list []Strategy
 	for _, entry := range strings.Split(text, ",") {
 		name := strings.TrimPrefix(strings.TrimSpace(entry), classPackage)
@@ -79,40 +79,35 @@ func parseStrategy(text string) (s Strategy, unknown string, ok bool) {
 // of its assignors is not cooperative.
 func (s Strategy) Eager() bool { return s != CooperativeSticky }
 
-// supports reports whether every session has an assignor.
-func (g *Group) supports(assignor Strategy) bool {
-	for i := range g.Sessions {
-		if !slices.Contains(g.Sessions[i].Config.Strategy.assignors(), assignor) {
-			return false
+// SharesWith reports whether a list has an assignor that all the others have.
+func (s Strategy) SharesWith(others []Strategy) bool { return s.firstShared(others) != 0 }
+
+func (s Strategy) firstShared(others []Strategy) Strategy {
+	for _, assignor := range s.assignors() {
+		lacks := func(other Strategy) bool { return !slices.Contains(other.assignors(), assignor) }
+		if !slices.ContainsFunc(others, lacks) {
+			return assignor
 		}
 	}
-	return true
+	return 0
 }
 
-// selectAssignor holds the vote: each member votes for the first of its assignors that all have.
-func (g *Group) selectAssignor() Strategy {
+// Vote selects a group's assignor: each member votes for the first in its list that all have.
+func Vote(lists []Strategy) Strategy {
 	var votes [len(classNames)]int
-	for i := range g.Sessions {
-		list := g.Sessions[i].Config.Strategy.assignors()
-		if first := slices.IndexFunc(list, g.supports); first >= 0 {
-			votes[list[first]]++
-		}
+	for _, list := range lists {
+		votes[list.firstShared(lists)]++
 	}
 	return slices.MaxFunc(tieOrder[:], func(a, b Strategy) int { return votes[a] - votes[b] })
 }
 
-// Assignor returns the name of a classic group's assignor, or "" while it has no members.
-func (g *Group) Assignor() string {
-	if len(g.Sessions) == 0 {
-		return ""
-	}
-	return protocolNames[g.selectAssignor()]
-}
+// ProtocolName is the name of a single assignor in the protocol.
+func (s Strategy) ProtocolName() string { return protocolNames[s] }
 
 // assignRoundRobin deals a topic's partitions to its subscribers, one at a time.
-func assignRoundRobin(sessions []*Session, partitions int) {
-	assignRanges(sessions, 0) // orders the members, as both assignors do, and clears their targets
+func assignRoundRobin(members []*Member, partitions int) {
+	assignRanges(members, 0) // orders the members, as both assignors do, and clears their targets
 	for partition := range partitions {
-		sessions[partition%len(sessions)].Target |= 1 << partition
+		members[partition%len(members)].Target |= 1 << partition
 	}
 }
