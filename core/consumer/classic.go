@@ -29,14 +29,18 @@ type classicState struct {
 	// join is the request that a rebalance waits for. Once it has its result, that waits for poll.
 	join   api.RequestID
 	result *api.GroupResponse
-	// elected is a leader's JoinGroup response, while it fetches the other members' topics.
+	// elected is a leader's JoinGroup response, while it waits for metadata.
 	elected *api.GroupResponse
 	// assignedFor has the partition counts from which it has assigned as the leader.
 	assignedFor []topicCount
+	isLeader    bool
 	// prepareBy ends the wait for the commit before a rebalance, or is 0.
 	prepareBy, retryAt, sessionEnd api.Time
-	// isRefused is set once poll has thrown because the group has another protocol.
-	isRefused bool
+	// lookUpAt ends a pause of the heartbeat thread in its search for the coordinator.
+	lookUpAt api.Time
+	// isRefused is set once poll has thrown because the group has another protocol, and isFenced
+	// when the next poll is to throw because of the instance ID.
+	isRefused, isFenced bool
 }
 
 func (s *classicState) beats() bool { return s.stage >= completingRebalance }
@@ -51,48 +55,100 @@ func (c *Client) Rejoining() bool {
 	return s.isRebalancing() || s.stage == stable && (s.needsRejoin || s.result != nil)
 }
 
-// runClassic is an iteration of ClassicKafkaConsumer.poll, and then one of the heartbeat thread.
+// runClassic lets the application's thread go on, and then the heartbeat thread. A poll sleeps in
+// pollForFetches unless it looks for the coordinator, so that is where news arrives.
 func (t turn) runClassic(isInPoll bool) {
-	if t.classic.elected != nil && len(t.meta.counts) > len(t.meta.others) {
-		t.sendSync(t.classic.elected)
+	s := &t.classic
+	if s.elected != nil || isInPoll && t.coordinator != api.NoNode {
+		t.poll()
 	}
-	if isInPoll && !t.Rejected {
-		t.pollDeadline = t.now.Add(t.Config.MaxPollInterval)
-		if t.ensureCoordinator() && t.joinIfNeeded() {
-			t.autoCommitIfDue()
-			t.updatePositions()
+	if s.elected != nil {
+		if t.meta.isAwaited || len(t.meta.counts) <= len(t.meta.others) {
+			return
 		}
-		t.collect()
-		t.sendFetches()
+		t.sendSync(s.elected)
 	}
-	switch {
-	case !t.beats() || !t.ensureCoordinator():
-	case t.now >= t.classic.sessionEnd:
-		t.forgetCoordinator()
-	case t.now >= t.pollDeadline:
-		t.leaveClassic(t.lateReason())
-	case t.now >= t.heartbeatAt:
-		t.heartbeatAt = t.now.Add(t.Config.HeartbeatInterval())
-		t.send(t.coordinator, api.Heartbeat, t.request())
+	if isInPoll {
+		t.pollClassic()
+	}
+	t.continueCall()
+	t.continueClose()
+	isLockedOut := s.elected != nil || t.commits.sync.search != notSearching ||
+		t.coordinator == api.NoNode && (isInPoll || t.now < s.lookUpAt)
+	if !isLockedOut {
+		t.runHeartbeatThread()
 	}
 }
 
+// pollClassic is an iteration of ClassicKafkaConsumer.poll.
+func (t turn) pollClassic() {
+	t.runCommitCallback()
+	if t.classic.isFenced {
+		t.reject(errcode.FencedInstanceID, why.InstanceFenced)
+		return
+	}
+	t.pollDeadline = t.now.Add(t.Config.MaxPollInterval)
+	if t.ensureCoordinator() && t.joinIfNeeded() {
+		t.autoCommitIfDue()
+		t.updatePositions()
+	}
+	if t.Rejected {
+		return
+	}
+	t.collect()
+	t.sendFetches()
+	if t.e.Polled == nil {
+		t.poll()
+		return
+	}
+	t.trySend() // transmitSends
+	t.updateMetadata()
+}
+
+// runHeartbeatThread is HeartbeatThread.run, up to its next wait.
+func (t turn) runHeartbeatThread() {
+	for t.beats() {
+		t.poll()
+		switch {
+		case !t.hasCoordinator():
+			if t.lookup.request != 0 {
+				t.lookup = lookup{} // it waits for no response, and asks again after the pause
+			} else {
+				t.lookUp()
+			}
+			t.classic.lookUpAt, t.e.goesOn = t.now.Add(retryBackoff), true
+			return
+		case t.now >= t.classic.sessionEnd:
+			t.forgetCoordinator()
+		case t.now >= t.pollDeadline:
+			t.leaveClassic(t.lateReason())
+		case t.now < t.heartbeatAt:
+			return
+		default:
+			t.heartbeatAt = t.now.Add(t.Config.HeartbeatInterval())
+			t.send(t.coordinator, api.Heartbeat, t.request())
+		}
+	}
+}
+
+// onHeartbeat is HeartbeatResponseHandler, with Heartbeat.receiveHeartbeat and failHeartbeat.
 func (t turn) onHeartbeat(q *api.GroupRequest, code errcode.Code) {
+	s, hasFailed := &t.classic, code != errcode.None
 	switch code {
 	case errcode.RebalanceInProgress:
-		t.classic.needsRejoin = t.classic.needsRejoin || t.classic.stage == stable
+		s.needsRejoin, hasFailed = s.needsRejoin || s.stage == stable, false
 	case errcode.IllegalGeneration, errcode.UnknownMemberID, errcode.FencedInstanceID:
-		if t.isCurrent(q) {
+		hasFailed = t.isCurrent(q)
+		if hasFailed {
 			t.onFenced(code)
-			return
 		}
-	case errcode.None:
-	default:
+	}
+	if hasFailed {
 		t.heartbeatFailures++
 		t.heartbeatAt = t.now.Add(backoff(t.heartbeatFailures))
 		return
 	}
-	t.heartbeatFailures, t.classic.sessionEnd = 0, t.now.Add(t.Config.SessionTimeout())
+	t.heartbeatFailures, s.sessionEnd = 0, t.now.Add(t.Config.SessionTimeout())
 }
 
 // isCurrent is CoordinatorResponseHandler.generationUnchanged.
@@ -102,10 +158,7 @@ func (c *Client) isCurrent(q *api.GroupRequest) bool {
 
 // onFenced is resetStateOnResponseError.
 func (t turn) onFenced(code errcode.Code) {
-	if code == errcode.FencedInstanceID {
-		t.reject(code, why.InstanceFenced)
-		return
-	}
+	t.classic.isFenced = t.classic.isFenced || code == errcode.FencedInstanceID
 	t.resetGeneration(code != errcode.IllegalGeneration)
 }
 
@@ -125,6 +178,7 @@ func (t turn) leaveClassic(reason why.Why) {
 		q := t.request()
 		q.Reason = reason
 		t.send(t.coordinator, api.LeaveGroup, q)
+		t.poll()
 	}
 	t.resetGeneration(true)
 	t.leftFor, t.e.goesOn = reason, true
@@ -137,13 +191,19 @@ func (c *Client) MissesPartitions(count func(topic int32) int) bool {
 		func(known topicCount) bool { return count(known.asked) != int(known.Partitions) })
 }
 
+// mustJoin is rejoinNeededOrPending.
+func (t turn) mustJoin() bool {
+	s := &t.classic
+	if !s.needsRejoin && t.MissesPartitions(t.PartitionCount) {
+		s.needsRejoin, s.reason = true, why.MetadataChanged
+	}
+	return s.needsRejoin || s.join != 0
+}
+
 // joinIfNeeded is joinGroupIfNeeded. It reports whether the member has its assignment.
 func (t turn) joinIfNeeded() bool {
 	s := &t.classic
-	if !s.needsRejoin && s.join == 0 && t.MissesPartitions(t.PartitionCount) {
-		s.needsRejoin, s.reason = true, why.MetadataChanged
-	}
-	for s.needsRejoin || s.join != 0 {
+	for t.mustJoin() {
 		if !t.ensureCoordinator() || t.now < s.retryAt || s.needsPrepare && !t.prepareJoin() {
 			return false
 		}
@@ -152,6 +212,7 @@ func (t turn) joinIfNeeded() bool {
 			q.Subscription, q.Reason = t.subscription(), cmp.Or(s.reason, why.MembersChanged)
 			s.stage, s.join = preparingRebalance, t.send(t.coordinator, api.JoinGroup, q)
 		}
+		t.poll()
 		if s.result == nil || !t.endJoin() {
 			return false
 		}
@@ -175,7 +236,8 @@ func (t turn) prepareJoin() bool {
 	} else if t.Config.Strategy.Eager() {
 		t.revoke(t.Partitions(), why.EagerRebalance)
 	}
-	s.needsPrepare, s.prepareBy, t.commits.beforeJoin, t.meta.others = false, 0, commit{}, nil
+	s.needsPrepare, s.isLeader, s.prepareBy = false, false, 0
+	t.commits.beforeJoin, t.meta.others = commit{}, nil
 	return true
 }
 
@@ -212,15 +274,15 @@ func (t turn) completeJoin(assigned assignor.Set) {
 		return
 	}
 	t.Epoch, t.Identity = t.generation, t.request().Member
-	s.needsPrepare, s.isRefused, s.reason, t.leftFor = true, false, why.None, why.None
+	s.needsPrepare, s.isRefused, t.leftFor = true, false, why.None
 	if revoked := t.Partitions() &^ assigned; revoked != 0 {
 		t.revoke(revoked, why.CooperativeRebalance)
 		s.needsRejoin, s.reason = true, why.PartitionsRevoked
 	}
 	t.commits.autoAt = t.now.Add(t.Config.CommitInterval)
 	t.assign(assigned, why.ClassicAssigned)
-	if !s.needsRejoin && t.MissesPartitions(t.PartitionCount) {
-		s.needsRejoin, s.reason = true, why.MetadataChanged
+	if !s.isLeader {
+		s.assignedFor = nil
 	}
 }
 
@@ -236,7 +298,7 @@ func (t turn) onJoin(id api.RequestID, q *api.GroupRequest, a *api.GroupResponse
 		t.resetGeneration(true)
 	case a.Code != errcode.None:
 	case s.stage != preparingRebalance:
-		a = &api.GroupResponse{Code: errcode.IllegalGeneration}
+		a = &api.GroupResponse{Code: errcode.CoordinatorLoadInProgress} // UnjoinedGroupException
 	default:
 		s.stage, t.memberID, t.generation = completingRebalance, a.Member.Number, a.Member.Generation
 		s.sessionEnd = t.now.Add(t.Config.SessionTimeout())
@@ -248,8 +310,8 @@ func (t turn) onJoin(id api.RequestID, q *api.GroupRequest, a *api.GroupResponse
 	s.result = a
 }
 
-// followGroupTopics lets a leader fetch metadata before it assigns, if another member has another
-// topic (updateGroupSubscription). Otherwise it assigns from what it has.
+// followGroupTopics is updateGroupSubscription: a leader waits for metadata before it assigns, if
+// that is due or another member has another topic. Otherwise it assigns from what it has.
 func (t turn) followGroupTopics(a *api.GroupResponse) {
 	t.meta.others = nil
 	for _, m := range a.Members {
@@ -258,20 +320,21 @@ func (t turn) followGroupTopics(a *api.GroupResponse) {
 			t.meta.others = append(t.meta.others, m.Topic)
 		}
 	}
-	if t.meta.others == nil {
+	isDue := t.meta.isWanted || t.now >= t.meta.dueAt(t.Config.MetadataMaxAge())
+	if a.Members == nil || t.meta.others == nil && !isDue {
 		t.sendSync(a)
 		return
 	}
-	t.classic.elected, t.meta.isWanted = a, true
+	t.classic.elected, t.meta.isWanted, t.meta.isAwaited = a, true, true
 	t.meta.counts = t.meta.counts[:min(len(t.meta.counts), 1)]
 }
 
 // sendSync sends SyncGroup, with the assignment if the member leads (onLeaderElected).
 func (t turn) sendSync(a *api.GroupResponse) {
 	s, q := &t.classic, t.request()
-	s.elected, s.assignedFor = nil, nil
+	s.elected, t.e.goesOn = nil, true
 	if a.Members != nil {
-		s.assignedFor = t.meta.counts
+		s.isLeader, s.assignedFor = true, t.meta.counts
 	}
 	members := make([]assignor.Member, len(a.Members))
 	for i, m := range a.Members {
@@ -302,7 +365,7 @@ func (t turn) onSync(id api.RequestID, q *api.GroupRequest, a *api.GroupResponse
 	case s.stage != completingRebalance:
 		a = &api.GroupResponse{Code: errcode.IllegalGeneration}
 	default:
-		s.stage, s.needsRejoin = stable, false
+		s.stage, s.needsRejoin, s.reason = stable, false, why.None
 	}
 	s.result = a
 }

@@ -50,14 +50,15 @@ type Client struct {
 	network
 	meta metadata
 	membership
-	classic classicState
-	async   asyncState
-	commits commits
-	// offsetFetch is the request for committed offsets that is out, or 0.
-	offsetFetch   api.RequestID
+	classic       classicState
+	async         asyncState
+	commits       commits
+	offsetFetch   offsetFetch
 	offsetFetchAt api.Time
-	buffer        []fetched
-	resting       Routines
+	// truncated are the positions for which the next poll throws. The list does not change in place.
+	truncated []Position
+	buffer    []fetched
+	resting   Routines
 }
 
 // Begin starts a new process, which knows only the brokers in bootstrap.servers.
@@ -131,14 +132,14 @@ func (c *Client) RunOnce(now api.Time, isInPoll bool) (e Effects) {
 	if c.Closed || !c.readsNetwork(isInPoll) {
 		return e
 	}
-	t.receive()
 	if c.Config.Classic {
 		t.runClassic(isInPoll)
-	} else {
-		t.runAsync(isInPoll)
+		return e
 	}
+	t.poll()
+	t.runAsync(isInPoll)
 	t.continueCall()
-	t.transmit()
+	t.poll()
 	t.continueClose()
 	return e
 }
@@ -168,7 +169,7 @@ func (c *Client) Wake(now api.Time, isInPoll bool) api.Time {
 	consider(true, c.meta.rebootstrapAt, c.findAt, c.commits.closeBy)
 	consider(c.commits.sync.isActive(), c.commits.sync.retryAt, c.commits.sync.deadline)
 	consider(c.beats() && c.resting&Heartbeats == 0, c.heartbeatAt, c.classic.sessionEnd)
-	consider(c.beats() && !isInPoll, c.pollDeadline)
+	consider(c.beats() && !isInPoll, c.pollDeadline, c.classic.lookUpAt)
 	consider(isInPoll && c.Config.AutoCommit && c.resting&Commits == 0, c.commits.autoAt)
 	consider(isInPoll, c.classic.retryAt, c.classic.prepareBy, c.offsetFetchAt, c.async.offsetsBy)
 	consider(true, c.async.commit.retryAt)

@@ -14,13 +14,19 @@ type commits struct {
 	autoAt api.Time
 	// auto is the periodic commit that was sent last, while it is out.
 	auto api.RequestID
+	// abandoned is the request of a commitSync that has timed out.
+	abandoned api.RequestID
+	// hasAutoFailed and isFenced are results of automatic commits, for their callback.
+	hasAutoFailed, isFenced bool
 	// waiting are the offsets of one that waits for the coordinator to be found.
 	waiting []api.TxnOffset
 	// sync is the call of commitSync, and beforeJoin a classic member's commit before it rejoins.
 	sync, beforeJoin commit
-	// closeBy is when close gives up, or 0. hasLeft is set once it has committed and left.
-	closeBy api.Time
-	hasLeft bool
+	// closeBy is when close gives up, or 0. hasLeft is set once it has committed and left, and it
+	// then waits for the responses of the lastCoordinator.
+	closeBy         api.Time
+	hasLeft         bool
+	lastCoordinator int32
 }
 
 // commit is one that somebody waits for, and retries until its deadline.
@@ -28,7 +34,8 @@ type commit struct {
 	offsets           []api.TxnOffset
 	deadline, retryAt api.Time
 	request           api.RequestID
-	attempts          int32
+	attempts, lookups int32
+	search            searchStep
 	retriesStale      bool
 	// isDone is set with its result.
 	isDone bool
@@ -78,6 +85,17 @@ func (t turn) autoCommitIfDue() {
 	}
 	c.autoAt, c.waiting = t.now.Add(max(t.Config.CommitInterval, api.Millisecond)), t.Consumed()
 	t.sendWaitingCommit()
+	if t.Config.Classic {
+		t.poll()
+	}
+}
+
+// runCommitCallback is invokeCompletedOffsetCommitCallbacks: an automatic commit that has failed
+// brings the next one forward.
+func (t turn) runCommitCallback() {
+	if c := &t.commits; c.hasAutoFailed {
+		c.autoAt, c.hasAutoFailed = t.now.Add(retryBackoff), false
+	}
 }
 
 func (t turn) sendWaitingCommit() {
@@ -87,30 +105,42 @@ func (t turn) sendWaitingCommit() {
 	}
 }
 
-// commitBeforeJoin reports whether the commit of onJoinPrepare has ended for good.
+// commitBeforeJoin reports whether the commit of onJoinPrepare has ended for good. The poll after
+// a failure tries again.
 func (t turn) commitBeforeJoin() bool {
 	c := &t.commits.beforeJoin
-	if c.request == 0 && !c.isDone {
+	if c.offsets == nil {
 		c.offsets = t.Consumed()
-		if c.offsets == nil {
-			return true
+		c.isDone = c.offsets == nil
+		if !c.isDone {
+			t.sendCommit(c)
 		}
-		t.sendCommit(c)
+	}
+	t.poll()
+	if c.request == 0 && !c.isDone {
+		*c, t.e.goesOn = commit{}, true
 	}
 	return c.isDone
 }
 
 // continueCommit is the loop of commitOffsetsSync, and reports whether the commit has ended.
 func (t turn) continueCommit(c *commit) bool {
+	if t.Config.Classic && (c.request != 0 || c.search == lookingUp || c.search == refreshing) {
+		t.poll()
+	}
 	switch {
 	case c.isDone || len(c.offsets) == 0:
 		return true
 	case t.now >= c.deadline:
 		c.isDone, c.code, c.reason = true, errcode.RequestTimedOut, why.CommitTimedOut
-	case c.request == 0 && t.now >= c.retryAt && t.ensureCoordinator():
+	case c.request != 0 || t.now < c.retryAt:
+	case !t.Config.Classic && t.ensureCoordinator():
 		t.sendCommit(c)
+	case t.Config.Classic && t.awaitCoordinator(c):
+		t.sendCommit(c)
+		t.poll()
 	}
-	return c.isDone
+	return c.isDone && t.classic.elected == nil
 }
 
 // commitRefusals are the errors for which a commit is not tried again.
@@ -123,49 +153,80 @@ var commitRefusals = map[errcode.Code]why.Why{
 	errcode.TopicAuthorizationFailed: why.NotAuthorized,
 }
 
-// onCommit is OffsetCommitResponseHandler.
-func (t turn) onCommit(id api.RequestID, q *api.GroupRequest, code errcode.Code) {
-	switch isUnknown := code == errcode.UnknownMemberID || code == errcode.IllegalGeneration; {
-	case !t.Config.Classic:
-	case isUnknown && !t.isCurrent(q) && t.classic.stage == preparingRebalance:
-		code = errcode.RebalanceInProgress
+// refuseClassic is what OffsetCommitResponseHandler does with an error. It returns the one that
+// the commit fails with.
+func (t turn) refuseClassic(q *api.GroupRequest, code errcode.Code) errcode.Code {
+	isUnknown := code == errcode.UnknownMemberID || code == errcode.IllegalGeneration
+	isOld := (isUnknown || code == errcode.FencedInstanceID) && !t.isCurrent(q)
+	switch {
+	case isOld && t.classic.stage == preparingRebalance:
+		return errcode.RebalanceInProgress
 	case isUnknown:
 		t.onFenced(code)
+	case isOld:
+		return errcode.IllegalGeneration
 	case code == errcode.RebalanceInProgress:
 		t.classic.needsRejoin = true
 	}
+	return code
+}
+
+// onCommit takes the response to OffsetCommit.
+func (t turn) onCommit(id api.RequestID, q *api.GroupRequest, code errcode.Code) {
+	if t.Config.Classic {
+		code = t.refuseClassic(q, code)
+	}
+	all := &t.commits
 	reason, isRefused := commitRefusals[code]
 	isFinal := isRefused || code == errcode.None
-	if id == t.commits.auto {
-		t.commits.auto = 0
+	if id == all.auto {
+		all.auto = 0
 	}
-	for _, c := range []*commit{&t.commits.sync, &t.commits.beforeJoin, &t.async.commit} {
-		if c.request != id {
-			continue
-		}
-		c.request, c.code, c.reason, c.attempts = 0, code, reason, c.attempts+1
-		c.isDone = isFinal && !(c.retriesStale && code == errcode.StaleMemberEpoch) ||
-			c.retriesStale && code == errcode.UnknownTopicOrPartition
-		c.retryAt = t.now.Add(backoff(c.attempts))
-		if c != &t.commits.beforeJoin {
-			return
-		}
-		if !isFinal {
-			t.classic.retryAt = t.pause()
+	if id != all.sync.request && id != all.abandoned && id != t.async.commit.request {
+		all.hasAutoFailed = all.hasAutoFailed || !isFinal
+		all.isFenced = all.isFenced || t.Config.Classic && code == errcode.FencedInstanceID
+		t.classic.isFenced = t.classic.isFenced || all.isFenced
+	}
+	if id == all.beforeJoin.request && !isFinal {
+		t.classic.retryAt = t.pause()
+	}
+	isCall := id == all.sync.request
+	for _, c := range []*commit{&all.sync, &all.beforeJoin, &t.async.commit} {
+		if c.request == id {
+			c.request, c.code, c.reason, c.attempts = 0, code, reason, c.attempts+1
+			c.isDone = isFinal && !(c.retriesStale && code == errcode.StaleMemberEpoch) ||
+				c.retriesStale && code == errcode.UnknownTopicOrPartition
+			c.retryAt = t.now.Add(backoff(c.attempts))
 		}
 	}
-	if !isFinal {
-		t.commits.autoAt = t.now.Add(retryBackoff)
+	switch {
+	case !t.Config.Classic:
+		t.runCommitCallback()
+	case isCall:
+		t.checkEarlierCommits()
+	}
+}
+
+// checkEarlierCommits runs the callback inside commitSync, which throws if a commit was fenced.
+func (t turn) checkEarlierCommits() {
+	t.runCommitCallback()
+	if c := &t.commits.sync; t.commits.isFenced {
+		c.isDone, c.code, c.reason = true, errcode.FencedInstanceID, why.InstanceFenced
 	}
 }
 
 // CommitSync begins the call of that name, without arguments. It has returned once InCall is false,
 // and an event tells if it throws.
 func (c *Client) CommitSync(now api.Time) {
-	c.commits.sync = commit{offsets: c.Consumed(), deadline: now.Add(APITimeout)}
+	c.beginCommit(now, APITimeout)
 	for _, o := range c.commits.sync.offsets {
 		c.meta.seeEpoch(o.Partition, o.CommittedLeaderEpoch)
 	}
+}
+
+func (c *Client) beginCommit(now api.Time, timeout api.Span) {
+	c.commits.sync = commit{offsets: c.Consumed(), deadline: now.Add(timeout)}
+	turn{Client: c, now: now}.checkEarlierCommits()
 }
 
 // HasCommitted reports whether the last commitSync has returned normally.
@@ -186,6 +247,8 @@ func (t turn) continueCall() {
 		e.Kind, e.Why = event.NothingCommitted, why.CommitWithoutPositions
 		t.tell(e)
 	}
+	t.commits.abandoned = cmp.Or(c.request, t.commits.abandoned)
+	t.runCommitCallback()
 	*c, t.e.goesOn = commit{code: c.code}, true
 }
 
@@ -193,7 +256,7 @@ func (t turn) continueCall() {
 func (c *Client) Close(now api.Time) {
 	c.commits.closeBy = now.Add(requestTimeout)
 	if c.Config.AutoCommit {
-		c.commits.sync = commit{offsets: c.Consumed(), deadline: c.commits.closeBy}
+		c.beginCommit(now, requestTimeout)
 	}
 }
 
@@ -201,16 +264,23 @@ func (t turn) continueClose() {
 	c := &t.commits
 	switch {
 	case c.closeBy == 0 || c.sync.isActive():
-	case !c.hasLeft:
-		c.hasLeft = true
+		return
+	case c.hasLeft:
+		t.poll()
+	default:
 		t.revoke(t.Partitions(), cmp.Or(t.leftFor, why.ConsumerClosed))
 		if t.Config.Classic {
 			t.leaveClassic(why.ConsumerClosed)
 		} else {
 			t.leaveAsync(why.ConsumerClosed)
 		}
-	case t.now >= c.closeBy || !t.hasCoordinator() ||
-		!t.awaits(t.coordinator, func(api.Request) bool { return true }):
+		c.hasLeft, c.lastCoordinator = true, api.NoNode
+		if t.hasCoordinator() {
+			c.lastCoordinator = t.coordinator
+		}
+	}
+	if t.now >= c.closeBy || c.lastCoordinator == api.NoNode ||
+		!t.awaits(c.lastCoordinator, func(api.Request) bool { return true }) {
 		c.closeBy, t.Closed, t.e.goesOn = 0, true, true
 	}
 }

@@ -19,6 +19,8 @@ type fetched struct {
 	code errcode.Code
 	// endEpoch is the leader epoch of its last batch.
 	endEpoch int32
+	// isOpen is set once poll has found that it begins at a valid position (isInitialized).
+	isOpen bool
 }
 
 // Polled are the records of one partition that a poll returns: those of the batches from one offset
@@ -50,7 +52,7 @@ func (t turn) sendFetches() {
 	}
 	t.sendByLeader(api.Fetch, func(p *Position) bool {
 		id := p.leader.node
-		if p.isFetchable() && (id == api.NoNode || t.Leader(p.Partition) == api.NoNode) {
+		if p.isFetchable() && id == api.NoNode {
 			t.meta.isWanted = true
 			return false
 		}
@@ -60,8 +62,12 @@ func (t turn) sendFetches() {
 
 // onFetched puts a response into the buffer (handleFetchSuccess). It is nil if none has come.
 func (t turn) onFetched(node int32, q *api.FetchRequest, a *api.FetchResponse) {
+	isFull := !t.node(node).hasSession
+	t.node(node).hasSession = a != nil
 	for i := 0; a != nil && i < len(a.Parts); i++ {
-		got, from := &a.Parts[i], q.Parts[i].Offset
+		got := &a.Parts[i]
+		isAsked := func(part api.FetchPart) bool { return part.TP == got.TP }
+		from := q.Parts[slices.IndexFunc(q.Parts, isAsked)].Offset
 		f := fetched{code: got.Code, Polled: Polled{TP: got.TP, Node: node, From: from, To: from,
 			Batches: Visible(got.Batches, got.Aborted)}}
 		if n := len(got.Batches); n > 0 {
@@ -71,7 +77,7 @@ func (t turn) onFetched(node int32, q *api.FetchRequest, a *api.FetchResponse) {
 		if isMoved && got.Leader != 0 && got.Topic == t.Topic {
 			t.takeHint(got.Partition, leader{node: got.Leader.Local(), epoch: got.LeaderEpoch})
 		}
-		if f.To > f.From || f.code != errcode.None {
+		if isFull || f.To > f.From || f.code != errcode.None {
 			t.buffer = append(t.buffer, f)
 		}
 		t.Denied = t.Denied && got.Code != errcode.None
@@ -79,37 +85,44 @@ func (t turn) onFetched(node int32, q *api.FetchRequest, a *api.FetchResponse) {
 }
 
 // collect is FetchCollector.collectFetch: it takes up to max.poll.records from the buffer, and
-// empties one partition's share before it turns to the next.
+// empties one partition's share before it turns to the next. A paused one goes to the end.
 func (t turn) collect() {
 	room := t.Config.BatchLimit()
-	for i := 0; i < len(t.buffer) && room > 0 && !t.Throws(); {
-		f := &t.buffer[i]
+	var paused []fetched
+	for len(t.buffer) > 0 && room > 0 && !t.Throws() {
+		f := &t.buffer[0]
 		p := t.position(f.Partition)
+		isValid := p != nil && p.IsValid()
+		isCurrent, isOutOfRange := isValid && p.Offset == f.From, f.code == errcode.OffsetOutOfRange
+		f.isOpen = f.isOpen || isCurrent && f.code == errcode.None
 		switch {
-		case p == nil || !p.IsValid() || p.Offset != f.From:
-		case f.code != errcode.None:
-			t.onFetchError(p, f.code)
-		case p.Paused:
-			i++
-			continue
-		case !p.isHeld:
+		case f.isOpen && p != nil && p.Paused:
+			paused = append(paused, *f)
+		case f.isOpen && isCurrent && !p.isHeld:
 			room -= t.take(p, f, room)
+		case !isValid || f.code == errcode.None || isOutOfRange && !isCurrent:
+		case isOutOfRange && t.Config.Reset == NoReset && t.e.Polled != nil:
+			room = 0 // the next poll throws
+		default:
+			t.onFetchError(p, f.code)
 		}
 		if room > 0 { // the client finds out only at the next record that there is none
-			t.buffer = slices.Delete(t.buffer, i, i+1)
+			t.buffer = t.buffer[1:]
 		}
 	}
+	t.buffer = append(t.buffer, paused...)
 }
 
 // take returns records to the application, and says how many.
 func (t turn) take(p *Position, f *fetched, most int64) int64 {
 	got := f.Polled
+	got.To = got.From
 	Walk(f.Batches, f.From, func(r *record.Record, epoch int32) bool {
 		got.Records++
 		got.To, p.Epoch = r.Offset+1, epoch
 		return got.Records < most
 	})
-	if got.Records < most {
+	if got.Records < most && f.To > got.To {
 		got.To, p.Epoch = f.To, f.endEpoch
 	}
 	p.Offset, f.From = got.To, got.To

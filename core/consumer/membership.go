@@ -17,7 +17,7 @@ import (
 type membership struct {
 	// coordinator is a node ID from api.Coordinator, or api.NoNode.
 	coordinator  int32
-	isFinding    bool
+	lookup       lookup
 	findAt       api.Time
 	findFailures int32
 
@@ -37,7 +37,7 @@ type membership struct {
 // beats reports whether a thread of the client sends heartbeats.
 func (c *Client) beats() bool {
 	if c.Config.Classic {
-		return c.classic.beats() && c.commits.closeBy == 0
+		return c.classic.beats()
 	}
 	return c.async.stage == joined && !c.Rejected
 }
@@ -59,70 +59,17 @@ func (c *Client) subscription() api.Subscription {
 		SessionTimeout: c.Config.SessionTimeout(), RebalanceTimeout: c.Config.MaxPollInterval}
 }
 
-// hasCoordinator is AbstractCoordinator.checkAndGetCoordinator.
-func (t turn) hasCoordinator() bool {
-	if t.coordinator != api.NoNode && t.isUnavailable(t.coordinator) {
-		t.coordinator = api.NoNode
-	}
-	return t.coordinator != api.NoNode
-}
-
-// ensureCoordinator looks for the coordinator unless it is known (ensureCoordinatorReady).
-func (t turn) ensureCoordinator() bool {
-	if t.hasCoordinator() {
-		return true
-	}
-	switch id := t.leastLoaded(); {
-	case t.isFinding || t.now < t.findAt:
-	case id == api.NoNode:
-		t.meta.isWanted = true
-	default:
-		t.isFinding = true
-		t.send(id, api.FindCoordinator, &api.FindCoordinatorRequest{Key: t.Group})
-	}
-	return false
-}
-
-func (t turn) onCoordinator(a *api.Response) {
-	t.isFinding = false
-	found, _ := a.Body.(*api.FindCoordinatorResponse)
-	isFound := found != nil && found.ErrorCode == errcode.None
-	if isFound {
-		t.coordinator = api.Coordinator(found.NodeID)
-		t.connect(t.coordinator)
-		t.classic.sessionEnd = t.now.Add(t.Config.SessionTimeout())
-	}
-	switch {
-	case t.hasCoordinator():
-		t.findFailures = 0
-	case t.Config.Classic:
-		t.findAt, t.meta.isWanted = t.pause(), t.meta.isWanted || !isFound
-	default:
-		t.findFailures++
-		t.findAt = t.now.Add(backoff(t.findFailures))
-	}
-	t.sendWaitingCommit()
-}
-
-// forgetCoordinator is markCoordinatorUnknown, for one that is still connected.
-func (t turn) forgetCoordinator() {
-	old := t.coordinator
-	t.coordinator = api.NoNode
-	if old != api.NoNode && t.Config.Classic {
-		t.disconnect(old)
-	}
-}
-
 // onGroupResponse is CoordinatorResponseHandler, with what all its kinds have in common.
 func (t turn) onGroupResponse(r *api.Request, q *api.GroupRequest, response *api.Response) {
 	a, hasCome := response.Body.(*api.GroupResponse)
 	if !hasCome {
 		a = &api.GroupResponse{Code: response.Code}
 	}
-	switch a.Code {
-	case errcode.NetworkException:
+	switch isMoved := a.Code == errcode.NotCoordinator || a.Code == errcode.CoordinatorNotAvailable; {
+	case a.Code == errcode.NetworkException:
 		t.coordinator = api.NoNode
-	case errcode.NotCoordinator, errcode.CoordinatorNotAvailable:
+	case isMoved && r.Kind != api.LeaveGroup,
+		hasCome && a.Code == errcode.RequestTimedOut && r.Kind == api.OffsetCommit:
 		t.forgetCoordinator()
 	}
 	switch r.Kind {
@@ -170,7 +117,7 @@ func (c *Client) Partitions() (owned assignor.Set) {
 func (t turn) assign(partitions assignor.Set, reason why.Why) {
 	for n := int32(0); partitions>>n != 0; n++ {
 		if partitions.Has(n) && !t.Partitions().Has(n) {
-			p := Position{Partition: n, Offset: -1, Epoch: log.UndefinedEpoch}
+			p := Position{Partition: n, Offset: -1, Epoch: log.UndefinedEpoch, leader: noLeader}
 			t.Owned = append(t.Owned, p)
 			t.tell(t.PartitionEvent(event.PartitionAssigned, &p, reason))
 		}

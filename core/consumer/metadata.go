@@ -9,8 +9,9 @@ import (
 	"highwater/core/log"
 )
 
-// rebootstrapTrigger is metadata.recovery.rebootstrap.trigger.ms (KIP-1102).
-const rebootstrapTrigger = 5 * api.Minute
+// rebootstrapTrigger is metadata.recovery.rebootstrap.trigger.ms (KIP-1102), which has to be
+// exceeded.
+const rebootstrapTrigger = 5*api.Minute + api.Millisecond
 
 // metadata is what the client believes about the cluster (ConsumerMetadata). Only partitions
 // changes in place.
@@ -23,7 +24,8 @@ type metadata struct {
 	counts     []topicCount
 	partitions []partitionLeader
 
-	isWanted, isAsking bool
+	// isAwaited is set while a thread waits for the next update (awaitMetadataUpdate).
+	isWanted, isAsking, isAwaited bool
 	// failures and repeats count the attempts and the responses in a row that brought nothing.
 	failures, repeats                 int32
 	updatedAt, triedAt, rebootstrapAt api.Time
@@ -36,6 +38,9 @@ type topicCount struct {
 
 // leader is a partition's broker and leader epoch. Its node is api.NoNode if none is known.
 type leader struct{ node, epoch int32 }
+
+// noLeader stands for a partition that the metadata lacks.
+var noLeader = leader{node: api.NoNode, epoch: log.UndefinedEpoch}
 
 // partitionLeader also has the highest leader epoch that the client has met in any response.
 type partitionLeader struct {
@@ -72,7 +77,7 @@ func (c *Client) PartitionCount(topic int32) int {
 // names none (KIP-320).
 func (c *Client) leaderOf(partition int32) leader {
 	if int(partition) >= len(c.meta.partitions) {
-		return leader{node: api.NoNode, epoch: log.UndefinedEpoch}
+		return noLeader
 	}
 	p := c.meta.partitions[partition]
 	if p.epoch != p.seenEpoch || !slices.Contains(c.meta.brokers, p.node) {
@@ -94,10 +99,13 @@ func (m *metadata) seeEpoch(partition, epoch int32) {
 // takeHint takes the leader that a refusal names (KIP-951).
 func (c *Client) takeHint(partition int32, hint leader) {
 	m := &c.meta
-	if int(partition) < len(m.partitions) && hint.epoch > c.leaderOf(partition).epoch {
+	if int(partition) < c.PartitionCount(c.Topic) && hint.epoch > c.leaderOf(partition).epoch {
 		m.partitions[partition] = partitionLeader{leader: hint, seenEpoch: hint.epoch}
 		if !slices.Contains(m.brokers, hint.node) {
 			m.brokers = append(slices.Clip(m.brokers), hint.node)
+		}
+		if p := c.position(partition); p != nil {
+			c.followLeader(p)
 		}
 	}
 }
@@ -118,20 +126,56 @@ func (t turn) isMetadataDue() bool {
 
 func (m *metadata) fail(now api.Time) { m.triedAt, m.failures, m.repeats = now, m.failures+1, 0 }
 
-// updateMetadata is DefaultMetadataUpdater.maybeUpdate. A client that finds no broker, or gets no
-// response for long, forgets its leaders and turns to bootstrap.servers again (KIP-899).
+// onServerDisconnect is DefaultMetadataUpdater.handleServerDisconnect.
+func (t turn) onServerDisconnect() {
+	if t.isMetadataDue() {
+		t.meta.fail(t.now)
+	}
+	t.meta.isWanted = true
+}
+
+// rebootstrap forgets the topics and their leaders, and turns to bootstrap.servers again (KIP-899).
+// That counts as an update.
+func (t turn) rebootstrap() {
+	m := &t.meta
+	t.e.goesOn = t.e.goesOn || m.isAwaited || t.PartitionCount(t.Topic) > 0
+	m.brokers, m.rebootstrapAt = m.bootstrap, t.now.Add(rebootstrapTrigger)
+	m.counts = []topicCount{{asked: t.Topic, TopicMeta: api.TopicMeta{Topic: t.Topic}}}
+	m.isWanted, m.isAwaited = true, false
+	for i := range m.partitions {
+		m.partitions[i].leader = noLeader
+	}
+}
+
+// rebootstrapIfDue is NetworkClient.handleRebootstrap, for a client that has long had no response.
+func (t turn) rebootstrapIfDue() {
+	if t.now < t.meta.rebootstrapAt.OrNever() {
+		return
+	}
+	for _, id := range t.meta.brokers {
+		if t.node(id).Link != connection.Disconnected {
+			t.disconnect(id)
+			t.onServerDisconnect()
+		}
+	}
+	t.rebootstrap()
+	t.e.goesOn = true
+}
+
+// updateMetadata is DefaultMetadataUpdater.maybeUpdate.
 func (t turn) updateMetadata() {
 	m := &t.meta
 	if !t.isMetadataDue() {
 		return
 	}
-	if t.leastLoaded() == api.NoNode || t.now >= m.rebootstrapAt.OrNever() {
-		m.brokers, m.rebootstrapAt = m.bootstrap, 0
-	}
 	m.rebootstrapAt = cmp.Or(m.rebootstrapAt, t.now.Add(rebootstrapTrigger))
+	isConnected := func(id int32) bool { return t.node(id).Link == connection.Connected }
+	if t.leastLoaded() == api.NoNode && !slices.ContainsFunc(m.brokers, isConnected) {
+		t.rebootstrap()
+	}
 	switch id := t.leastLoaded(); {
 	case id == api.NoNode:
-	case t.node(id).Link == connection.Connected:
+	case isConnected(id):
 		m.isAsking = true
 		t.write(t.newRequest(id, api.FetchMetadata, t.MetadataRequest()))
 	default:
@@ -147,8 +191,13 @@ func (t turn) onMetadata(q *api.MetadataRequest, a *api.Response) {
 		m.fail(t.now)
 		return
 	}
+	if t.now >= m.updatedAt.Add(t.Config.MetadataMaxAge()) {
+		m.repeats = 0
+	}
+	hadTopicID := t.PartitionCount(t.Topic) > 0
 	m.brokers, m.counts, m.isWanted = a.Brokers, nil, !slices.Equal(q.Topics[1:], m.others)
 	m.updatedAt, m.triedAt, m.rebootstrapAt, m.failures = t.now, t.now, 0, 0
+	m.isAwaited = false
 	m.repeats++
 	for i, topic := range a.Topics {
 		m.counts = append(m.counts, topicCount{asked: q.Topics[i], TopicMeta: topic})
@@ -157,10 +206,15 @@ func (t turn) onMetadata(q *api.MetadataRequest, a *api.Response) {
 	if a.Topics[0].Topic != t.Topic { // it has another topic ID, and its epochs start anew
 		t.Topic, m.partitions = a.Topics[0].Topic, nil
 	}
-	m.partitions = m.partitions[:min(len(m.partitions), len(a.Leaders))]
+	for i := len(a.Leaders); i < len(m.partitions); i++ {
+		m.partitions[i].leader = noLeader
+	}
 	for i, l := range a.Leaders {
 		if i == len(m.partitions) {
 			m.partitions = append(m.partitions, partitionLeader{seenEpoch: log.UndefinedEpoch})
+		}
+		if !hadTopicID {
+			m.partitions[i].seenEpoch = log.UndefinedEpoch
 		}
 		if l.Epoch > m.partitions[i].seenEpoch {
 			m.repeats = 0

@@ -22,7 +22,11 @@ type network struct {
 	// unsent wait for their connections, since their SentAt.
 	unsent []api.Request
 	// inbox is what the sockets have, and no thread has read yet.
-	inbox       []arrival
+	inbox []arrival
+	// unwanted are the connections that the next poll closes (disconnectAsync).
+	unwanted []int32
+	// ended are the requests whose handlers run at the end of this poll (pendingCompletion).
+	ended       []ending
 	lastRequest api.RequestID
 }
 
@@ -32,6 +36,14 @@ type node struct {
 	connection.State
 	// rests says that the fetch on it stands for all that would follow it in vain.
 	rests bool
+	// hasSession says that the broker leaves partitions without news out of its Fetch responses.
+	hasSession bool
+}
+
+// ending is a request with its response. One that has never come has only its Code.
+type ending struct {
+	request  api.Request
+	response *api.Response
 }
 
 // arrival is a response, or else the news that a connection stands or is gone.
@@ -82,6 +94,7 @@ func (t turn) leastLoaded() int32 {
 // send queues a request (ConsumerNetworkClient.send).
 func (t turn) send(to int32, kind api.RequestKind, body api.Body) api.RequestID {
 	t.unsent = append(slices.Clip(t.unsent), t.newRequest(to, kind, body))
+	t.e.goesOn = true
 	return t.lastRequest
 }
 
@@ -117,48 +130,96 @@ func (t turn) connect(id int32) {
 	}
 }
 
-// transmit is ConsumerNetworkClient.trySend and checkDisconnects. A Metadata request that is due
-// goes before all others (NetworkClient.isReady).
-func (t turn) transmit() {
-	t.updateMetadata()
+// poll is ConsumerNetworkClient.poll without a timeout: it writes, reads, and then runs the
+// handlers. NetworkClient does not read while it has aborted requests to report.
+func (t turn) poll() {
+	hasAborted := false
+	for _, id := range t.unwanted {
+		hasAborted = hasAborted || len(t.node(id).InFlight) > 0
+		t.failUnsent(errcode.NetworkException, func(r *api.Request) bool { return r.Node == id })
+		t.disconnect(id)
+	}
+	t.unwanted = nil
+	t.trySend()
+	if !hasAborted {
+		t.updateMetadata()
+		t.receive()
+	}
+	t.failUnsent(errcode.NetworkException,
+		func(r *api.Request) bool { return t.node(r.Node).Link == connection.Disconnected })
+	t.trySend()
+	t.failUnsent(errcode.RequestTimedOut,
+		func(r *api.Request) bool { return t.now >= connection.Deadline(r) })
+	ended := t.ended
+	t.ended = nil
+	for i := range ended {
+		t.complete(&ended[i].request, ended[i].response)
+	}
+}
+
+// takeUnsent takes the requests out of the queue that a function deals with.
+func (t turn) takeUnsent(takes func(*api.Request) bool) {
 	queued := t.unsent
 	t.unsent = nil
-	for _, r := range queued {
-		t.connect(r.Node)
-		switch link := t.node(r.Node).Link; {
-		case link == connection.Disconnected:
-			t.complete(&r, &api.Response{Code: errcode.NetworkException})
-		case link == connection.Connected && !t.isMetadataDue():
-			t.write(r)
-		case t.now >= r.SentAt+api.FromMS(r.TimeoutMS):
-			t.complete(&r, &api.Response{Code: errcode.RequestTimedOut})
-		default:
-			t.unsent = append(t.unsent, r)
+	for i := range queued {
+		if !takes(&queued[i]) {
+			t.unsent = append(t.unsent, queued[i])
 		}
 	}
 }
 
-// receive is NetworkClient.poll: it reads the sockets, and gives up what is overdue.
+// trySend writes what it can. A Metadata request that is due goes first (NetworkClient.isReady).
+func (t turn) trySend() {
+	t.takeUnsent(func(r *api.Request) bool {
+		t.connect(r.Node)
+		n := t.node(r.Node)
+		isReady := n.Link == connection.Connected && len(n.InFlight) < maxInFlight && !t.isMetadataDue()
+		if isReady {
+			t.write(*r)
+		}
+		return isReady
+	})
+}
+
+func (t turn) failUnsent(code errcode.Code, fails func(*api.Request) bool) {
+	t.takeUnsent(func(r *api.Request) bool {
+		hasFailed := fails(r)
+		if hasFailed {
+			t.end(*r, &api.Response{Code: code})
+		}
+		return hasFailed
+	})
+}
+
+// receive is the rest of NetworkClient.poll: it reads the sockets, and gives up what is overdue.
 func (t turn) receive() {
 	inbox := t.inbox
 	t.inbox = nil
 	for _, a := range inbox {
-		switch n := t.node(a.node); {
-		case a.response != nil:
-			t.takeResponse(n, a.response)
-		case a.link == connection.Connected && n.Link == connection.Connecting:
-			n.Establish()
-		case a.link == connection.Disconnected && n.Link != connection.Disconnected:
+		if a.response != nil {
+			t.takeResponse(t.node(a.node), a.response)
+		}
+	}
+	for _, a := range inbox {
+		isGone := a.response == nil && a.link == connection.Disconnected
+		if isGone && t.node(a.node).Link != connection.Disconnected {
 			t.lose(a.node)
-			t.meta.isWanted = true
+			t.onServerDisconnect()
+		}
+	}
+	for _, a := range inbox {
+		if n := t.node(a.node); a.link == connection.Connected && n.Link == connection.Connecting {
+			n.Establish()
+			t.e.goesOn = true
 		}
 	}
 	for i := 0; i < len(t.nodes); i++ {
 		if n := &t.nodes[i]; t.now >= n.deadline() {
 			t.disconnect(n.id)
-			t.meta.isWanted = true
+			t.onServerDisconnect()
 		}
 	}
+	t.rebootstrapIfDue()
 }
 
 func (t turn) takeResponse(n *node, response *api.Response) {
@@ -166,7 +227,7 @@ func (t turn) takeResponse(n *node, response *api.Response) {
 	if i := slices.IndexFunc(n.InFlight, isAnswered); i >= 0 {
 		r := n.InFlight[i]
 		n.InFlight, n.rests = slices.Concat(n.InFlight[:i], n.InFlight[i+1:]), false
-		t.complete(&r, response)
+		t.end(r, response)
 	}
 }
 
@@ -189,7 +250,7 @@ func (c *Client) networkTimers(consider func(bool, ...api.Time)) {
 		consider(n.Link == connection.Disconnected, n.RetryAt)
 	}
 	for i := range c.unsent {
-		consider(true, c.unsent[i].SentAt+api.FromMS(c.unsent[i].TimeoutMS))
+		consider(true, connection.Deadline(&c.unsent[i]))
 	}
 }
 
@@ -206,23 +267,27 @@ func (t turn) lose(id int32) {
 	n := t.node(id)
 	n.rests = false
 	lost := n.End(t.now, connection.ExponentialMS(reconnectBackoffMS, retryBackoffMaxMS, n.Failures))
-	if t.isMetadataDue() {
-		t.meta.fail(t.now)
-	}
-	for i := range lost {
-		t.complete(&lost[i], &api.Response{Code: errcode.NetworkException})
+	for _, r := range lost {
+		t.end(r, &api.Response{Code: errcode.NetworkException})
 	}
 	t.e.goesOn = true
 }
 
-// complete hands a response to whoever has asked. One that has never come has only its Code.
-func (t turn) complete(r *api.Request, a *api.Response) {
+// end takes a request's response. NetworkClient itself handles that to Metadata, at once.
+func (t turn) end(r api.Request, a *api.Response) {
 	t.e.goesOn = true
-	switch q := r.Body.(type) {
-	case *api.MetadataRequest:
+	if q, isOwn := r.Body.(*api.MetadataRequest); isOwn {
 		t.onMetadata(q, a)
+		return
+	}
+	t.ended = append(t.ended, ending{request: r, response: a})
+}
+
+// complete hands a response to whoever has asked.
+func (t turn) complete(r *api.Request, a *api.Response) {
+	switch q := r.Body.(type) {
 	case *api.FindCoordinatorRequest:
-		t.onCoordinator(a)
+		t.onCoordinator(r.ID, a)
 	case *api.GroupRequest:
 		t.onGroupResponse(r, q, a)
 	case *api.FetchRequest:

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/assignor"
+	"highwater/core/connection"
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/log"
@@ -61,45 +63,125 @@ func (c *Client) Throws() bool {
 	return slices.ContainsFunc(c.Owned, func(p Position) bool { return p.Failed })
 }
 
-// followLeaders lets a new leader confirm each position that has an epoch (maybeValidatePosition).
+// followLeader lets a new leader confirm a position that has an epoch (maybeValidatePosition). The
+// position stays with its old leader while the metadata names none.
+func (c *Client) followLeader(p *Position) {
+	now := c.leaderOf(p.Partition)
+	if p.Offset >= 0 && p.Seek == "" && now.node != api.NoNode && now != p.leader {
+		p.leader, p.retryAt, p.isValidating = now, 0, p.Epoch >= 0
+	}
+}
+
+// followLeaders is validatePositionsOnMetadataChange.
 func (c *Client) followLeaders() {
 	for i := range c.Owned {
-		p := &c.Owned[i]
-		if now := c.leaderOf(p.Partition); now.node != api.NoNode && now != p.leader {
-			p.leader, p.retryAt = now, 0
-			p.isValidating = p.Offset >= 0 && p.Seek == "" && p.Epoch >= 0
-		}
+		c.followLeader(&c.Owned[i])
 	}
 }
 
 // updatePositions is updateFetchPositions. It reports whether all committed offsets have come.
 func (t turn) updatePositions() bool {
+	if t.truncated != nil {
+		t.throwTruncations()
+		return false
+	}
 	t.followLeaders()
-	t.askLeaders(api.OffsetForLeaderEpoch, func(p *Position) bool { return p.isValidating })
-	q := t.request()
-	for i := range t.Owned {
-		if p := &t.Owned[i]; p.NeedsCommitted() && !p.isHeld {
-			q.Offsets = append(q.Offsets, api.TxnOffset{TP: t.TP(p.Partition)})
-		}
+	t.sendByLeader(api.OffsetForLeaderEpoch, t.beginValidation)
+	if !t.fetchCommitted() {
+		return false
 	}
-	if q.Offsets == nil {
-		t.askLeaders(api.ListOffsets, func(p *Position) bool { return p.Seek != "" })
+	t.sendByLeader(api.ListOffsets, t.beginReset)
+	return true
+}
+
+// beginValidation is validatePositionsAsync, which needs a connection for the leader's versions.
+func (t turn) beginValidation(p *Position) bool {
+	if !p.isValidating || p.Failed || t.now < p.retryAt || p.leader.node == api.NoNode {
+		return false
+	}
+	if t.node(p.leader.node).Link != connection.Connected {
+		t.connect(p.leader.node)
+		return false
+	}
+	p.retryAt = t.now.Add(requestTimeout)
+	return true
+}
+
+// beginReset is resetPositionsAsync.
+func (t turn) beginReset(p *Position) bool {
+	if p.Seek == "" || t.now < p.retryAt {
+		return false
+	}
+	p.leader = t.leaderOf(p.Partition)
+	switch {
+	case p.leader.node == api.NoNode:
+		t.meta.isWanted, t.meta.repeats = true, 0
+	case !t.isUnavailable(p.leader.node):
+		p.retryAt = t.now.Add(requestTimeout)
 		return true
-	}
-	if t.offsetFetch == 0 && t.now >= t.offsetFetchAt && t.ensureCoordinator() {
-		t.offsetFetch = t.send(t.coordinator, api.OffsetFetch, q)
 	}
 	return false
 }
 
-// onCommitted is OffsetFetchResponseHandler and refreshCommittedOffsets.
+// offsetFetch is a request for committed offsets (PendingCommittedOffsetRequest). A classic member
+// takes its response only inside poll, and only in the same generation.
+type offsetFetch struct {
+	request    api.RequestID
+	partitions assignor.Set
+	generation int32
+	response   *api.GroupResponse
+}
+
+// fetchCommitted is initWithCommittedOffsetsIfNeeded. It reports whether poll goes on.
+func (t turn) fetchCommitted() bool {
+	var offsets []api.TxnOffset
+	var partitions assignor.Set
+	for i := range t.Owned {
+		if p := &t.Owned[i]; p.NeedsCommitted() && !p.isHeld {
+			offsets = append(offsets, api.TxnOffset{TP: t.TP(p.Partition)})
+			partitions |= 1 << p.Partition
+		}
+	}
+	if partitions == 0 {
+		return true
+	}
+	f := &t.offsetFetch
+	if f.partitions != partitions || t.Config.Classic && f.generation != t.generation {
+		*f = offsetFetch{partitions: partitions, generation: t.generation}
+	}
+	if t.now < t.offsetFetchAt || !t.ensureCoordinator() {
+		return false
+	}
+	if f.request == 0 {
+		q := t.request()
+		q.Offsets = offsets
+		f.request = t.send(t.coordinator, api.OffsetFetch, q)
+	}
+	if t.Config.Classic {
+		t.poll()
+	}
+	return f.response != nil && t.takeCommitted()
+}
+
+// onCommitted is OffsetFetchResponseHandler.
 func (t turn) onCommitted(id api.RequestID, a *api.GroupResponse) {
-	if id != t.offsetFetch {
+	if id != t.offsetFetch.request {
 		return
 	}
-	t.offsetFetch = 0
+	t.offsetFetch.response = a
+	if !t.Config.Classic {
+		t.takeCommitted()
+	}
+}
+
+// takeCommitted is refreshCommittedOffsets and resetInitializingPositions. It reports whether both
+// have succeeded.
+func (t turn) takeCommitted() bool {
+	a := t.offsetFetch.response
+	t.offsetFetch, t.e.goesOn = offsetFetch{}, true
 	if a.Code != errcode.None {
 		t.offsetFetchAt = t.pause()
+		return false
 	}
 	for _, o := range a.Offsets {
 		switch p := t.position(o.Partition); {
@@ -109,10 +191,12 @@ func (t turn) onCommitted(id api.RequestID, a *api.GroupResponse) {
 		default:
 			t.meta.seeEpoch(o.Partition, o.CommittedLeaderEpoch)
 			p.Offset, p.Epoch = o.CommittedOffset, o.CommittedLeaderEpoch
-			p.leader, p.isValidating, p.isResumed = t.leaderOf(o.Partition), p.Epoch >= 0, true
+			p.leader, p.retryAt, p.isResumed = t.leaderOf(o.Partition), 0, true
+			p.isValidating = p.Epoch >= 0 && p.leader.epoch >= 0
 			t.confirm(p)
 		}
 	}
+	return !t.Throws()
 }
 
 // confirm tells of a committed offset that has become a valid position.
@@ -124,9 +208,9 @@ func (t turn) confirm(p *Position) {
 
 // reset applies auto.offset.reset to a position. Without a policy, poll throws from now on.
 func (t turn) reset(p *Position, reason why.Why) {
-	p.isValidating, p.isResumed, p.retryAt = false, false, 0
 	if t.Config.Reset != NoReset {
 		p.Seek, p.resetFor = t.Config.Reset, reason
+		p.isValidating, p.isResumed, p.retryAt = false, false, 0
 		return
 	}
 	e := t.PartitionEvent(event.PollFailed, p, reason)
@@ -134,21 +218,17 @@ func (t turn) reset(p *Position, reason why.Why) {
 	t.tell(e)
 }
 
-// askLeaders sends each leader one request for the positions that need it (OffsetFetcher).
-func (t turn) askLeaders(kind api.RequestKind, needs func(*Position) bool) {
-	t.sendByLeader(kind, func(p *Position) bool {
-		if !needs(p) || t.now < p.retryAt {
-			return false
+// throwTruncations is PositionsValidator.maybeThrowError. It throws also for a position that the
+// member has left since.
+func (t turn) throwTruncations() {
+	for _, old := range t.truncated {
+		p := t.position(old.Partition)
+		if p == nil || !p.isValidating || p.Offset != old.Offset {
+			p = &old
 		}
-		switch id := t.Leader(p.Partition); {
-		case id == api.NoNode:
-			t.meta.isWanted = true
-		case !t.isUnavailable(id):
-			p.retryAt = t.now.Add(requestTimeout)
-			return true
-		}
-		return false
-	})
+		t.reset(p, why.PositionTruncated)
+	}
+	t.truncated = nil
 }
 
 // sendByLeader sends one request to each leader of the positions that a test takes.
@@ -192,16 +272,21 @@ func (c *Client) ask(kind api.RequestKind, p *Position) api.FetchPart {
 func (t turn) onOffsets(r *api.Request, q *api.FetchRequest, a *api.FetchResponse) {
 	for i, asked := range q.Parts {
 		p := t.position(asked.Partition)
-		switch isValidation := r.Kind == api.OffsetForLeaderEpoch; {
-		case p == nil || t.ask(r.Kind, p) != asked || p.isValidating != isValidation:
+		switch {
+		case asked.Topic != t.Topic:
 		case a == nil || a.Parts[i].Code != errcode.None:
-			p.retryAt = t.now.Add(retryBackoff)
+			if p != nil && !p.IsValid() {
+				p.retryAt = t.now.Add(retryBackoff)
+			}
 			t.onLeaderError(a, i)
-		case isValidation:
+		case r.Kind == api.ListOffsets:
+			if p != nil && p.Seek != "" && t.ask(r.Kind, p).Offset == asked.Offset {
+				t.move(p, r.Node, a.Parts[i].EndOffset, p.resetFor)
+				p.leader = t.leaderOf(p.Partition)
+			}
+			t.meta.seeEpoch(asked.Partition, a.Parts[i].Epoch)
+		case p != nil && p.isValidating && t.ask(r.Kind, p) == asked:
 			t.validate(p, r.Node, &a.Parts[i])
-		default:
-			t.meta.seeEpoch(p.Partition, a.Parts[i].Epoch)
-			t.move(p, r.Node, a.Parts[i].EndOffset, p.resetFor)
 		}
 	}
 }
@@ -209,10 +294,10 @@ func (t turn) onOffsets(r *api.Request, q *api.FetchRequest, a *api.FetchRespons
 // validate is maybeCompleteValidation: the leader says where the position's epoch ended (KIP-320).
 func (t turn) validate(p *Position, node int32, end *api.FetchedPart) {
 	switch isTruncated := end.EndOffset < p.Offset; {
+	case isTruncated && t.Config.Reset == NoReset:
+		t.truncated = append(slices.Clip(t.truncated), *p)
 	case end.EndOffset == log.UndefinedOffset:
 		t.reset(p, why.PositionOutOfRange)
-	case isTruncated && t.Config.Reset == NoReset:
-		t.reset(p, why.PositionTruncated)
 	case isTruncated:
 		t.move(p, node, end.EndOffset, why.PositionTruncated)
 		p.Epoch = end.Epoch

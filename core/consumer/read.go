@@ -1,6 +1,7 @@
 package consumer
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -8,6 +9,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/record"
 	"highwater/core/why"
+	"highwater/text/sorting"
 )
 
 // These are the rules by which every consumer reads: a member of a group, and one that is only
@@ -20,6 +22,9 @@ func Visible(batches []record.Batch, aborted []api.AbortedTxn) (visible []record
 		return batches
 	}
 	var producers []int64
+	aborted = slices.Clone(aborted) // they come in the order of their markers
+	sorting.Stable(aborted,
+		func(a, b api.AbortedTxn) int { return cmp.Compare(a.FirstOffset, b.FirstOffset) })
 	for _, b := range batches {
 		for len(aborted) > 0 && aborted[0].FirstOffset <= b.LastOffset() {
 			producers, aborted = append(producers, aborted[0].ProducerID), aborted[1:]
