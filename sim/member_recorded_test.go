@@ -78,7 +78,7 @@ func observeGroup(w *world.World, events []event.Event) string {
 	var assigned, records, failed int64
 	g := w.Group(0, "g")
 	for _, s := range g.Sessions {
-		epochs, sizes = append(epochs, int(s.Epoch)), append(sizes, g.Described(&s).Len())
+		epochs, sizes = append(epochs, int(s.Epoch)), append(sizes, w.Described(g, &s).Len())
 	}
 	for _, o := range g.Offsets { // from the log's bytes, not from the cache
 		if stored, _ := w.Broker(g.Coordinator).CommittedOffset("g", o.TP); stored.Offset >= 0 {
@@ -111,18 +111,13 @@ func observeGroup(w *world.World, events []event.Event) string {
 		records, failed, committed)
 }
 
-// lostUnawares counts the partitions of a member that has left its group, of which the application
-// hears only in its next poll.
+// lostUnawares counts the partitions of a member that was fenced, of which the application never
+// hears.
 func lostUnawares(m *world.Member, events []event.Event) (lost int) {
 	for _, e := range events {
-		switch {
-		case e.Node != m.ID || m.InPoll() && !m.Rejected || m.Epoch > 0:
-		case e.Kind == event.PartitionRevoked &&
-			(e.Why == why.BatchTooSlow || e.Why == why.PollIntervalExceeded ||
-				e.Why == why.InstanceFenced):
+		if m.Rejected && e.Node == m.ID && e.Kind == event.PartitionRevoked &&
+			e.Why == why.InstanceFenced {
 			lost++
-		case e.Kind == event.MemberJoined:
-			lost = 0
 		}
 	}
 	return lost
@@ -147,7 +142,9 @@ func asRecorded(command string) string {
 	case strings.HasPrefix(command, "cluster "):
 		return command + " offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1"
 	case strings.HasPrefix(command, "consumer ") && !strings.Contains(command, "group.protocol"):
-		return command + kip848
+		return asRecorded(command + kip848)
+	case strings.HasPrefix(command, "consumer "):
+		return command + " highwater.rebalance.listener=true"
 	}
 	return command
 }

@@ -34,7 +34,7 @@ func TestInvalidLiveCommandsChangeNothing(t *testing.T) {
 		"poll p pause":                                        "not a group member",
 		"poll b pause":                                        "has stopped",
 		"poll a resume":                                       "change nothing",
-		"commit a":                                            "cannot reach the coordinator",
+		"commit b":                                            "has stopped",
 		"traffic a t":                                         "needs a producer",
 		"traffic p t every=0":                                 "out of range",
 		"traffic p t partition=9":                             "no partition",
