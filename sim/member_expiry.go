@@ -60,9 +60,11 @@ func (s *step) expireOffsets(g *world.Group) {
 		o := &g.Offsets[i]
 		if expires(*o) && g.RetainedFrom(o).Add(retention) <= s.w.Now {
 			s.expireOffset(g.Coordinator, g.Name, *o)
-			o.Committed = -1
 		}
 	}
+	_, r := s.w.ActiveLeader(g.Cluster, s.offsetsPartition(g.Cluster, g.Name))
+	g.Ledger.Replay(r.Log, r.Log.EndOffset) // nobody waits for the tombstones' replication
+	s.loadOffsets(g)
 	if !slices.ContainsFunc(g.Offsets,
 		func(o world.GroupOffset) bool { return o.Committed >= 0 || o.Pending }) {
 		s.broker(g.Coordinator, func(b *broker.Broker, e *effect.Effects) {

@@ -42,6 +42,8 @@ type Member struct {
 	// held is what poll has returned, while the application commits it first.
 	held      []Polled
 	isClosing bool
+	// actedAt is the last turn of its client, by that one's clock. Later timers are still to be served.
+	actedAt api.Time
 }
 
 // Trend says whether a slow member's backlog grows, ignoring small changes.
@@ -147,7 +149,7 @@ func (m *Member) Act(now api.Time) Effects {
 		m.Close(m.clock(now))
 		return Effects{Events: []event.Event{m.event(event.PollChanged, why.ConsumerClosed)}}
 	}
-	m.isProcessing = m.Busy() && !m.Hung
+	m.isProcessing, m.actedAt = m.Busy() && !m.Hung, m.clock(now)
 	e := m.RunOnce(m.clock(now), m.InPoll())
 	if m.CommitsFirst && e.Polled != nil {
 		m.held, e.Polled, e.goesOn = e.Polled, nil, true
@@ -196,8 +198,8 @@ func (m *Member) NextAct(now api.Time) api.Time {
 	if !m.Running || m.IsAsleep() {
 		return at
 	}
-	if wake := m.Wake(m.clock(now), m.InPoll()); wake != api.Never {
-		at = min(at, wake.Add(m.slept))
+	if wake := m.Wake(m.actedAt, m.InPoll()); wake != api.Never {
+		at = min(at, max(wake.Add(m.slept), now))
 	}
 	return at
 }
