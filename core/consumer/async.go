@@ -53,9 +53,9 @@ func (t turn) runAsync(isInPoll bool) {
 	s := &t.async
 	if isInPoll && !t.Rejected {
 		t.collect()
-		t.runCallback()
 		t.beginReconciliation()
 		t.autoCommitIfDue()
+		t.runCallback()
 		t.pollDeadline = t.now.Add(t.Config.MaxPollInterval)
 		if s.stage == unsubscribed {
 			t.joinAsync()
