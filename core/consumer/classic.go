@@ -31,9 +31,10 @@ type classicState struct {
 	result *api.GroupResponse
 	// elected is a leader's JoinGroup response, while it waits for metadata.
 	elected *api.GroupResponse
-	// assignedFor has the partition counts from which it has assigned as the leader.
-	assignedFor []topicCount
-	isLeader    bool
+	// assignedFor has the partition counts from which it has assigned as the leader, and snapshot
+	// those with which this poll has begun.
+	assignedFor, snapshot topicCounts
+	isLeader              bool
 	// prepareBy ends the wait for the commit before a rebalance, or is 0.
 	prepareBy, retryAt, sessionEnd api.Time
 	// lookUpAt ends a pause of the heartbeat thread in its search for the coordinator.
@@ -82,6 +83,7 @@ func (t turn) runClassic(isInPoll bool) {
 
 // pollClassic is an iteration of ClassicKafkaConsumer.poll.
 func (t turn) pollClassic() {
+	t.classic.snapshot = t.meta.counts
 	t.runCommitCallback()
 	if t.classic.isFenced {
 		t.reject(errcode.FencedInstanceID, why.InstanceFenced)
@@ -194,7 +196,7 @@ func (c *Client) MissesPartitions(count func(topic int32) int) bool {
 // mustJoin is rejoinNeededOrPending.
 func (t turn) mustJoin() bool {
 	s := &t.classic
-	if !s.needsRejoin && t.MissesPartitions(t.PartitionCount) {
+	if !s.needsRejoin && t.MissesPartitions(s.snapshot.of) {
 		s.needsRejoin, s.reason = true, why.MetadataChanged
 	}
 	return s.needsRejoin || s.join != 0
@@ -334,7 +336,7 @@ func (t turn) sendSync(a *api.GroupResponse) {
 	s, q := &t.classic, t.request()
 	s.elected, t.e.goesOn = nil, true
 	if a.Members != nil {
-		s.isLeader, s.assignedFor = true, t.meta.counts
+		s.isLeader, s.assignedFor, s.snapshot = true, t.meta.counts, t.meta.counts
 	}
 	members := make([]assignor.Member, len(a.Members))
 	for i, m := range a.Members {

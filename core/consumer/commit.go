@@ -125,7 +125,8 @@ func (t turn) commitBeforeJoin() bool {
 
 // continueCommit is the loop of commitOffsetsSync, and reports whether the commit has ended.
 func (t turn) continueCommit(c *commit) bool {
-	if t.Config.Classic && (c.request != 0 || c.search == lookingUp || c.search == refreshing) {
+	isLast := c.search == lookingUp && t.now >= c.deadline // before that, the search itself polls
+	if t.Config.Classic && (c.request != 0 || c.search == refreshing || isLast) {
 		t.poll()
 	}
 	switch {

@@ -21,7 +21,7 @@ type metadata struct {
 	// others are the topics of the other members, while it leads its group.
 	others []int32
 	// counts has the topics of the last request, with the numbers that their names had then.
-	counts     []topicCount
+	counts     topicCounts
 	partitions []partitionLeader
 
 	// isAwaited is set while a thread waits for the next update (awaitMetadataUpdate).
@@ -30,6 +30,9 @@ type metadata struct {
 	failures, repeats                 int32
 	updatedAt, triedAt, rebootstrapAt api.Time
 }
+
+// topicCounts are the numbers of partitions in one Metadata response (MetadataSnapshot).
+type topicCounts []topicCount
 
 type topicCount struct {
 	asked int32
@@ -64,8 +67,10 @@ func (c *Client) MetadataRequest() *api.MetadataRequest {
 }
 
 // PartitionCount is how many partitions the client believes a topic to have.
-func (c *Client) PartitionCount(topic int32) int {
-	for _, known := range c.meta.counts {
+func (c *Client) PartitionCount(topic int32) int { return c.meta.counts.of(topic) }
+
+func (counts topicCounts) of(topic int32) int {
+	for _, known := range counts {
 		if known.asked == topic || known.Topic == topic {
 			return int(known.Partitions)
 		}
