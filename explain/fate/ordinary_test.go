@@ -156,7 +156,7 @@ func committedIn(w *world.World) (lines []string) {
 		groups = append(groups, member.Group)
 	}
 	for _, consumer := range w.Consumers {
-		groups = append(groups, world.Group)
+		groups = append(groups, consumer.Group)
 	}
 	slices.Sort(groups)
 	for _, name := range slices.Compact(groups) {
