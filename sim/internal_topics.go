@@ -43,7 +43,8 @@ func (s *step) findCoordinator(name, key string) {
 // useInternal creates an internal topic (AutoTopicCreationManager), and the partition that a key
 // hashes to. It reports false if the cluster has too few brokers for that topic.
 func (s *step) useInternal(name, key string) (exists bool) {
-	if s.home().Image().TopicIndex(name) < 0 && !s.createInternal(name, key) {
+	before := s.home().Image()
+	if before.TopicIndex(name) < 0 && !s.createInternal(name, key) {
 		return false
 	}
 	topic := s.home().Image().TopicIndex(name)
@@ -53,8 +54,24 @@ func (s *step) useInternal(name, key string) (exists bool) {
 		s.firstUses++
 		s.atOnce(s.at)
 	}
+	if name == metadata.ConsumerOffsets && s.home().Image() != before {
+		s.widenFetches()
+	}
 	s.giveProducerIDs()
 	return true
+}
+
+// widenFetches lets followers ask for a new partition at once. In a cluster that has been at work,
+// they would have been fetching it all along.
+func (s *step) widenFetches() {
+	for _, leader := range s.home().Brokers {
+		for _, follower := range s.home().Brokers {
+			if follower.HasOutgrownFetch(s.w.Now, leader.ID) {
+				s.w.EditBroker(leader.ID).EndFetchWait(s.w.Now, follower.ID)
+				s.alarm(leader.ID)
+			}
+		}
+	}
 }
 
 // createInternal takes as many replicas as a small cluster can hold, like Kafka's sample config,

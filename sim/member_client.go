@@ -15,7 +15,7 @@ import (
 // network does.
 
 // startMember begins a process. Like a producer, it starts with metadata and connections if it
-// reaches a broker.
+// reaches a broker, and also knows its coordinator if it reaches that.
 func (s *step) startMember(m *world.Member) {
 	var all, reached []int32
 	var best *broker.Broker
@@ -38,6 +38,10 @@ func (s *step) startMember(m *world.Member) {
 		}
 		m.Warm(s.w.Now, new(best.MetadataFor(m.MetadataRequest())), reached)
 		m.Informed = best.Image.Offset
+		if id := best.CoordinatorOf(m.Group); id != 0 && slices.Contains(reached, id.Local()) {
+			s.w.Net.ConnectConsumer(s.w.Now, m.ID, id, api.CoordinatorChannel, true)
+			m.WarmCoordinator(id.Local())
+		}
 	}
 	s.memberActs(m)
 	s.startCopyReader(m)

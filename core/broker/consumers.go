@@ -76,7 +76,7 @@ func (b *Broker) remoteDelay(q *api.FetchRequest) (delay api.Span) {
 	return min(delay, api.Span(b.Config.RemoteWaitMS)*api.Millisecond)
 }
 
-// WaitingFetch finds the fetch of a consumer that waits for records, or returns nil.
+// WaitingFetch finds the fetch of a node that waits for records, or returns nil.
 func (b *Broker) WaitingFetch(client api.NodeID) *DelayedFetch {
 	for i := range b.Fetches {
 		if d := &b.Fetches[i]; d.Replica == client && !d.isRemote {

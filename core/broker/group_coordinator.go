@@ -9,6 +9,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/group"
+	"highwater/core/metadata"
 	"highwater/core/record"
 )
 
@@ -67,6 +68,11 @@ func (b *Broker) shardAt(tp api.TP) *GroupShard {
 		}
 	}
 	return nil
+}
+
+// CoordinatorOf is the broker that this one takes for a group's coordinator, or 0.
+func (b *Broker) CoordinatorOf(name string) api.NodeID {
+	return b.coordinatorOf(metadata.ConsumerOffsets, name)
 }
 
 // ShardOf returns the shard that holds a group, or nil if the broker is not its coordinator.

@@ -125,6 +125,12 @@ func (m *Member) Start(now api.Time, brokers []int32) {
 	m.Begin(now, brokers)
 }
 
+// WarmCoordinator gives a new client its coordinator, and a standing connection to it.
+func (m *Member) WarmCoordinator(id int32) {
+	m.coordinator = api.Coordinator(id)
+	m.node(m.coordinator).Establish()
+}
+
 // Commit lets the application call commitSync.
 func (m *Member) Commit(now api.Time) { m.CommitSync(m.clock(now)) }
 
