@@ -55,7 +55,7 @@ func (s *step) useInternal(name, key string) (exists bool) {
 		s.atOnce(s.at)
 	}
 	if name == metadata.ConsumerOffsets && s.home().Image() != before {
-		s.widenFetches()
+		s.widenFetches(s.home().Partition(topic, part).Leader)
 	}
 	s.giveProducerIDs()
 	return true
@@ -63,13 +63,11 @@ func (s *step) useInternal(name, key string) (exists bool) {
 
 // widenFetches lets followers ask for a new partition at once. In a cluster that has been at work,
 // they would have been fetching it all along.
-func (s *step) widenFetches() {
-	for _, leader := range s.home().Brokers {
-		for _, follower := range s.home().Brokers {
-			if follower.HasOutgrownFetch(s.w.Now, leader.ID) {
-				s.w.EditBroker(leader.ID).EndFetchWait(s.w.Now, follower.ID)
-				s.alarm(leader.ID)
-			}
+func (s *step) widenFetches(leader api.NodeID) {
+	for _, follower := range s.home().Brokers {
+		if b := s.w.Broker(leader); b != nil && b.WaitingFetch(follower.ID) != nil {
+			s.w.EditBroker(leader).EndFetchWait(s.w.Now, follower.ID)
+			s.alarm(leader)
 		}
 	}
 }

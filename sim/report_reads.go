@@ -48,8 +48,10 @@ func (s *step) reportPolled(e *event.Event, got *consumer.Polled, l *log.Log, co
 	}
 	var offsets []int64
 	got.Each(func(r *record.Record, _ int32) { offsets = append(offsets, r.Offset) })
-	if l.Segments == nil {
-		s.observer.Decisions().Add(decision.Report{Event: *e, Offsets: offsets})
+	if l.Segments == nil || !slices.Equal(polled(l, committed, e), offsets) {
+		buffer := &log.Log{LogStart: got.From, HW: got.To, EndOffset: got.To,
+			Segments: []log.Segment{{BaseOffset: got.From, Batches: got.Batches}}}
+		s.observer.Decisions().Add(decision.Report{Event: *e, Offsets: offsets, Log: buffer})
 		return
 	}
 	s.reportOffsets(e, l, committed, offsets)

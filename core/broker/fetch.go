@@ -323,12 +323,10 @@ func (b *Broker) StirFetch(now api.Time, from api.NodeID) {
 	}
 }
 
-// EndFetchWait lets a follower's fetch be answered now.
+// EndFetchWait lets a follower's fetch that waits be answered now.
 func (b *Broker) EndFetchWait(now api.Time, from api.NodeID) {
 	b.StirFetch(now, from)
-	if d := b.WaitingFetch(from); d != nil {
-		d.Deadline = now
-	}
+	b.WaitingFetch(from).Deadline = now
 }
 
 // stir makes a steady fetch the one that would be waiting at this moment, had all of them been

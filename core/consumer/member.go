@@ -90,6 +90,16 @@ func (m *Member) InPoll() bool { return m.Polling() && !m.Busy() && !m.InCall() 
 // Holds reports whether the positions are ahead of the application, which is committing first.
 func (m *Member) Holds() bool { return m.held != nil }
 
+// NextRead is the offset of the first record that the application has yet to get from a position.
+func (m *Member) NextRead(p *Position) int64 {
+	for _, got := range m.held {
+		if got.Partition == p.Partition {
+			return got.From
+		}
+	}
+	return p.Offset
+}
+
 // Silent reports whether a classic member sends no heartbeats, because it is outside poll and has
 // not read its JoinGroup response.
 func (m *Member) Silent() bool { return m.Rejoining() && !m.readsNetwork(m.InPoll()) }

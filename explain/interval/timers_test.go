@@ -22,7 +22,7 @@ func TestWhenATimerEndsAnInterval(t *testing.T) {
 	const segment = "topic t segment.ms=9000; producer p; "
 	for _, c := range []struct{ rule, commands, item, want string }{
 		{"a timer that the trace does not reach", member, "auto-commit:c",
-			"56 s auto.commit.interval.ms"},
+			"59 s auto.commit.interval.ms"},
 		{"an earlier end in the trace wins", member + "; commit c", "auto-commit:c",
 			"1 s auto.commit.interval.ms"},
 		{"a command holds the timer back", "kill b1; quorum down; wait 11s", "fencing:b1", "open"},

@@ -57,7 +57,7 @@ func (w *World) findAhead(m *Member, id ledger.ID) (isWritten, isAhead bool) {
 func (w *World) nextRead(m *Member, partition int32) int64 {
 	for _, p := range m.Owned {
 		if p.Partition == partition && p.Offset >= 0 {
-			return p.Offset
+			return m.NextRead(&p)
 		}
 	}
 	for _, o := range w.Group(m.Cluster, m.Group).Offsets {
