@@ -103,8 +103,9 @@ func (t turn) pollClassic() {
 		t.poll()
 		return
 	}
-	t.trySend() // transmitSends
+	t.trySend() // transmitSends leaves the handlers to the next poll of the network
 	t.updateMetadata()
+	t.receive()
 }
 
 // runHeartbeatThread is HeartbeatThread.run, up to its next wait.
@@ -334,6 +335,7 @@ func (t turn) followGroupTopics(a *api.GroupResponse) {
 // sendSync sends SyncGroup, with the assignment if the member leads (onLeaderElected).
 func (t turn) sendSync(a *api.GroupResponse) {
 	s, q := &t.classic, t.request()
+	q.Number, q.Generation = a.Member.Number, a.Member.Generation
 	s.elected, t.e.goesOn = nil, true
 	if a.Members != nil {
 		s.isLeader, s.assignedFor, s.snapshot = true, t.meta.counts, t.meta.counts

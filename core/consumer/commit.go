@@ -125,8 +125,11 @@ func (t turn) commitBeforeJoin() bool {
 
 // continueCommit is the loop of commitOffsetsSync, and reports whether the commit has ended.
 func (t turn) continueCommit(c *commit) bool {
-	isLast := c.search == lookingUp && t.now >= c.deadline // before that, the search itself polls
-	if t.Config.Classic && (c.request != 0 || c.search == refreshing || isLast) {
+	if t.Config.Classic && (c.request != 0 || c.search == refreshing) {
+		t.poll()
+	}
+	if t.now >= c.deadline && c.search != notSearching && t.endSearch(c) {
+		t.sendCommit(c)
 		t.poll()
 	}
 	switch {

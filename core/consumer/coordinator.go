@@ -117,6 +117,15 @@ func (t turn) awaitCoordinator(c *commit) bool {
 	return false
 }
 
+// endSearch gives the search up at the call's deadline. It reports whether the coordinator is known
+// all the same, from the response to an earlier request.
+func (t turn) endSearch(c *commit) bool {
+	t.meta.isWanted = t.meta.isWanted || c.search == beforeRefresh
+	c.search = notSearching
+	t.poll()
+	return t.hasCoordinator()
+}
+
 // onCoordinator is FindCoordinatorResponseHandler. It also takes a response that nobody waits for.
 func (t turn) onCoordinator(id api.RequestID, a *api.Response) {
 	found, _ := a.Body.(*api.FindCoordinatorResponse)

@@ -25,7 +25,7 @@ type network struct {
 	inbox []arrival
 	// unwanted are the connections that the next poll closes (disconnectAsync).
 	unwanted []int32
-	// ended are the requests whose handlers run at the end of this poll (pendingCompletion).
+	// ended are the requests whose handlers have yet to run (pendingCompletion).
 	ended       []ending
 	lastRequest api.RequestID
 }
@@ -133,6 +133,7 @@ func (t turn) connect(id int32) {
 // poll is ConsumerNetworkClient.poll without a timeout: it writes, reads, and then runs the
 // handlers. NetworkClient does not read while it has aborted requests to report.
 func (t turn) poll() {
+	t.runHandlers()
 	hasAborted := false
 	for _, id := range t.unwanted {
 		hasAborted = hasAborted || len(t.node(id).InFlight) > 0
@@ -150,6 +151,11 @@ func (t turn) poll() {
 	t.trySend()
 	t.failUnsent(errcode.RequestTimedOut,
 		func(r *api.Request) bool { return t.now >= connection.Deadline(r) })
+	t.runHandlers()
+}
+
+// runHandlers is firePendingCompletedRequests.
+func (t turn) runHandlers() {
 	ended := t.ended
 	t.ended = nil
 	for i := range ended {
@@ -280,11 +286,12 @@ func (t turn) end(r api.Request, a *api.Response) {
 		t.onMetadata(q, a)
 		return
 	}
-	t.ended = append(t.ended, ending{request: r, response: a})
+	t.ended = append(slices.Clip(t.ended), ending{request: r, response: a})
 }
 
 // complete hands a response to whoever has asked.
 func (t turn) complete(r *api.Request, a *api.Response) {
+	t.e.goesOn = true
 	switch q := r.Body.(type) {
 	case *api.FindCoordinatorRequest:
 		t.onCoordinator(r.ID, a)
