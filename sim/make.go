@@ -135,8 +135,23 @@ func unknownSetting(key string) error {
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
 func (s *step) makeTopic(c *world.Command) error {
-	return s.makeTopicAt(c, s.home().Image().Place(c.Topic))
+	index := s.home().Image().Place(c.Topic)
+	isReplaced := func(m world.Member) bool {
+		return m.Running && m.Cluster == s.at && s.replacedBy(s.at, index)(m.Topic)
+	}
+	err := s.makeTopicAt(c, index)
+	if err == nil && s.home().Image().TopicIndex(c.Topic) == index &&
+		slices.ContainsFunc(s.w.Members, isReplaced) {
+		s.scheduleMembers()
+		s.runUntil(s.w.Now.Add(toolExitTime))
+	}
+	return err
 }
+
+// toolExitTime is about how long kafka-topics takes to return after it has created a topic. It is
+// played only where it decides something: the members of a deleted topic of that name find the new
+// one empty, before anybody writes to it.
+const toolExitTime = 1200 * api.Millisecond
 
 // requireLeaders refuses a topic with a partition that no broker could lead
 // (ReplicationControlManager.createTopic).

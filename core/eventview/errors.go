@@ -11,10 +11,15 @@ func ErrorName(c errcode.Code, reason why.Why) string {
 	switch reason {
 	case why.TxnWrongState, why.TxnCallPending, why.FailClosed:
 		return "IllegalStateException"
-	case why.FailDeadline, why.MaxBlockMetadata, why.PartitionUnknown, why.TxnCallTimeout:
+	case why.FailDeadline, why.MaxBlockMetadata, why.PartitionUnknown, why.TxnCallTimeout,
+		why.CommitTimedOut, why.OffsetsTimedOut:
 		return "TimeoutException"
-	case why.PollIntervalExceeded:
+	case why.PollIntervalExceeded, why.MemberFenced, why.GenerationStale:
 		return "CommitFailedException"
+	case why.TxnAbortableError:
+		if c == errcode.UnknownMemberID || c == errcode.IllegalGeneration {
+			return "CommitFailedException"
+		}
 	case why.NoCommittedOffset:
 		return "NoOffsetForPartitionException"
 	case why.PositionOutOfRange:

@@ -14,6 +14,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/explain/fate"
+	"highwater/sim/trace"
 )
 
 // TestTablesAndErrorsAgreeWithKafka has no -rewrite, because only Kafka may change its answers.
@@ -26,8 +27,9 @@ func TestTablesAndErrorsAgreeWithKafka(t *testing.T) {
 		rule, rest, _ := strings.Cut(c, "\nhistory\n")
 		commands, want, isWhole := strings.Cut(rest, "\n----\n")
 		require.True(t, isWhole, c)
-		_, table := play(t, strings.ReplaceAll(commands, "\n", ";"))
-		got := slices.Concat(answersIn(table), failedCallsIn(table), readsIn(table))
+		tl, table := play(t, strings.ReplaceAll(commands, "\n", ";"))
+		got := slices.Concat(answersIn(table), failedCallsIn(table), readsIn(table),
+			positionsIn(tl))
 		assert.Equal(t, want, strings.Join(got, "\n"), rule)
 	}
 }
@@ -72,9 +74,26 @@ func readsIn(table *fate.Table) (lines []string) {
 	for _, name := range slices.Sorted(maps.Keys(got)) {
 		lines = append(lines, name+" got:"+got[name])
 	}
-	for _, member := range table.World.Members {
+	return lines
+}
+
+// positionsIn has the members' positions. One that has left its group in the middle of a batch was
+// last where that batch ended.
+func positionsIn(tl *trace.Timeline) (lines []string) {
+	for _, member := range tl.World(tl.Len()).Members {
+		var offsets []int64
 		for _, position := range member.Owned {
-			lines = append(lines, fmt.Sprintf("%s is at: %d", member.Name, position.Offset))
+			offsets = append(offsets, position.Offset)
+		}
+		for step := tl.Len(); offsets == nil && member.Busy(); step-- {
+			for _, e := range tl.Step(step).Events {
+				if e.Kind == event.MemberFetched && e.Node == member.ID {
+					offsets = []int64{e.To}
+				}
+			}
+		}
+		for _, offset := range offsets {
+			lines = append(lines, fmt.Sprintf("%s is at: %d", member.Name, offset))
 		}
 	}
 	return lines

@@ -46,8 +46,8 @@ func TestWholeRunsAgreeWithKafka(t *testing.T) {
 
 // On Kafka 4.2.0, a classic consumer waited 140 s for a pending offset without an exception, while
 // poll threw every minute in a KIP-848 consumer beside it.
-func TestOnlyAKIP848ConsumerWouldGiveUpOnAPendingOffset(t *testing.T) {
-	for protocol, wouldThrow := range map[string]bool{"classic": false, "consumer": true} {
+func TestOnlyAKIP848ConsumerGivesUpOnAPendingOffset(t *testing.T) {
+	for protocol, throws := range map[string]bool{"classic": false, "consumer": true} {
 		tl := playRun(t, []string{"cluster brokers=1", "topic in", "producer src",
 			"produce src in records=(a=1)",
 			"producer job transactional.id=job transaction.timeout.ms=135000", "txn job init",
@@ -55,8 +55,8 @@ func TestOnlyAKIP848ConsumerWouldGiveUpOnAPendingOffset(t *testing.T) {
 				"enable.auto.commit=false group.protocol=" + protocol,
 			"wait 5s", "txn job begin", "txn job offsets of=worker", "crash job",
 			"close worker", "restart worker", "wait 160s"})
-		shortcuts := fate.Read(tl, 1, tl.Len(), nil).Shortcuts
-		assert.Equal(t, wouldThrow, slices.Contains(shortcuts, "patient-poll"), protocol)
+		failed := failedCallsIn(fate.Read(tl, 1, tl.Len(), nil))
+		assert.Equal(t, throws, slices.Contains(failed, "calls threw: TimeoutException"), protocol)
 	}
 }
 
@@ -135,9 +135,11 @@ func (r realRun) checkAnswers() {
 	}
 	require.NotEmpty(r, want)
 	assert.ElementsMatch(r, want, got)
-	assert.Empty(r, failedCallsIn(r.Table))
-	assert.Equal(r, r.find(`\w+ poll THROWS (TimeoutException)`) != nil,
-		slices.Contains(r.Shortcuts, "patient-poll"), "a known difference is named")
+	var thrown []string
+	if r.find(`\w+ poll THROWS (TimeoutException)`) != nil {
+		thrown = []string{"calls threw: TimeoutException"}
+	}
+	assert.Equal(r, thrown, failedCallsIn(r.Table))
 }
 
 // checkPolls compares what the consumers got. Those of the command consume are called audit.

@@ -123,6 +123,7 @@ var table = []row{
 	{kind: event.ISRRefused, seconds: 0.7},
 	{kind: event.ConfigDeleted},
 	{kind: event.PollFailed, tone: Warning, variants: of(
+		long("offsets-timed-out", because(why.OffsetsTimedOut), Warning),
 		long("poll-denied", because(why.NotAuthorized), Warning),
 		long("instance-unreleased", because(why.InstanceUnreleased), Warning),
 		long("instance-fenced", because(why.InstanceFenced), Warning),
@@ -145,6 +146,7 @@ var table = []row{
 		long("static-returned", because(why.StaticReturned), Plain),
 		long("assignment-skipped", because(why.AssignmentSkipped), Warning))},
 	{kind: event.RebalanceStarted, variants: of(
+		long("rebalance-unstored", because(why.AssignmentNotStored), Warning),
 		long("rebalance-second", because(why.PartitionsRevoked), Plain),
 		long("rebalance-metadata", because(why.MetadataChanged), Plain))},
 	{kind: event.MemberBehind, tone: Warning, variants: of(
