@@ -175,12 +175,19 @@ func (s *step) scheduleMembers() {
 		s.refreshGroup(&s.w.Groups[i])
 	}
 	for i := range s.w.Members {
+		s.followACL(&s.w.Members[i])
 		s.restMember(&s.w.Members[i])
 		s.alarm(s.w.Members[i].ID)
 	}
 	if len(s.w.Members) > 0 {
 		s.restBrokers()
 	}
+}
+
+// followACL ends a denial that no response would end, as when the member has nothing to fetch.
+func (s *step) followACL(m *world.Member) {
+	m.Denied = m.Denied && slices.ContainsFunc(s.w.Clusters[m.Cluster].Brokers,
+		func(b *broker.Broker) bool { return b.Up && b.Denies(m.ID, m.Topic) })
 }
 
 // nextMemberTimer includes the expiry of the offsets of the member's group.

@@ -120,7 +120,10 @@ func (s *step) restBrokers() {
 		}
 		for i := range b.GroupShards {
 			for _, g := range b.GroupShards[i].Groups {
-				isChanged = s.restSessions(b.ID, g) || isChanged
+				if s.restSessions(b.ID, g) {
+					s.refreshGroup(s.w.Group(b.ID.Cluster(), g.Name))
+					isChanged = true
+				}
 			}
 		}
 		if isChanged {

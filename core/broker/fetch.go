@@ -116,7 +116,7 @@ func (b *Broker) admit(ask *api.FetchPart, from api.NodeID, e *effect.Effects) (
 	if code == errcode.None && r.book(from) == nil && !b.outsider(from) {
 		code = errcode.NotLeaderOrFollower
 	}
-	if b.denies(from, ask.Topic) {
+	if b.Denies(from, ask.Topic) {
 		r, code = nil, errcode.TopicAuthorizationFailed
 	}
 	out := api.FetchedPart{TP: ask.TP, Code: code}

@@ -116,7 +116,7 @@ func (b *Broker) stableOffsets(shard *GroupShard,
 func (b *Broker) commitOffsets(now api.Time, shard *GroupShard, q *api.GroupRequest,
 	e *effect.Effects) errcode.Code {
 	for _, o := range q.Offsets {
-		if b.denies(q.Client, o.Topic) {
+		if b.Denies(q.Client, o.Topic) {
 			return errcode.TopicAuthorizationFailed
 		}
 		if b.Image.Partition(o.TP) == nil {

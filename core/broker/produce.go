@@ -127,7 +127,7 @@ func (b *Broker) mayAppend(in Incoming, tp api.TP) (code errcode.Code, reason wh
 		return errcode.UnknownTopicOrPartition, why.TopicDeleted, 0, 0
 	case p == nil:
 		return errcode.UnknownTopicOrPartition, why.PartitionUnknown, 0, 0
-	case b.denies(in.From, tp.Topic):
+	case b.Denies(in.From, tp.Topic):
 		return errcode.TopicAuthorizationFailed, why.NotAuthorized, 0, 0
 	case r == nil || r.Role != Leader:
 		return errcode.NotLeaderOrFollower, why.NotTheLeader, int64(p.Leader), int64(b.ID)
@@ -140,9 +140,9 @@ func (b *Broker) mayAppend(in Incoming, tp api.TP) (code errcode.Code, reason wh
 	return errcode.None, why.None, 0, 0
 }
 
-// denies reports whether a client lacks the right to a topic. KafkaApis checks that first, so such
+// Denies reports whether a client lacks the right to a topic. KafkaApis checks that first, so such
 // a partition never joins a transaction.
-func (b *Broker) denies(client api.NodeID, topic int32) bool {
+func (b *Broker) Denies(client api.NodeID, topic int32) bool {
 	return int(topic) < len(b.Image.Topics) && slices.Contains(b.Image.Topics[topic].Denied, client)
 }
 

@@ -63,7 +63,7 @@ func (b *Broker) verify(now api.Time, in Incoming, e *effect.Effects) {
 		p := &in.Request.Parts[i]
 		var one Verified
 		r := b.Replica(p.Topic, p.Partition)
-		isTaken := r != nil && r.Role == Leader && !b.denies(in.From, p.Topic)
+		isTaken := r != nil && r.Role == Leader && !b.Denies(in.From, p.Topic)
 		if isTaken && (adds || r.config().TransactionVerification) {
 			h := &p.Data.Header
 			one.Guard, one.Code = b.own(p.TP).log().StartVerification(h.ProducerID,
