@@ -61,8 +61,8 @@ func TestADeletedTopicComesBack(t *testing.T) {
 		{Rule: "the refreshes then count from its next send",
 			Commands: "wait 14m; produce p t; delete-topic t; wait 299s"},
 		{Rule: "or the producer has ended", Commands: "crash p; delete-topic t; wait 1h"},
-		{Rule: "at once for a member", Want: "t 1x1:0",
-			Commands: "consumer c t group=g; wait 5s; delete-topic t"},
+		{Rule: "as soon as a member's fetch fails", Want: "t 1x1:0",
+			Commands: "consumer c t group=g; wait 5s; delete-topic t; wait 1s"},
 		{Rule: "unless that forbids it", Commands: "crash p; consumer c t group=g " +
 			"allow.auto.create.topics=false; wait 5s; delete-topic t; wait 1h"},
 	})

@@ -319,11 +319,12 @@ func TestALineAtAnyMomentDisturbsNobody(t *testing.T) {
 }
 
 func TestACommandPastItsLimitIsAnErrorAndEndsTheRun(t *testing.T) {
+	start := liveCluster(t)
+	endure(t, start, "producer q", "traffic p t every=10ms")
 	defer sim.SetFallsMax(sim.SetFallsMax(1000))
 	for _, text := range []string{"wait 1m", "wait 1h until=quiet", "jump 1h thin=1s",
 		"produce q t count=2 every=1h"} {
-		r := liveCluster(t)
-		endure(t, r, "producer q", "traffic p t every=10ms")
+		r := start.Clone()
 		_, err := begin(r, text)
 		for more := err == nil; more; {
 			_, more = sim.Next(r)

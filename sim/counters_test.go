@@ -9,10 +9,12 @@ import (
 	"pgregory.net/rapid"
 
 	"highwater/core/api"
+	"highwater/core/broker"
 	"highwater/core/event"
 	"highwater/core/group"
 	"highwater/core/metadata"
 	"highwater/core/txn"
+	"highwater/sim/observe"
 	"highwater/sim/world"
 	"highwater/tests/support/fixedseed"
 	"highwater/tests/support/tally"
@@ -167,6 +169,8 @@ func recountProperty(tallies map[string]*tally.Counter) func(*rapid.T) {
 	return func(t *rapid.T) {
 		s := newRandomSandbox(t)
 		r := newRecount(s.run.W)
+		s.run.Observer = &observe.Observer{World: r.w, Before: r.overhear,
+			After: func(observe.Happening, *world.World) {}}
 		seen := reached{}
 		s.observe = func(step event.Step) {
 			for _, m := range r.w.Members {
@@ -226,10 +230,10 @@ func requireGroupRow(t *rapid.T, r *recount, g *world.GroupDescription, row worl
 	}
 	topic := r.w.Clusters[g.Cluster].Image().TopicIndex(metadata.ConsumerOffsets)
 	parts := int32(len(r.w.Clusters[g.Cluster].Image().Topics[topic].Parts))
-	offsets := r.w.Broker(g.Coordinator).Replica(topic, txn.PartitionFor(g.Name, parts)).Log
-	committed, _ := group.Committed(offsets, g.Name, "t", row.Partition)
+	offsets := r.w.Broker(g.Coordinator).Replica(topic, txn.PartitionFor(g.Name, parts))
 	want := row
-	want.Committed, want.End, want.Lag = committed.Offset, leader.Log.HW, 0
+	want.Committed = replicatedCommit(offsets, g.Name, row.Partition, row.Committed)
+	want.End, want.Lag = leader.Log.HW, 0
 	position, known := r.positions[clientPartition{row.Owner, row.TP}]
 	if known && row.Position >= 0 {
 		want.Position = position
@@ -242,6 +246,18 @@ func requireGroupRow(t *rapid.T, r *recount, g *world.GroupDescription, row worl
 	if row != want {
 		t.Fatalf("at %s group %s shows %+v, the recount %+v", r.w.Now, g.Name, row, want)
 	}
+}
+
+// replicatedCommit is a group's offset in topic t, of what its coordinator has loaded or has had
+// replicated since. An expiry may show before that.
+func replicatedCommit(r *broker.Replica, name string, partition int32, shown int64) int64 {
+	if last, _ := group.Committed(r.Log, name, "t", partition); last.Offset < 0 && shown < 0 {
+		return last.Offset
+	}
+	var replicated group.Ledger
+	replicated.Replay(r.Log, max(r.Log.HW, r.EpochStart))
+	last, _, _ := replicated.Latest(name, "t", partition)
+	return last.Offset
 }
 
 func requireCards(t *rapid.T, r *recount) {

@@ -46,9 +46,11 @@ func TestOnlyTheHeartbeatThreadNoticesALatePoll(t *testing.T) {
 func TestAMemberThatHangsWhileJoiningLosesItsPartitionsWithItsSession(t *testing.T) {
 	r := groupOfThree(t, "", cooperative)
 	endure(t, r, "crash c", "close b", "wait 5s", "poll a hang", "wait 1m")
-	require.NotEmpty(t, r.W.Member("a").Owned)
-	events := mustRun(t, r, "wait 1m")
-	require.Empty(t, r.W.Member("a").Owned)
+	require.NotNil(t, r.W.Group(0, "g").Session(r.W.Member("a")))
+	endure(t, r, "wait 1m")
+	require.Nil(t, r.W.Group(0, "g").Session(r.W.Member("a")))
+	require.NotEmpty(t, r.W.Member("a").Owned, "only a poll tells it")
+	events := mustRun(t, r, "poll a resume", "wait 1s")
 	require.True(t, slices.ContainsFunc(events,
 		func(e event.Event) bool { return e.Why == why.MemberFenced }))
 }

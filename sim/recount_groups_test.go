@@ -5,8 +5,11 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/consumer"
 	"highwater/core/event"
+	"highwater/core/record"
 	"highwater/core/why"
+	"highwater/sim/observe"
 	"highwater/sim/world"
 )
 
@@ -50,13 +53,22 @@ type groupRecount struct {
 	// batches hold what each member has fetched and not finished, as of its last known Batch.
 	batches map[api.NodeID][]batchItem
 	members map[api.NodeID]world.Member
+	// served has the responses with records that each member has got, the latest first.
+	served map[clientPartition][]servedPart
+}
+
+// servedPart is a partition's share of a Fetch response, which a member may poll much later.
+type servedPart struct {
+	broker api.NodeID
+	// The log has its records, of which those that a read_committed member must drop are aborted.
+	decodedLog
 }
 
 func newGroupRecount() groupRecount {
 	return groupRecount{groups: map[groupPartition]*groupRecords{}, first: map[string]firstTopic{},
 		positions: map[clientPartition]int64{}, lastCommit: map[place]int64{},
-		setByHand: map[place]int64{},
-		batches:   map[api.NodeID][]batchItem{}, members: map[api.NodeID]world.Member{}}
+		setByHand: map[place]int64{}, served: map[clientPartition][]servedPart{},
+		batches: map[api.NodeID][]batchItem{}, members: map[api.NodeID]world.Member{}}
 }
 
 func (r *recount) assigned(e event.Event, tp api.TP) {
@@ -137,18 +149,65 @@ func (r *recount) readsCommitted(id api.NodeID) bool {
 	return m != nil && m.Config.ReadCommitted
 }
 
-func (r *recount) read(e event.Event, tp api.TP, l *decodedLog) {
-	if e.Kind == event.ConsumerRead && e.From == e.To && r.refusedIn(e.Node) {
+// overhear notes the records in a Fetch response that reaches a member.
+func (r *recount) overhear(h observe.Happening, _ *world.World) {
+	m := h.Message
+	if m == nil || !m.OfConsumer() || !m.Answer || m.Request.Kind != api.Fetch || m.Lost != why.None {
 		return
 	}
-	at, readCommitted := groupPartition{e.Group, tp}, r.readsCommitted(e.Node)
-	r.reach(at, e.From, l, readCommitted)
-	g := r.groups[at]
+	for i, part := range m.Response.Body.(*api.FetchResponse).Parts {
+		got := servedPart{broker: m.From}
+		got.start = m.Request.Body.(*api.FetchRequest).Parts[i].Offset
+		visible := consumer.Visible(part.Batches, part.Aborted)
+		for _, b := range part.Batches {
+			got.end = b.NextOffset()
+			if b.Control() {
+				continue
+			}
+			for _, x := range decode(&b) {
+				x.aborted = !slices.ContainsFunc(visible,
+					func(v record.Batch) bool { return v.BaseOffset == b.BaseOffset })
+				got.records = append(got.records, x)
+			}
+		}
+		if key := (clientPartition{m.To, part.TP}); got.end > got.start {
+			r.served[key] = slices.Insert(r.served[key], 0, got)
+		}
+	}
+}
+
+// polled takes a member's records from the response that brought them. Only a log that still has
+// them says what lies before them.
+func (r *recount) polled(e event.Event, tp api.TP, l *decodedLog) {
+	served := r.served[clientPartition{e.Node, tp}]
+	got := &served[slices.IndexFunc(served, func(p servedPart) bool {
+		return p.broker == e.Peer && p.start <= e.From && e.To <= p.end
+	})].decodedLog
+	isGone := func(x storedRecord) bool {
+		return e.From <= x.offset && x.offset < e.To && !l.covers(x.recordAt)
+	}
+	if l.start <= e.From && e.To <= l.end && !slices.ContainsFunc(got.records, isGone) {
+		r.reach(groupPartition{e.Group, tp}, e.From, l, r.readsCommitted(e.Node))
+	}
+	r.read(e, tp, got)
+}
+
+// probed is the read of consume, which takes its records from the log.
+func (r *recount) probed(e event.Event, tp api.TP, l *decodedLog) {
+	if e.From < e.To || !r.refusedIn(e.Node) {
+		r.reach(groupPartition{e.Group, tp}, e.From, l, false)
+		r.read(e, tp, l)
+	}
+}
+
+func (r *recount) read(e event.Event, tp api.TP, l *decodedLog) {
+	at := groupPartition{e.Group, tp}
+	g := r.begin(at, e.From, l)
 	for offset := e.From; offset < e.To; offset++ {
 		item := batchItem{groupPartition: at, recordAt: recordAt{offset: offset},
 			cluster: e.Peer.Cluster()}
 		if x, found := l.at(offset); found {
-			item.recordAt, item.isRecord = x.recordAt, !readCommitted || !x.aborted
+			item.recordAt, item.isRecord = x.recordAt, e.Kind == event.ConsumerRead || !x.aborted
 		}
 		r.batches[e.Node] = append(r.batches[e.Node], item)
 		if !item.isRecord {
@@ -285,7 +344,7 @@ func (r *recount) followResets() {
 func (r *recount) checkPosition(m *world.Member, p world.Position) {
 	tp := m.TP(p.Partition)
 	id, leader := r.w.ActiveLeader(m.Cluster, tp)
-	if leader == nil || p.Epoch > leader.LeaderEpoch {
+	if leader == nil || p.Epoch > leader.LeaderEpoch || !p.IsValid() {
 		return
 	}
 	l := r.log(id, tp)

@@ -160,8 +160,10 @@ func (r *recount) step(step event.Step) {
 			if e.Peer.IsClient() {
 				r.appended(e, tp, r.logAt(i, e.Node, tp))
 			}
-		case event.MemberFetched, event.ConsumerRead:
-			r.read(e, tp, r.logAt(i, e.Peer, tp))
+		case event.MemberFetched:
+			r.polled(e, tp, r.logAt(i, e.Peer, tp))
+		case event.ConsumerRead:
+			r.probed(e, tp, r.logAt(i, e.Peer, tp))
 		case event.PositionReset:
 			r.reset(e, tp, r.logAt(i, e.Peer, tp))
 		case event.PartitionAssigned:
