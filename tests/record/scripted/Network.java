@@ -8,7 +8,6 @@ import org.apache.kafka.common.utils.*;
 /** Kafka's NetworkClient on a Wire, without jitter or a random choice of brokers. */
 public class Network extends NetworkClient {
     private final Metadata metadata;
-    private final Wire wire;
 
     public Network(AbstractConfig config, int maxInFlight, Metadata metadata, Wire wire, Time time, ApiVersions versions, LogContext log) {
         super(null, metadata, wire, "client", maxInFlight,
@@ -18,7 +17,6 @@ public class Network extends NetworkClient {
             new DefaultHostResolver(), null, config.getLong("metadata.recovery.rebootstrap.trigger.ms"),
             MetadataRecoveryStrategy.forName(config.getString("metadata.recovery.strategy")));
         this.metadata = metadata;
-        this.wire = wire;
         Fields.set(Fields.get(metadata, "refreshBackoff"), "jitter", 0.0);
         Fields.set(Fields.get(this, "connectionStates", "reconnectBackoff"), "jitter", 0.0);
         Fields.set(Fields.get(this, "connectionStates", "connectionSetupTimeout"), "jitter", 0.0);
@@ -46,10 +44,9 @@ public class Network extends NetworkClient {
     /** Lets the lowest broker win a tie. Of the brokers that are connecting, Kafka takes the last. */
     @Override
     public LeastLoadedNode leastLoadedNode(long now) {
-        Fields.set(metadata.fetch(), "nodes", metadata.fetch().nodes().stream().sorted(Comparator.comparingInt(node -> {
-            Wire.Connection connection = wire.connections.get(node.idString());
-            return connection != null && !connection.open ? -node.port() : node.port();
-        })).toList());
+        Set<String> connecting = Fields.get(this, "connectionStates", "connectingNodes");
+        Fields.set(metadata.fetch(), "nodes", metadata.fetch().nodes().stream().sorted(Comparator.comparingInt(
+            node -> connecting.contains(node.idString()) ? -node.port() : node.port())).toList());
         return super.leastLoadedNode(now);
     }
 }

@@ -65,6 +65,7 @@ public final class Wire implements Selectable {
 
     public void drop(Connection connection) {
         connections.remove(connection.id);
+        next.connected.remove(connection.id);
         next.disconnected.put(connection.id, connection.open ? ChannelState.READY : ChannelState.NOT_CONNECTED);
     }
 
