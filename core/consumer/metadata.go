@@ -91,7 +91,7 @@ func (c *Client) leaderOf(partition int32) leader {
 	return p.leader
 }
 
-// Leader is the node.id of the broker that the client takes for a partition's leader, or api.NoNode.
+// Leader is the node.id of a partition's leader as the client believes, or api.NoNode.
 func (c *Client) Leader(partition int32) int32 { return c.leaderOf(partition).node }
 
 // seeEpoch is Metadata.updateLastSeenEpochIfNewer.

@@ -60,7 +60,9 @@ func (c *Client) OnConnect(node int32) { c.arrive(arrival{node: node, link: conn
 func (c *Client) OnDisconnect(node int32) { c.arrive(arrival{node: node}) }
 
 // OnResponse tells that a response has come from a node.
-func (c *Client) OnResponse(node int32, r *api.Response) { c.arrive(arrival{node: node, response: r}) }
+func (c *Client) OnResponse(node int32, r *api.Response) {
+	c.arrive(arrival{node: node, response: r})
+}
 
 func (c *Client) arrive(a arrival) { c.inbox = append(slices.Clip(c.inbox), a) }
 
@@ -82,13 +84,14 @@ func (t turn) isUnavailable(id int32) bool {
 }
 
 func (t turn) leastLoaded() int32 {
-	return connection.LeastLoaded(t.now, maxInFlight, func(yield func(int32, *connection.State) bool) {
+	nodes := func(yield func(int32, *connection.State) bool) {
 		for _, id := range t.meta.brokers {
 			if !yield(id, &t.node(id).State) {
 				return
 			}
 		}
-	})
+	}
+	return connection.LeastLoaded(t.now, maxInFlight, nodes)
 }
 
 // send queues a request (ConsumerNetworkClient.send).

@@ -97,7 +97,7 @@ func (r *replay) batch(text string) record.Batch {
 		return record.EndMarker(record.Marker{Offset: spec.BaseOffset, LeaderEpoch: spec.LeaderEpoch,
 			ProducerID: producer, Commit: kind == 'c'})
 	case 't':
-		spec.Transactional, spec.ProducerID, spec.ProducerEpoch, spec.BaseSequence = true, producer, 0, 0
+		spec.Transactional, spec.ProducerID = true, producer
 	}
 	_, left, isCompacted := strings.Cut(text, "=")
 	var records []record.Record
