@@ -41,6 +41,16 @@ func (f *finder) consumerGroup(e *event.Event) (Ref, bool) {
 		return f.back(func(x *event.Event) bool {
 			return x.Node == e.Node && x.Kind == event.MemberLeft
 		})
+	case why.GenerationStale, why.AssignmentAwaited:
+		return f.back(func(x *event.Event) bool {
+			return rebalanced(x) || x.Group == e.Group && x.Kind == event.RebalanceStarted
+		})
+	case why.CommitTimedOut, why.OffsetsTimedOut, why.AssignmentNotStored:
+		return f.back(func(x *event.Event) bool {
+			isBlocked := x.Kind == event.GroupBlocked && x.Group == e.Group
+			halts := x.Kind == event.BrokerDown || x.Kind == event.BrokerPaused
+			return isBlocked || halts || hindersMember(x, e)
+		})
 	case why.PollIntervalExceeded, why.CommitWithoutPositions:
 		isCommit := e.Kind == event.Refused || e.Kind == event.NothingCommitted
 		return f.back(func(x *event.Event) bool {
@@ -95,6 +105,13 @@ func (f *finder) silence(e *event.Event) (Ref, bool) {
 	}
 	return f.back(func(x *event.Event) bool {
 		stops := x.Why == why.ConsumerCrashed || x.Why == why.ConsumerClosed
-		return x.Node == e.Node && stops || cutsBetween(x, e.Node, e.Peer)
+		return x.Node == e.Node && stops || hindersMember(x, e)
 	})
+}
+
+// hindersMember reports whether x comes between the member of event e and its coordinator.
+func hindersMember(x, e *event.Event) bool {
+	strikes := x.Kind == event.Faulted && between(x, e.Node, e.Peer) &&
+		(x.Why == why.DroppedByCommand || x.Why == why.DelayedByCommand)
+	return strikes || cutsBetween(x, e.Node, e.Peer)
 }

@@ -14,7 +14,7 @@ func (f *finder) network(e *event.Event) (Ref, bool) {
 	case why.DroppedByCommand:
 		if e.Kind == event.Faulted && !strings.HasPrefix(f.line(), "drop ") {
 			return f.back(func(x *event.Event) bool {
-				if x.Why == why.RecordFaultPending {
+				if x.Why == why.RecordFaultPending || x.Why == why.MemberFaultPending {
 					return x.Node == e.Node || x.Node == e.Peer
 				}
 				if x.Why == why.RequestDropPending {
@@ -27,6 +27,12 @@ func (f *finder) network(e *event.Event) (Ref, bool) {
 		return f.back(func(x *event.Event) bool {
 			return x.Kind == event.Faulted && x.Msg == e.Msg && x.Why == e.Why
 		})
+	case why.DelayedByCommand:
+		if !strings.HasPrefix(f.line(), "delay ") {
+			return f.back(func(x *event.Event) bool {
+				return x.Why == why.MemberFaultPending && (x.Node == e.Node || x.Node == e.Peer)
+			})
+		}
 	case why.BehindLost:
 		return f.back(func(x *event.Event) bool {
 			return x.Node == e.Node && x.Peer == e.Peer && x.Msg < e.Msg &&

@@ -63,7 +63,7 @@ func (r *reader) tellerOf(e *event.Event, h *trace.Happening, turns []*Turn) *Tu
 	case h.Cause.Kind == event.CauseLine && r.command != nil && r.command.Name != Call:
 		return r.command
 	case e.Kind == event.ClientMade:
-		return latest(r.commands, func(t *Turn) bool { return t.From == e.Node })
+		return r.lastCommandOf(e.Node)
 	}
 	return nil
 }
@@ -97,7 +97,9 @@ func (ch *chooser) causesOf(t *Turn) []*Turn {
 			}
 		}
 	}
-	explain(t.ref)
+	if !t.restsOnResponse() {
+		explain(t.ref)
+	}
 	for _, cause := range t.after {
 		if cause.role > housekeeping && !cause.has(forgotten) && t.Name != Down {
 			add(cause)

@@ -30,6 +30,7 @@ func (r *reader) answer(c *Conversation) {
 	ch := chooser{reader: r, fates: c.Fates, told: map[*Turn]bool{}, traced: map[*Turn]bool{},
 		causes: map[*Turn][]*Turn{}}
 	c.Followed = ch.follow(r.Record)
+	ch.muteMembers()
 	ch.chooseWords()
 	ch.mergeVerdicts()
 	if c.Followed != nil {
@@ -109,6 +110,8 @@ type pattern struct {
 	state   int64
 	log     api.TP
 	isAsked bool
+	// isStruck tells a message that a command has dropped or delayed from its retry.
+	isStruck bool
 }
 
 func (t *Turn) pattern() pattern {
@@ -128,6 +131,8 @@ func (t *Turn) pattern() pattern {
 		p.reason = why.None
 	} else if t.Name == MirrorState {
 		p.state = e.To
+	} else if t.isOfMember() {
+		p.state, p.isStruck = int64(t.Wire.Request.Kind), t.has(struck)
 	}
 	return p
 }
@@ -147,6 +152,8 @@ func (t *Turn) place() place {
 		return place{TP: t.Partition(), record: t.Records.Named[0].ID}
 	case len(t.Records.Named) > 0:
 		return place{TP: t.Partition(), record: t.Records.Named[0].ID, from: e.From}
+	case t.isOfMember():
+		return place{TP: t.Partition(), from: e.From, other: int64(t.assignment())}
 	case t.Name == EndTxn, t.Name == TxnDecided, t.Name == SyncedSetting:
 		return place{TP: t.Partition(), from: int64(t.At)}
 	case t.Name == MirrorFailed, t.Name == Timeout:
@@ -186,6 +193,11 @@ func (ch *chooser) tellNews(isAsked func(*Turn) bool) {
 				continue
 			}
 			seen.count(t, ch.isAnonymous(t))
+		}
+		if ch.Scene == nil && t.upsetsGroup() {
+			seen.renew(func(p pattern) bool {
+				return p.group == t.Event.Group && slices.Contains(names{Assigned, Commit}, p.name)
+			})
 		}
 		done[d] = true
 		ch.tell(t)
@@ -242,10 +254,17 @@ func (ch *chooser) isAnonymous(t *Turn) bool {
 // each record or node, or is a cleaner pass. After a broker's failure, it does so for every pattern
 // but the mechanics, since writes and catch-ups may now go differently.
 func (seen *tally) refresh(afterFailure bool) {
-	for _, p := range seen.patterns {
+	seen.renew(func(p pattern) bool {
 		k := kinds[p.name]
 		isRenewable := k.traits&(perRecord|perNode) != 0 || p.name == Clean
-		if isRenewable || afterFailure && k.role != mechanics {
+		return isRenewable || afterFailure && k.role != mechanics
+	})
+}
+
+// renew lets some patterns be told once more.
+func (seen *tally) renew(matches func(pattern) bool) {
+	for _, p := range seen.patterns {
+		if matches(p) {
 			seen.used[p] = min(seen.used[p], share-1)
 		}
 	}

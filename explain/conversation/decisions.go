@@ -52,9 +52,7 @@ func (r *reader) decisions(h *trace.Happening, w *world.World) (turns []*Turn) {
 			t.Omitted, omitted = omitted, Omitted{}
 		}
 		if t.Event.Why == why.RecordsReread {
-			t.follow(first(turns, func(o *Turn) bool {
-				return o.Name == Resume && o.Partition() == t.Partition()
-			}))
+			t.follow(r.resumptionOf(t))
 		}
 		turns = append(append(turns, r.leadingTo(t, h)...), t)
 	}
@@ -262,7 +260,9 @@ func (r *reader) qualify(t *Turn, h *trace.Happening, w *world.World) {
 	case Translated:
 		r.mergeTranslation(t, h.At)
 	case Consume, Poll:
-		r.addToReads(t)
+		if m := w.MemberByID(e.Node); m == nil || !m.CommitsFirst {
+			r.addToReads(t)
+		}
 		t.qualifyRead()
 	case Commit:
 		r.noteCommit(t)
@@ -336,11 +336,10 @@ func (r *reader) addToReads(t *Turn) {
 // noteCommit gives a commit the records that its consumer has read since the previous one.
 func (r *reader) noteCommit(t *Turn) {
 	own := route{node: t.Event.Node, TP: t.Partition()}
-	t.Records = r.reads[own]
+	t.Records, r.reads[own] = r.reads[own].coveredBy(t.Event.To)
 	if t.Event.To == 0 {
 		t.role = housekeeping
 	}
-	delete(r.reads, own)
 }
 
 // qualifyReset decides how much a reset of a consumer's position matters.

@@ -13,6 +13,8 @@
 //   - In a history, so is every fault and recovery that its author has typed.
 //   - A told turn brings its causes, from explain/chain, back to a command.
 //   - A told decision brings the message whose field it tests.
+//   - The messages of a rebalance are told as the causes of what it assigns and revokes, unless
+//     the group has one member, or the question is about something else.
 //   - What several replicas do alike is told of the leader. Of repeats, only the first few are
 //     told, and of a loop only its first round.
 //   - A message is told as it leaves if something else is told on its way. For a response, that

@@ -37,6 +37,7 @@ const (
 	retries                      // it belongs to a producer's failed attempt
 	forgotten                    // it is a late repeat, whose causes are not kept
 	extra                        // it has no cut of its own
+	struck                       // it is a member's message that a command drops or delays
 )
 
 var kinds = func() map[Name]kind {
@@ -150,5 +151,8 @@ var kindRows = []struct {
 	{names{Assigned, Revoked}, ordinary, acts | perNode, plays{event.PartitionAssigned}},
 	{names{Commit, GroupBlocked, MemberLeft, PositionReset}, ordinary, acts, nil},
 	{names{MemberJoined, Rebalance}, mechanics, acts | early | carrier, nil},
+	{names{JoinGroup, JoinGroupResponse, SyncGroup, SyncGroupResponse, LeaveGroup, GroupHeartbeat,
+		GroupHeartbeatResponse, OffsetCommit}, mechanics, anyBroker | perNode, nil},
+	{names{GroupError, CommitRefused}, mishap, anyBroker | perNode, nil},
 	{names{PollFailed, MemberBehind, OffsetExpired, NothingCommitted}, mishap, acts, nil},
 }

@@ -28,6 +28,8 @@ func (r *reader) delivery(h *trace.Happening, decisions []*Turn) *Turn {
 		t.Event.Topic, t.Event.Part = tp.Topic, tp.Partition
 	}
 	switch {
+	case m.OfConsumer():
+		r.memberMessage(t, &left, decisions)
 	case m.Request.Kind == api.Produce && part >= 0 && m.Answer:
 		r.produceResponse(t, &left)
 		if has(h.Events, event.ClientLate) {
@@ -60,8 +62,11 @@ func (r *reader) delivery(h *trace.Happening, decisions []*Turn) *Turn {
 
 // setsOff reports whether a message is the cause of a decision of its happening. A wait, a roll and
 // the end of a transaction have deeper causes, and linkWrites ties a verdict to the request that it
-// names.
+// names. A member's reads and commits are told without their messages.
 func (t *Turn) setsOff(d *Turn) bool {
+	if t.isOfMember() {
+		return called(MemberJoined, MemberLeft, Rebalance)(d)
+	}
 	hasOwnCause := d.Event.Msg != 0 ||
 		called(WatermarkWaits, WatermarkHeld, Roll, RollDue, TxnDecided)(d)
 	return !hasOwnCause && (t.Event.Topic < 0 || d.Partition() == t.Partition())
@@ -72,7 +77,7 @@ func (t *Turn) setsOff(d *Turn) bool {
 func (t *Turn) noteFate(left *flight, now api.Time) {
 	m, matters := t.Wire, t.role > housekeeping
 	amongBrokers := m.From.IsBroker() && m.To.IsBroker()
-	if t.Field("errorCode") != "" {
+	if t.Field("errorCode") != "" && !m.OfConsumer() {
 		t.call(Rejected)
 		if amongBrokers || t.Event.Topic < 0 {
 			t.call(Declined)

@@ -193,6 +193,20 @@ const (
 	Resume           Name = "resume"
 )
 
+// Messages between a group's member and its coordinator.
+const (
+	JoinGroup              Name = "join-group"
+	JoinGroupResponse      Name = "join-group-response"
+	SyncGroup              Name = "sync-group"
+	SyncGroupResponse      Name = "sync-group-response"
+	LeaveGroup             Name = "leave-group"
+	GroupHeartbeat         Name = "consumer-group-heartbeat"
+	GroupHeartbeatResponse Name = "consumer-group-heartbeat-response"
+	OffsetCommit           Name = "offset-commit"
+	CommitRefused          Name = "commit-refused"
+	GroupError             Name = "group-error" // in the response to any other request
+)
+
 // Case is the condition under which a turn has other words than its reason gives it. It is a
 // verdict of the core, or one of these facts of the turn's own message or events.
 type Case = decision.Verdict
@@ -248,6 +262,24 @@ const (
 	Never        Case = "never"
 	LeaderIsDown Case = "down"
 	OfDuplicate  Case = "duplicate"
+)
+
+// The cases of a member's request, and of its coordinator's response.
+const (
+	Joins          Case = "joins"
+	Leads          Case = "leads" // its group
+	Releases       Case = "releases"
+	Leaves         Case = "leaves"
+	Overdue        Case = "overdue" // it leaves because its application has not polled
+	Assigns        Case = "assigns"
+	Unassigned     Case = "unassigned"
+	UnknownMember  Case = "unknown-member"
+	OldGeneration  Case = "old-generation"
+	OldEpoch       Case = "old-epoch"
+	Rebalancing    Case = "rebalancing"
+	NotCoordinator Case = "not-coordinator"
+	NotReplicated  Case = "not-replicated"
+	PendingCommit  Case = "pending-commit"
 )
 
 // The cases of a send that waits.

@@ -11,6 +11,7 @@ const (
 	baseSequence     Quantity = "sequence"
 	batchSize        Quantity = "size"
 	compressedSize   Quantity = "each"
+	Delay            Quantity = "delay"
 	epochEnd         Quantity = "end"
 	evictedSequence  Quantity = "evicted"
 	fetchOffset      Quantity = "asked"

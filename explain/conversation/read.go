@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/why"
 	"highwater/explain/chain"
 	"highwater/explain/fate"
 	"highwater/explain/protocol"
@@ -63,7 +64,8 @@ func (c *Conversation) replay(q *Question, goOn func(api.Time) bool) *reader {
 		requests: map[*api.Request]*Turn{}, arrived: map[int64]*Turn{},
 		leaders: map[route]api.NodeID{}, waits: map[route]*Turn{}, seen: map[pattern]int{},
 		reads: map[route]Records{}, turnOf: map[chain.Ref]*Turn{}, typed: map[fate.ID]bool{},
-		dated: map[fate.ID]bool{}, ledger: fate.NewLedger(q.Walker, c.Start)}
+		dated: map[fate.ID]bool{}, ledger: fate.NewLedger(q.Walker, c.Start),
+		membership: map[api.NodeID]*Turn{}, struck: map[int64]api.Span{}}
 	tl.Observe(c.First, c.Last, r.before, r.after)
 	if !r.isAbandoned {
 		r.turns = append(r.turns, r.repeats...)
@@ -107,6 +109,10 @@ type reader struct {
 	waits    map[route]*Turn      // of each leader's high watermark
 	reads    map[route]Records    // of each consumer, since its latest commit
 	ledger   *fate.Ledger
+	// membership is the latest turn that has changed what each member knows of its place in its
+	// group. struck has the delay that a command has given a message, or 0 if it has dropped it.
+	membership map[api.NodeID]*Turn
+	struck     map[int64]api.Span
 	// typed has the sends of commands, and dated those that have their own timestamps.
 	typed, dated map[fate.ID]bool
 	hasTraffic   bool
@@ -144,12 +150,10 @@ func (r *reader) before(h trace.Happening, w *world.World) bool {
 		r.start = w.Clone()
 		r.kept = r.start
 	}
-	if h.Message != nil && h.Message.OfConsumer() {
-		r.message = protocol.Message{Idle: true}
-	} else if h.Message != nil {
+	if h.Message != nil {
 		r.message = protocol.Describe(w, h.Message)
 	}
-	if r.needsPriorWorld(&h) {
+	if r.needsPriorWorld(&h, w) {
 		r.kept = w.Clone()
 	}
 	return true
@@ -157,7 +161,10 @@ func (r *reader) before(h trace.Happening, w *world.World) bool {
 
 // needsPriorWorld reports whether a happening's turns may look at the world just before it, as for
 // the records that it removes. A copy is too dear to make for every heartbeat and timer.
-func (r *reader) needsPriorWorld(h *trace.Happening) bool {
+func (r *reader) needsPriorWorld(h *trace.Happening, w *world.World) bool {
+	if h.Message != nil && h.Message.OfConsumer() { // its turn needs only the names of its topics
+		return len(w.Topics()) != len(r.kept.Topics())
+	}
 	bringsNews := h.Message != nil && !r.message.Idle
 	beginsCommand := h.Cause.Kind == event.CauseLine && !h.Resumed
 	cleansUp := h.Cause.Kind == event.CauseTimer &&
@@ -171,17 +178,20 @@ func (r *reader) after(h trace.Happening, w *world.World) bool {
 		return true
 	}
 	r.noteSends(&h, w)
+	r.noteStrikes(&h)
 	turns := r.decisions(&h, w)
 	switch {
-	case h.Message != nil && h.Message.OfConsumer():
-	case h.Message != nil && (!r.message.Idle || len(turns) > 0 || isLate(&h)):
+	case h.Message != nil && (!r.message.Idle || len(turns) > 0 || r.isHindered(&h)):
 		turns = slices.Insert(turns, 0, r.delivery(&h, turns))
 	case h.Cause.Kind == event.CauseLine && !h.Resumed:
 		turns = r.withCommand(&h, turns, w)
 	}
-	if len(turns) > 0 || slices.ContainsFunc(h.Sent, isFromClient) {
+	if isMemberRoutine(turns) {
+		r.place(&h, turns, r.kept)
+	} else if len(turns) > 0 || slices.ContainsFunc(h.Sent, isFromProducer) {
 		r.place(&h, turns, w.Clone())
 	}
+	r.linkMembers(&h, turns)
 	r.linkWrites(turns)
 	r.keep(&h, turns)
 	r.beginFlights(&h, turns)
@@ -189,6 +199,13 @@ func (r *reader) after(h trace.Happening, w *world.World) bool {
 		r.endFlight(h.Message)
 	}
 	return true
+}
+
+// isHindered reports whether a message gets a turn even if it has no news: it is late, or it is a
+// member's that is lost or delayed.
+func (r *reader) isHindered(h *trace.Happening) bool {
+	m := h.Message
+	return isLate(h) || m.OfConsumer() && (m.Lost != why.None || r.struck[m.ID] > 0)
 }
 
 // beginFlights remembers where and in which world each message of a happening has left.
@@ -204,6 +221,7 @@ func (r *reader) beginFlights(h *trace.Happening, turns []*Turn) {
 // response is still to come.
 func (r *reader) endFlight(m *network.Message) {
 	delete(r.flights, m.ID)
+	delete(r.struck, m.ID)
 	isOver := m.Answer || m.Request.Kind == api.Produce && m.Request.Acks == 0
 	if request := r.requests[m.Request]; isOver && request != nil {
 		delete(r.arrived, request.Wire.ID)
@@ -211,7 +229,7 @@ func (r *reader) endFlight(m *network.Message) {
 	}
 }
 
-func isFromClient(m network.Message) bool { return m.From.IsClient() && !m.OfConsumer() }
+func isFromProducer(m network.Message) bool { return m.From.IsClient() && !m.OfConsumer() }
 
 // place gives the turns of a happening their addresses and worlds.
 func (r *reader) place(h *trace.Happening, turns []*Turn, after *world.World) {

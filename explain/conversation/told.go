@@ -19,7 +19,8 @@ const (
 )
 
 var timeouts = []why.Why{why.RequestOverdue, why.FailDeadline, why.SessionExpired,
-	why.FollowerLags, why.MemberTimedOut, why.ClassicTimedOut, why.TxnTimedOut, why.MirrorFollows}
+	why.FollowerLags, why.MemberTimedOut, why.ClassicTimedOut, why.TxnTimedOut, why.MirrorFollows,
+	why.RebalanceTimedOut, why.CommitTimedOut, why.OffsetsTimedOut}
 
 // folder collects presses. Its world and its time are those at which the latest press ended.
 type folder struct {

@@ -215,7 +215,7 @@ func (t *Turn) lightRecords(node api.NodeID, records Records) {
 
 // call gives the turn a name, with its role and traits.
 func (t *Turn) call(name Name) {
-	t.Name, t.role, t.traits = name, kinds[name].role, kinds[name].traits|t.traits&extra
+	t.Name, t.role, t.traits = name, kinds[name].role, kinds[name].traits|t.traits&(extra|struck)
 }
 
 func (t *Turn) has(traits trait) bool { return t.traits&traits != 0 }

@@ -131,7 +131,7 @@ func (t *Turn) dropRetry() {
 		t.after = nil
 	case t.Name == OKAgain:
 		t.call(OK)
-	case t.has(retries):
+	case t.has(retries) && !t.has(struck):
 		t.role = min(t.role, mechanics)
 	}
 }

@@ -11,20 +11,30 @@ import (
 // consumer, so the fields that identify a replica are not shown.
 func (d *describer) mirrors() bool { return d.m.From.Cluster() != d.m.To.Cluster() }
 
+// follows reports whether the message is between two replicas of one cluster.
+func (d *describer) follows() bool { return !d.m.OfConsumer() && !d.mirrors() }
+
+// asksOffset tells a member's ListOffsets from Fetch, whose bodies it borrows in the simulator.
+func (d *describer) asksOffset() bool { return d.m.Request.Kind == api.ListOffsets }
+
 // asksEpoch tells OffsetForLeaderEpoch from Fetch, whose bodies it borrows in the simulator.
 func (d *describer) asksEpoch() bool { return d.m.Request.Kind == api.OffsetForLeaderEpoch }
 
 func (d *describer) fetchRequest(q *api.FetchRequest) {
-	follows := !d.mirrors()
-	d.add(field("replicaId", d.nodeID(q.Replica)).onlyIf(follows))
-	if d.asksEpoch() {
+	follows := d.follows()
+	if follows {
+		d.add(field("replicaId", d.nodeID(q.Replica)))
+	}
+	d.add(field("isolationLevel", 1).onlyIf(q.ReadCommitted && !d.asksEpoch()))
+	if d.asksEpoch() || d.asksOffset() {
 		for _, p := range q.Parts {
 			d.partition(p.TP, field("currentLeaderEpoch", p.LeaderEpoch),
-				deciding("leaderEpoch", p.LastEpoch))
+				deciding("leaderEpoch", p.LastEpoch).onlyIf(d.asksEpoch()),
+				deciding("timestamp", p.Offset).onlyIf(d.asksOffset()))
 		}
 		return
 	}
-	modern := !d.w.Broker(d.m.To).Config.OldFetch
+	modern := !d.w.Broker(d.m.To).Config.OldFetch && !d.m.OfConsumer()
 	d.add(field("replicaEpoch", q.Epoch).onlyIf(follows && modern),
 		field("maxWaitMs", q.MaxWaitMS).onlyIf(follows))
 	for _, p := range q.Parts {
@@ -43,6 +53,8 @@ func (d *describer) fetched(p *api.FetchedPart) {
 	case d.asksEpoch():
 		d.partition(p.TP, unlessFailed(p.Code, deciding("leaderEpoch", p.Epoch),
 			deciding("endOffset", p.EndOffset))...)
+	case d.asksOffset():
+		d.partition(p.TP, unlessFailed(p.Code, deciding("offset", p.EndOffset))...)
 	case p.Code != errcode.None:
 		hints := p.Leader != 0 && // KafkaApis.handleFetchRequest
 			(p.Code == errcode.NotLeaderOrFollower || p.Code == errcode.FencedLeaderEpoch)
@@ -82,8 +94,11 @@ func (d *describer) proposed(tp api.TP, name string, offset int64) Field {
 
 // carriesBounds reports whether the fetches of a partition follow compaction=proposed.
 func (d *describer) carriesBounds(tp api.TP) bool {
+	if !d.follows() {
+		return false
+	}
 	r := d.replica(d.m.From, tp)
-	return !d.mirrors() && r != nil && r.Coordinator != nil && r.Coordinator.Config.Carried
+	return r != nil && r.Coordinator != nil && r.Coordinator.Config.Carried
 }
 
 func (d *describer) replica(id api.NodeID, tp api.TP) *broker.Replica {

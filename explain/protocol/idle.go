@@ -20,6 +20,10 @@ func (d *describer) idle() bool {
 	switch b := body.(type) {
 	case *api.FetchRequest, *api.FetchResponse:
 		return !slices.ContainsFunc(d.Partitions, func(p Partition) bool { return !p.Idle })
+	case *api.GroupRequest:
+		return d.onlyKeepsSession(b)
+	case *api.GroupResponse:
+		return d.onlyConfirmsSession(b)
 	case *api.HeartbeatRequest:
 		known := d.w.Of(b.Broker).Image().Broker(b.Broker)
 		return known.Active() && known.Epoch == b.Epoch && !b.WantFence && !b.WantShutDown
@@ -50,6 +54,8 @@ func (d *describer) repeatsFetch(q *api.FetchRequest, p *api.FetchPart) bool {
 	switch {
 	case r == nil || r.Role != broker.Leader || r.LeaderEpoch != p.LeaderEpoch:
 		return false
+	case d.m.OfConsumer(): // it waits for records that are yet to come
+		return p.Offset == r.Log.HW || q.ReadCommitted && p.Offset == r.Log.LastStableOffset()
 	case d.mirrors(): // the source remembers nothing of a mirror
 		return q.Steady
 	case d.carriesBounds(p.TP) && !d.knowsReport(d.m.To, d.m.From, p.TP, p.MCCO, p.MXFO):
@@ -61,6 +67,9 @@ func (d *describer) repeatsFetch(q *api.FetchRequest, p *api.FetchPart) bool {
 }
 
 func (d *describer) bringsNoNews(p *api.FetchedPart) bool {
+	if d.m.OfConsumer() {
+		return len(p.Batches) == 0
+	}
 	r := d.replica(d.m.To, p.TP)
 	switch {
 	case r == nil || p.Diverges || len(p.Batches) > 0 || p.LogStart > r.Log.LogStart:

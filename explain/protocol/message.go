@@ -77,6 +77,9 @@ var unlikeKafka = map[api.RequestKind]Message{
 func Describe(w *world.World, m *network.Message) Message {
 	kind := m.Request.Kind
 	d := describer{Message: unlikeKafka[kind], w: w, m: m}
+	if m.OfConsumer() { // it sends only what Kafka's client does
+		d.Message = Message{}
+	}
 	d.API, d.Origin, d.Response = cmp.Or(d.API, kind.String()), cmp.Or(d.Origin, Kafka), m.Answer
 	if m.Answer {
 		d.response(m.Response)

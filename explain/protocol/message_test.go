@@ -49,6 +49,12 @@ var unrecordedCases = []struct{ name, commands string }{
 		"produce p t count=1; # record; elect t next; wait 1s; produce p t count=1; wait 1s"},
 	{"old-fetch", "cluster brokers=2 version=2.6; topic t replicas=2; producer p; " +
 		"produce p t count=1; # record; elect t next; wait 2s"},
+	{"classic-group", "cluster; topic t partitions=2; producer p; produce p t count=1; # record; " +
+		"consumer c t group=g auto.offset.reset=earliest; wait 9s; " +
+		"consumer d t group=g group.instance.id=i; wait 4s; close c; wait 1s"},
+	{"consumer-group", "cluster; topic t partitions=2; # record; consumer c t group=g " +
+		"group.protocol=consumer isolation=read_committed; wait 1s; " +
+		"consumer d t group=g group.protocol=consumer; wait 11s; close c; wait 1s"},
 	{"transaction-version-1", "cluster brokers=1 version=3.9; topic t; consume c t group=g; " +
 		"producer p transactional.id=x; txn p init; txn p begin; # record; " +
 		"produce p t count=1; txn p offsets of=c; txn p commit"},

@@ -188,8 +188,7 @@ var unshown = map[string][]string{
 	"FindCoordinator response":   {"key"},
 	"AddPartitionsToTxn request": {"partitions"},
 	"WriteTxnMarkers request":    {"partitionIndexes"},
-	"TxnOffsetCommit request": {"generationId", "memberId", "committedLeaderEpoch",
-		"committedMetadata"},
+	"TxnOffsetCommit request":    {"committedLeaderEpoch", "committedMetadata"},
 }
 
 func compareFields(t *testing.T, want, got row, unrecorded []string) {

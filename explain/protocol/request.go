@@ -12,6 +12,10 @@ func (d *describer) request(r *api.Request) {
 	switch b := r.Body.(type) {
 	case *api.FetchRequest:
 		d.fetchRequest(b)
+	case *api.GroupRequest:
+		d.groupRequest(b)
+	case *api.MetadataRequest:
+		d.add(field("allowAutoTopicCreation", b.AllowsCreation))
 	case *api.ListOffsetsRequest:
 		d.partition(b.TP, field("currentLeaderEpoch", b.LeaderEpoch),
 			deciding("timestamp", timestamp(b)))
@@ -85,7 +89,9 @@ func (d *describer) transactionRequest(body api.Body) {
 		d.add(deciding("groupId", b.GroupID))
 	case *api.TxnOffsetCommitRequest:
 		d.producer(b.TransactionalID, b.ProducerID, b.ProducerEpoch)
-		d.add(deciding("groupId", b.GroupID))
+		d.add(deciding("groupId", b.GroupID),
+			field("generationId", b.GenerationID).decidesIf(b.GenerationID >= 0),
+			field("memberId", d.memberID(b.MemberID)))
 		for _, o := range b.Offsets {
 			d.partition(o.TP, deciding("committedOffset", o.CommittedOffset))
 		}

@@ -63,6 +63,8 @@ func (d *describer) responseBody(body api.Body) {
 		for i := range b.Parts {
 			d.fetched(&b.Parts[i])
 		}
+	case *api.GroupResponse:
+		d.groupResponse(b)
 	case *api.ListOffsetsResponse:
 		d.partition(b.TP, unlessFailed(b.Code, deciding("offset", b.Offset))...)
 	case *api.RegisterBrokerResponse:

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -154,6 +155,8 @@ func (w writer) row(i int) stepview.Row {
 		if r.Flight > 0 {
 			r.Colour = w.tintOf(p).Edge
 		}
+	case p.IsExpulsion():
+		r.Shape, r.From = stepview.Note, w.node(p, p.Coordinator())
 	case p.From != 0:
 		r.Shape = stepview.Note
 	}
@@ -180,6 +183,9 @@ func (w writer) node(p *toldTurn, id api.NodeID) stepview.Node {
 		n.Site, n.Rank = fmt.Sprint("cluster:", id.Cluster()+1), int(id)
 		if w.told.NamesClusters() {
 			n.Name, n.Rank = n.Site, id.Cluster()+1
+		} else if slices.ContainsFunc(w.toldTurns,
+			func(o *toldTurn) bool { return o.Coordinator() == id }) {
+			n.Role = w.in.Say("turn.coordinator")
 		}
 	case id.IsController():
 		n.Rank = math.MaxInt

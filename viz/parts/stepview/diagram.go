@@ -162,13 +162,20 @@ func (d diagram) lifeline(n Node, head draw.Box) {
 	head.X, head.W = x-d.pitch()/2+1, d.pitch()-2
 	title, words := head, d.T.Words(theme.Body).Bold().At(draw.Middle)
 	const oneRowFrom = 72
-	if d.pitch() < oneRowFrom { // the names take two rows in turn
+	if d.pitch() < oneRowFrom { // the names take two rows in turn, and a role replaces its name
+		n.Title, n.Role = cmp.Or(n.Role, n.Title), ""
 		words.Px, title.H = theme.Tiny, headRow/2
 		title.W = min(words.Width(n.Title)+1, 2*d.pitch()-margin)
 		title.X = min(max(x-title.W/2, d.box.X), d.box.Right()-title.W)
 		title.Y += float32(slices.Index(d.nodes, n) % 2 * headRow / 2)
 	}
 	named(d.Kit, "lifeline "+n.Name, head, func() {
+		if n.Role != "" {
+			var below draw.Box
+			below, title = title.CutBottom(headRow/2, 0)
+			words.Px = theme.Tiny
+			d.TextIn(below, n.Role, d.T.Words(theme.Tiny).At(draw.Middle))
+		}
 		d.TextIn(title, n.Title, fitted(n.Title, words, title.W))
 		d.At(draw.Links, func() {
 			d.Line(draw.Edge(d.T.Line, 1).MayCross(), draw.P(x, head.Bottom()),

@@ -15,6 +15,8 @@ import (
 // Node is a party to the conversation. Name is the one that a picture's groups have for it.
 type Node struct {
 	Name, Title string
+	// Role is what it is to the others, such as their coordinator, or empty.
+	Role string
 	// Site names the box that stands for it in a picture of whole clusters.
 	Site string
 	// Rank orders the nodes from left to right.

@@ -34,7 +34,9 @@ func TestEveryExplanationNamesADeclaredCondition(t *testing.T) {
 	for _, reason := range why.All() {
 		conditions = append(conditions, reason.Key())
 	}
-	for _, key := range found(t, "assets/texts/turns.txt", `(?m)^turn\.(\S+)-(?:says|repeats)\b`) {
+	const explanation = `(?m)^turn\.(\S+)-(?:says|repeats)\b`
+	for _, key := range slices.Concat(found(t, "assets/texts/turns.txt", explanation),
+		found(t, "assets/texts/turns-groups.txt", explanation)) {
 		assert.True(t, slices.ContainsFunc(names, func(name string) bool {
 			condition, isOwn := strings.CutPrefix(key, name+"-")
 			return isOwn && (slices.Contains(conditions, condition) ||
@@ -54,7 +56,8 @@ func TestEveryComparisonNamesItsNumbers(t *testing.T) {
 }
 
 func TestEveryShownFieldHasItsMeaning(t *testing.T) {
-	for _, file := range []string{"request.go", "response.go", "fetch.go", "mirror.go"} {
+	for _, file := range []string{"request.go", "response.go", "fetch.go", "mirror.go",
+		"member.go"} {
 		for _, name := range found(t, "explain/protocol/"+file,
 			`(?:field|deciding)\("([\w.]+)",`) {
 			key := "meaning." + strings.ToLower(strings.ReplaceAll(name, ".", "-"))

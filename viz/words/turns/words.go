@@ -159,6 +159,10 @@ func (c *Told) message(t *conversation.Turn, w *Words, args []any) {
 	case w.Headline == "":
 		w.Headline = c.say("turn.message", args...)
 	}
+	if delay := t.Number(conversation.Delay); delay > 0 && t.Name != conversation.Lost {
+		w.Label = c.say("turn.delayed-label", "text", w.Label, "span", delay)
+		w.Explanation = sentences(c.say("turn.delayed", "span", delay), w.Explanation)
+	}
 }
 
 // pause says what is waited for in one.
@@ -258,7 +262,21 @@ func (c *Told) args(t *conversation.Turn) []any {
 			"mcco", t.Field("MCCO"), "mtro", t.Field("MTRO"), "last", t.Field("lastMirrorOffset"),
 			"hw", t.Field("highWatermark"), "last-epoch", t.Field("lastFetchedEpoch"))
 	}
+	if t.Coordinator() != 0 && t.Message != nil {
+		args = append(args, c.groupArgs(t)...)
+	}
 	return append(args, story.LocalArgs(c.texts, c.Lang, t.World, t.Event)...)
+}
+
+// groupArgs are the fields of a message between a member and its coordinator.
+func (c *Told) groupArgs(t *conversation.Turn) []any {
+	generation := c.say("turn.generation", "n", t.Event.From)
+	if m := t.World.MemberByID(t.Wire.Request.Body.(*api.GroupRequest).Client); !m.Config.Classic {
+		generation = c.say("turn.member-epoch", "n", t.Event.From)
+	}
+	return []any{"api", t.Message.API, "generation", generation,
+		"committed", t.Field("committedOffset"), "members", t.Field("members"),
+		"assigned", t.Field("assignment") + t.Field("assignments") + t.Field("topicPartitions")}
 }
 
 // gappedOffsets lists those of a few records, if a range would hide a gap between them.

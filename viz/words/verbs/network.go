@@ -12,7 +12,9 @@ import (
 // Sentences for network faults.
 
 func faultMessage(a *action) string {
-	if c := a.command; c.How != "" {
+	if c := a.command; c.API != api.Produce {
+		return a.format(a.choiceKey()+"-api", "api", c.API.String(), "ms", c.Span.MS())
+	} else if c.How != "" {
 		return a.format(a.choiceKey()+"-of", "n", c.First, "attempt", c.Count, "ms", c.Span.MS())
 	}
 	m, kind := sim.MessageOf(a.before, &a.command), "-request"
