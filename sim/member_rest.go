@@ -16,9 +16,12 @@ import (
 // shows that it would arrive and change nothing. A member whose retries have all failed alike for
 // long falls asleep, until something changes that could let them succeed.
 
+// membersRest is false only in the test that compares both ways.
+var membersRest = true
+
 // restMember decides which of a member's exchanges rest.
 func (s *step) restMember(m *world.Member) {
-	if !m.Running {
+	if !m.Running || !membersRest {
 		return
 	}
 	if m.IsAsleep() && s.situation(m) != m.Situation {
@@ -173,7 +176,7 @@ func (s *step) countAttempt(m *world.Member) {
 	lastRefresh, _ := m.Refresh()
 	isInformed := m.Rests(consumer.Refreshes) || m.WantsMetadata() || lastRefresh >= m.Since
 	isLong := s.w.Now >= m.Since.Add(m.Config.SessionTimeout()+consumer.APITimeout)
-	if m.Attempts > attemptsMin && isLong && isInformed && m.InPoll() && !m.AwaitsRebalance() {
+	if m.Attempts > attemptsMin && isLong && isInformed && m.MaySleep(s.w.Now) && membersRest {
 		m.Sleep(s.w.Now)
 	}
 }

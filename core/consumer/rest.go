@@ -46,10 +46,14 @@ func (i *Idleness) IsAsleep() bool { return i.asleepAt != 0 }
 // Sleep stops the clock of a client whose retries all fail alike.
 func (i *Idleness) Sleep(now api.Time) { i.asleepAt = cmp.Or(i.asleepAt, now) }
 
-// Rouse lets it go on.
-func (i *Idleness) Rouse(now api.Time) {
-	i.slept += api.Span(now - cmp.Or(i.asleepAt, now))
-	i.asleepAt, i.Since = 0, now
+// Rouse lets it go on. Its periodic refreshes, which are minutes apart, have kept their times.
+func (m *Member) Rouse(now api.Time) {
+	pause := api.Span(now - cmp.Or(m.asleepAt, now))
+	m.slept, m.asleepAt, m.Since = m.slept+pause, 0, now
+	if pause > 0 && !m.WantsMetadata() {
+		m.meta.updatedAt, m.resting = m.meta.updatedAt.Add(-pause), m.resting|Refreshes
+		m.skipRested(m.clock(now))
+	}
 }
 
 // Rest sets the routines that are not played from now on.
@@ -104,8 +108,13 @@ func (m *Member) NextHeartbeat() (q api.GroupRequest, assigned assignor.Set, isS
 // HeartbeatAt is when the next heartbeat is due.
 func (m *Member) HeartbeatAt() api.Time { return m.heartbeatAt.Add(m.slept) }
 
-// AwaitsRebalance reports whether the response to a JoinGroup or SyncGroup request is to come.
-func (c *Client) AwaitsRebalance() bool { return c.classic.join != 0 && c.classic.result == nil }
+// MaySleep reports whether the member waits for nothing but its own retries: not for a rebalance, a
+// call or a batch, nor for the end of a session that it has given up by not polling.
+func (m *Member) MaySleep(now api.Time) bool {
+	isGivenUp := m.clock(now) > m.pollDeadline.Add(m.Config.SessionTimeout())
+	awaitsRebalance := m.classic.join != 0 && m.classic.result == nil
+	return m.InPoll() && !awaitsRebalance || isGivenUp && !m.Busy() && !m.InCall()
+}
 
 // FetchRests reports whether a request is one that rests.
 func (c *Client) FetchRests(q *api.FetchRequest) bool {
