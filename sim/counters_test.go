@@ -94,7 +94,7 @@ func (seen reached) note(what string, holds bool) { seen[what] = seen[what] || h
 func (seen reached) step(r *recount, step event.Step, before world.Counters) {
 	for _, m := range r.w.Members {
 		seen.note("a slow batch", m.Busy())
-		seen.note("a classic rebalance", m.Rejoining())
+		seen.note("a classic rebalance", m.Rejoining() && len(m.Owned) > 0)
 	}
 	for _, g := range r.w.DescribeGroups() {
 		seen.note("unprocessed records", g.Unprocessed > 0)

@@ -17,3 +17,9 @@ func SetFallsMax(n int) (before int) {
 	before, fallsMax = fallsMax, n
 	return before
 }
+
+// SetMembersRest says whether members rest and sleep; it returns whether they did.
+func SetMembersRest(rests bool) (before bool) {
+	before, membersRest = membersRest, rests
+	return before
+}

@@ -87,9 +87,11 @@ func (s *randomSandbox) requireProgress(moves []string) (mirrored, waiting []boo
 	}
 	for i := range w.Members {
 		m := &w.Members[i]
-		if m.Polling() && !m.Rejected {
-			requireInGroup(s, w, m)
+		if !m.Polling() || m.Rejected {
+			require.Nil(s, w.Group(m.Cluster, m.Group).Session(m), m.Name)
+			continue
 		}
+		requireInGroup(s, w, m)
 		for _, p := range m.Owned {
 			waiting = append(waiting, requireCaughtUpOrWaiting(s, w, m, p))
 		}

@@ -46,6 +46,7 @@ var placeholders = map[string][]string{
 	"BROKER":   {"b1", "b2", "b3"},
 	"PRODUCER": {"p", "q", "x"},
 	"MEMBER":   {"a", "b", "c"},
+	"PAIR":     {"a", "b"},
 	"RACK":     {"a", "b", "c"},
 	"GROUP":    {"g", "h"},
 	"RESET":    {"earliest", "latest", "none"},
@@ -96,14 +97,18 @@ func (s *randomSandbox) play(moves []string) {
 		"consumer c t group=h auto.offset.reset=earliest isolation.level=read_committed",
 		"restart-group g PROTOCOL", "traffic p t every=1500ms", "txn x init async", "wait 4s")
 	for range 25 {
-		var err error
-		for text := range strings.SplitSeq(s.pick(moves...), "; ") {
-			err = s.try(text)
-		}
-		if err == nil {
+		if s.tryAll(s.pick(moves...)) == nil {
 			s.must("wait PAUSE")
 		}
 	}
+}
+
+// tryAll gives the commands of a move, and returns the error of the last.
+func (s *randomSandbox) tryAll(move string) (err error) {
+	for text := range strings.SplitSeq(move, "; ") {
+		err = s.try(text)
+	}
+	return err
 }
 
 func (s *randomSandbox) must(lines ...string) {

@@ -29,6 +29,7 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"NextConn":                        "the next id is a new one, whatever its number",
 			"NextMessage":                     "the next id is a new one, whatever its number",
 			"NextInternal":                    "the next id is a new one, whatever its number",
+			"nextOfConsumers":                 "the next id is a new one, whatever its number",
 			"NextSeq":                         "only the order of numbers given out matters",
 			"waiting":                         "counts the connections with a moment",
 			"mine":                            "says who holds the memory",
