@@ -88,10 +88,10 @@ public final class Wire implements Selectable {
         Connection connection = connections.remove(id);
         next.received.removeIf(response -> response.source().equals(id));
         next.connected.remove(id);
-        next.disconnected.remove(id);
-        if (connection != null) {
+        boolean droppedUnseen = next.disconnected.remove(id) != null;
+        if (connection != null || droppedUnseen) {
             idleMillis = 0; // a timeout ends the poll, after its sleep
-            report.accept(connection.name() + " close");
+            report.accept(new Connection(id).name() + " close");
         }
     }
 
