@@ -112,7 +112,8 @@ func (m *Member) HeartbeatAt() api.Time { return m.heartbeatAt.Add(m.slept) }
 // call or a batch, nor for the end of a session that it has given up by not polling.
 func (m *Member) MaySleep(now api.Time) bool {
 	isGivenUp := m.clock(now) > m.pollDeadline.Add(m.Config.SessionTimeout())
-	awaitsRebalance := m.classic.join != 0 && m.classic.result == nil
+	awaitsRebalance := m.classic.join != 0 && m.classic.result == nil ||
+		m.classic.prepareBy != 0 || m.async.step == committing
 	return m.InPoll() && !awaitsRebalance || isGivenUp && !m.Busy() && !m.InCall()
 }
 
