@@ -165,18 +165,20 @@ func (s *step) restSessions(coordinator api.NodeID, g *group.Group) (isChanged b
 	return isChanged
 }
 
-// countAttempt lets a member fall asleep once it has asked again and again in one situation, for so
-// long that its session and its requests would have timed out, and its metadata is as new as it gets.
+// countAttempt lets a member fall asleep if it asks again and again in one situation, even after
+// its session and its requests would have timed out, and its metadata is as new as it gets.
 func (s *step) countAttempt(m *world.Member) {
 	const attemptsMin = 4
 	if situation := s.situation(m); situation != m.Situation {
 		m.Situation, m.Since, m.Attempts = situation, s.w.Now, 0
 	}
-	m.Attempts++
 	lastRefresh, _ := m.Refresh()
 	isInformed := m.Rests(consumer.Refreshes) || m.WantsMetadata() || lastRefresh >= m.Since
 	isLong := s.w.Now >= m.Since.Add(m.Config.SessionTimeout()+consumer.APITimeout)
-	if m.Attempts > attemptsMin && isLong && isInformed && m.MaySleep(s.w.Now) && membersRest {
+	if isLong && isInformed && m.MaySleep(s.w.Now) && membersRest {
+		m.Attempts++
+	}
+	if m.Attempts > attemptsMin {
 		m.Sleep(s.w.Now)
 	}
 }

@@ -75,7 +75,7 @@ func TestRestingAndSleepingChangeNothing(t *testing.T) {
 				if s.tryAll(s.pick(restMoves...)) != nil {
 					continue
 				}
-				s.must(fmt.Sprintf("wait %dms", 140_000+s.draw.Below(20_000)))
+				s.must(fmt.Sprintf("wait %dms", 160_000+s.draw.Below(20_000)))
 				outcomes = append(outcomes,
 					strings.Replace(groupOutcome(s.run.W), "Completing", "Preparing", 1))
 				hasSlept = hasSlept || s.run.W.Members[0].IsAsleep() || s.run.W.Members[1].IsAsleep()
@@ -176,4 +176,10 @@ func BenchmarkAWeekOfAnIdleGroup(b *testing.B) {
 			}
 		})
 	}
+}
+
+func TestAMemberThatOnlyRefreshesItsMetadataStaysAwake(t *testing.T) {
+	w := scenario.Play(t, sim.NewRun(), idleGroup(classic)+
+		"; alter t partitions=3; close b; wait 5m")
+	require.Len(t, w.Member("a").Owned, 3)
 }

@@ -27,7 +27,7 @@ type Idleness struct {
 	// Informed is how far the broker that it last asked for metadata had read the metadata log.
 	Informed int64
 	// Situation sums up all that decides the member's responses. Since a time it is the same, and
-	// the member has made Attempts.
+	// the member has made Attempts after all that it could have been waiting for.
 	Situation uint64
 	Since     api.Time
 	Attempts  int64
@@ -49,7 +49,7 @@ func (i *Idleness) Sleep(now api.Time) { i.asleepAt = cmp.Or(i.asleepAt, now) }
 // Rouse lets it go on. Its periodic refreshes, which are minutes apart, have kept their times.
 func (m *Member) Rouse(now api.Time) {
 	pause := api.Span(now - cmp.Or(m.asleepAt, now))
-	m.slept, m.asleepAt, m.Since = m.slept+pause, 0, now
+	m.slept, m.asleepAt, m.Since, m.Attempts = m.slept+pause, 0, now, 0
 	if pause > 0 && !m.WantsMetadata() {
 		m.meta.updatedAt, m.resting = m.meta.updatedAt.Add(-pause), m.resting|Refreshes
 		m.skipRested(m.clock(now))
@@ -113,7 +113,7 @@ func (m *Member) HeartbeatAt() api.Time { return m.heartbeatAt.Add(m.slept) }
 func (m *Member) MaySleep(now api.Time) bool {
 	isGivenUp := m.clock(now) > m.pollDeadline.Add(m.Config.SessionTimeout())
 	awaitsRebalance := m.classic.join != 0 && m.classic.result == nil ||
-		m.classic.prepareBy != 0 || m.async.step == committing
+		m.clock(now) < m.classic.prepareBy || m.async.step == committing
 	return m.InPoll() && !awaitsRebalance || isGivenUp && !m.Busy() && !m.InCall()
 }
 
