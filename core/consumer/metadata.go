@@ -108,6 +108,7 @@ func (c *Client) takeHint(partition int32, hint leader) {
 		m.partitions[partition] = partitionLeader{leader: hint, seenEpoch: hint.epoch}
 		if !slices.Contains(m.brokers, hint.node) {
 			m.brokers = append(slices.Clip(m.brokers), hint.node)
+			slices.Sort(m.brokers)
 		}
 		if p := c.position(partition); p != nil {
 			c.followLeader(p)
