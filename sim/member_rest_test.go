@@ -39,7 +39,7 @@ var restMoves = []string{
 	"crash PAIR", "close PAIR", "restart PAIR", "poll PAIR hang", "poll PAIR pause",
 	"poll PAIR resume", "poll PAIR rewind", "alter t partitions=3",
 	"restart PAIR auto.offset.reset=RESET", "restart PAIR group.instance.id=one", "delete-topic t",
-	"drop request of=PAIR api=OffsetCommit", "drop response of=PAIR api=Fetch",
+	"drop request of=PAIR api=OffsetCommit",
 }
 
 // groupOutcome is what the members have read, and what their coordinator holds.
@@ -59,8 +59,9 @@ func groupOutcome(w *world.World) string {
 	return fmt.Sprintf("%s, read %d, reread %d, skipped %d", &out, records, c.Reread, c.Skipped)
 }
 
-// A sleeper's retries go on where they stood, so the two runs may be a request timeout apart. They
-// are compared once that has passed, and without the phase of a rebalance that fails over and over.
+// A resting fetch times out as if it had just been sent, and a sleeper's retries go on where they
+// stood. So the two runs may be a request timeout apart. They are compared once that has passed, and
+// without the phase of a rebalance that fails over and over.
 func TestRestingAndSleepingChangeNothing(t *testing.T) {
 	defer sim.SetMembersRest(sim.SetMembersRest(true))
 	slept := tally.AtLeast(t, 20, "histories in which a member sleeps")

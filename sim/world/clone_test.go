@@ -11,6 +11,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/controller"
+	"highwater/core/group"
 	"highwater/core/log"
 	"highwater/core/metadata"
 	"highwater/core/producer"
@@ -32,6 +33,7 @@ var shared = []reflect.Type{
 	reflect.TypeFor[api.FetchRequest](),
 	reflect.TypeFor[api.WriteTxnMarkersRequest](),
 	reflect.TypeFor[txn.Coordinator](),
+	reflect.TypeFor[group.Group](),
 	reflect.TypeFor[metadata.Config](),
 	reflect.TypeFor[metadata.Image](),
 	reflect.TypeFor[tier.Store](),
@@ -40,7 +42,7 @@ var shared = []reflect.Type{
 // replaced are fields that hold a slice which is never changed in place: a change puts another one
 // there.
 var replaced = []string{"Replica.ISR", "Proposal.ISR", "Conn.Queue", "Fetcher.Lost", "Net.Cuts",
-	"Reading.Rows", "Verifying.Parts"}
+	"Reading.Rows", "Verifying.Parts", "GroupShard.Groups"}
 
 // TestCloneIsDeep fills every field of a node, clones it, changes every leaf of the clone and looks
 // whether the original has noticed. A field that Clone forgets is found here.

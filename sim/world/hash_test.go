@@ -1,6 +1,8 @@
 package world
 
 import (
+	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -28,17 +30,13 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			}
 			w.mix(k)
 		},
-		Micros: []string{"Clusters.Maintenance.CheckAt", "Clusters.Maintenance.Deadline",
-			"Alarms.At", "Members.StartedAt", "Members.LastHeartbeat",
-			"Members.HeartbeatAt", "Members.FetchAt", "Members.CommitAt", "Members.PollDeadline",
-			"Members.Batch.Start", "Members.Batch.End", "Members.MetadataAt",
-			"Groups.Classic.Deadline", "Groups.Expiry.EmptySince", "Groups.Expiry.At",
-			"Groups.Offsets.CommittedAt", "Members.StartsAt",
-			"Groups.Sessions.HeardAt", "Groups.Sessions.ExpiresAt", "Traffic.NextAt",
-			"Traffic.PeakUntil", "Link.BusyUntil", "Members.Results.Saved.At",
-			"Members.Results.Saved.SentAt", "Members.Results.InWork.At",
-			"Members.Results.InWork.SentAt", "Producers.Sends.List.TakenAt",
-			"Producers.Sends.List.AckedAt", "Producers.Sends.List.RetryAt"},
+		Interface: func() any { return &api.EndTxnRequest{} },
+		Micros: slices.Concat(timesIn("Members", reflect.TypeFor[Member]()),
+			timesIn("Groups", reflect.TypeFor[Group]()),
+			[]string{"Clusters.Maintenance.CheckAt", "Clusters.Maintenance.Deadline", "Alarms.At",
+				"Traffic.NextAt", "Traffic.PeakUntil", "Link.BusyUntil",
+				"Producers.Sends.List.TakenAt", "Producers.Sends.List.AckedAt",
+				"Producers.Sends.List.RetryAt"}),
 		Millis: []string{"Producers.Sends.List.Timestamp"},
 		Except: map[string]string{
 			"Now":                 "is the moment that times count from",
@@ -57,6 +55,25 @@ func TestEveryFieldShowsInTheKey(t *testing.T) {
 			"owned":               "says who holds the memory",
 		},
 	})
+}
+
+// timesIn lists the paths to the times in a type.
+func timesIn(path string, t reflect.Type) (paths []string) {
+	switch {
+	case t == reflect.TypeFor[api.Time]():
+		return []string{path}
+	case t.Kind() == reflect.Slice, t.Kind() == reflect.Pointer:
+		return timesIn(path, t.Elem())
+	case t.Kind() == reflect.Struct:
+		for f := range t.Fields() {
+			name := path
+			if !f.Anonymous {
+				name += "." + f.Name
+			}
+			paths = append(paths, timesIn(name, f.Type)...)
+		}
+	}
+	return paths
 }
 
 // TestEveryFieldOfAMirrorMakerShowsInTheKey holds Mix to the struct.
