@@ -62,7 +62,7 @@ func asRecorded(t *testing.T, commands []string) (lines []string) {
 		switch words := strings.Fields(command); {
 		case strings.Contains(command, " assignment="):
 			assigned = append(assigned, words[1])
-		case words[0] == "wait" && !after.IsDark(0):
+		case words[0] == "wait" && words[1] != "brief" && !after.IsDark(0):
 			lines = append(lines, leadersOf(after, assigned)...)
 		case words[0] == "reset-offsets":
 			lines = append(lines, words[1]+" committed:"+offsetsOf(&after.Clusters[0], words[1]))

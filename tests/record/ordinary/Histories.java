@@ -20,6 +20,9 @@ public class Histories {
   /** If all clusters create __consumer_offsets at once, a first join outlasts a history's wait. */
   static final Duration STAGGER = Duration.ofSeconds(15);
 
+  /** Even an idle cluster takes nearly a tenth of a core. */
+  static final int AT_ONCE = Integer.getInteger("clusters", 8);
+
   final Path file;
   final List<String> lines;
   final Nodes nodes;
@@ -55,7 +58,7 @@ public class Histories {
   }
 
   public static void main(String[] args) throws Exception {
-    var results = new ExecutorCompletionService<Void>(Executors.newCachedThreadPool());
+    var results = new ExecutorCompletionService<Void>(Executors.newFixedThreadPool(AT_ONCE));
     for (int i = 2; i < args.length; i++) {
       Path file = Path.of(args[i]);
       int firstPort = Integer.parseInt(args[1]) + Nodes.PORTS * (i - 2);
@@ -80,6 +83,7 @@ public class Histories {
   }
 
   void play() throws Exception {
+    nodes.placeCoordinators();
     began = Instant.now();
     for (String text : lines) {
       log(text);
@@ -116,6 +120,7 @@ public class Histories {
 
   void run(Line line) throws Exception {
     String verb = line.takeWord();
+    boolean isBrief = verb.equals("wait") && line.takeFlag("brief");
     String name = line.hasWord() ? line.takeWord() : "";
     switch (verb) {
       case "topic" -> nodes.admin(a -> a.createTopics(List.of(newTopic(name, line))).all());
@@ -135,9 +140,11 @@ public class Histories {
       case "producer" -> senders.put(name, new Sender(config(name, line)));
       case "send" -> send(senders.get(name), line);
       case "produce" -> send(senders.get(name), line).forEach(CompletableFuture::join);
-      case "txn" -> call(name, transactionCall(senders.get(name).producer, line.takeWord()));
+      case "txn" -> call(name, transactionCall(senders.get(name).producer, line));
       case "consumer" -> addMember(name, line);
       case "close" -> members.get(name).close();
+      case "poll" -> members.get(name).control(line.takeWord());
+      case "processing-time" -> members.get(name).processing = Line.duration(line.takeWord());
       case "crash" -> crash(name);
       case "restart" -> restart(name);
       case "consume" -> consume(name, line);
@@ -145,7 +152,9 @@ public class Histories {
       case "reset-offsets" -> resetOffsets(name, line);
       case "wait" -> {
         Thread.sleep(Line.duration(name));
-        recordLeaders();
+        if (!isBrief) {
+          recordLeaders();
+        }
       }
       default -> throw new IllegalArgumentException("unknown command " + verb);
     }
@@ -197,8 +206,10 @@ public class Histories {
   void addMember(String name, Line line) {
     var config = consumerConfig(name, line);
     Queue<String> keys = got.get(name);
-    members.put(name, new Member(line, config, r -> keys.add(r.key()), e -> threw(name, e),
-        partitions -> log(name + " has " + partitions)));
+    members.put(name, new Member(line, config, r -> {
+      keys.add(r.key());
+      log(name + " got " + r.key());
+    }, e -> threw(name, e), partitions -> log(name + " has " + partitions)));
     members.get(name).start();
   }
 
@@ -295,10 +306,13 @@ public class Histories {
     return results;
   }
 
-  static Runnable transactionCall(KafkaProducer<String, String> producer, String action) {
+  Runnable transactionCall(KafkaProducer<String, String> producer, Line line) {
+    String action = line.takeWord();
     return switch (action) {
       case "init" -> producer::initTransactions;
       case "begin" -> producer::beginTransaction;
+      case "offsets" -> () -> members.get(line.take("of").orElseThrow())
+          .withOffsets(producer::sendOffsetsToTransaction);
       case "commit" -> producer::commitTransaction;
       case "abort" -> producer::abortTransaction;
       default -> throw new IllegalArgumentException("unknown action " + action);

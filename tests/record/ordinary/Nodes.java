@@ -5,7 +5,7 @@ import java.util.*;
 import java.util.concurrent.*;
 import java.util.function.*;
 import java.util.stream.*;
-import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.*;
 import org.apache.kafka.common.*;
 
 /** A controller, "ctl", and its brokers, "b1" and so on, with Kafka's defaults. */
@@ -47,6 +47,27 @@ final class Nodes {
     }
     start(CONTROLLER).join();
     startBrokers();
+  }
+
+  /**
+   * Kafka places an internal topic at random. If it has one partition, this picks the brokers in
+   * their order, so that a history knows which is the coordinator.
+   */
+  void placeCoordinators() throws ExecutionException, InterruptedException {
+    place("offsets.topic.num.partitions", "__consumer_offsets", Map.of());
+    place("transaction.state.log.num.partitions", "__transaction_state",
+        Map.of("min.insync.replicas", "2"));
+  }
+
+  private void place(String count, String name, Map<String, String> more)
+      throws ExecutionException, InterruptedException {
+    if (!"1".equals(settings.get(count))) {
+      return;
+    }
+    var configs = new HashMap<>(more);
+    configs.putAll(Map.of("cleanup.policy", "compact", "segment.bytes", "104857600"));
+    var topic = new NewTopic(name, Map.of(0, List.of(1, 2, 3))).configs(configs);
+    admin(a -> a.createTopics(List.of(topic)).all());
   }
 
   void addBroker() throws IOException {
@@ -151,6 +172,10 @@ final class Nodes {
         log.dirs=%7$s
         log.cleaner.dedupe.buffer.size=4194304
         metrics.jmx.exclude=.*
+        num.io.threads=2
+        num.network.threads=1
+        group.coordinator.threads=1
+        metadata.max.idle.interval.ms=0
         """.formatted(id(node), isController ? "controller" : "broker",
             isController ? "CONTROLLER" : "PLAINTEXT", port(node) + PORTS / 2, address(node),
             address(CONTROLLER), directory.resolve(node + ".data")));
