@@ -90,7 +90,7 @@ func (s *step) sendPositions(m *world.Member) (txnCall, error) {
 	}
 	of := producer.Group{ID: m.Group, GenerationID: m.Identity.Generation,
 		MemberID: m.Identity.MemberID, InstanceID: m.Identity.InstanceID}
-	offsets := m.Consumed()
+	offsets := m.Processed()
 	return func(c *producer.Client, now api.Time) (producer.TxnCallID, producer.Effects) {
 		return c.SendOffsets(now, of, offsets)
 	}, nil

@@ -45,7 +45,13 @@ type asyncState struct {
 	isFenced bool
 	// offsetsBy ends the wait for committed offsets, or is 0.
 	offsetsBy api.Time
+	// lost are the positions that it has given up since the application's last poll.
+	lost []api.TxnOffset
 }
+
+// Processed returns the offsets that an application sends to a transaction. It knows them from its
+// last poll, even if the background thread has given up their partitions since.
+func (c *Client) Processed() []api.TxnOffset { return append(c.Consumed(), c.async.lost...) }
 
 // runAsync is an iteration of AsyncKafkaConsumer.poll, and then one of the background thread. A
 // poll that has records in stock does not wait for that thread, so an auto commit includes them.
@@ -135,6 +141,7 @@ func (t turn) beginReconciliation() {
 func (t turn) runCallback() {
 	switch s := &t.async; {
 	case s.stage == stale:
+		s.lost = t.Consumed()
 		t.loseAll()
 		s.stage, t.e.goesOn = unsubscribed, true
 		if s.isFenced {
