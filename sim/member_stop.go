@@ -12,7 +12,8 @@ import (
 )
 
 // closeApplications shuts members and their copy readers down cleanly. An application notices the
-// request at its next poll, so time passes until each has processed its batch, and has left.
+// request at its next poll, so time passes until each has processed its batch, and has left. One that
+// moves to another cluster does not wait for a coordinator that it cannot reach.
 func (s *step) closeApplications(members ...*world.Member) {
 	var processes []*world.Member
 	for _, m := range members {
@@ -28,7 +29,7 @@ func (s *step) closeApplications(members ...*world.Member) {
 			func(m *world.Member) bool { return !m.Running })
 		for _, m := range running {
 			s.renewOffsets(m, m.Config.AutoCommit)
-			m.Shutdown()
+			m.Shutdown(m.Cluster == s.at || s.w.ReachesCoordinator(m))
 		}
 		s.awaitMembers(func(m *world.Member) bool { return !m.Running }, running...)
 	}

@@ -71,7 +71,7 @@ func TestACrashFallsBetweenTheResultAndTheCommit(t *testing.T) {
 	checkLedger(t, shop, "missed-cause", map[string][2]string{
 		"work in hand is not missed": {first + "wait 3s", "0 0 0 0 no-damage"},
 		"an early commit skips":      {first + "wait 3s" + crash, "0 0 0 1 passed"},
-		"and never repeats":          {first + "wait 4500ms" + crash, "1 0 0 0 no-damage"},
+		"and never repeats":          {first + "wait 6500ms" + crash, "1 0 0 0 no-damage"},
 	})
 	checkLedger(t, shop, "repeat-cause", map[string][2]string{
 		"a late commit never skips": {after + "wait 3s" + crash, "1 0 0 0 no-damage"},

@@ -40,8 +40,8 @@ type Member struct {
 	Idleness
 
 	// held is what poll has returned, while the application commits it first.
-	held      []Polled
-	isClosing bool
+	held                 []Polled
+	isClosing, isHurried bool
 	// actedAt is the last turn of its client, by that one's clock. Later timers are still to be served.
 	actedAt api.Time
 }
@@ -144,8 +144,9 @@ func (m *Member) WarmCoordinator(id int32) {
 // Commit lets the application call commitSync.
 func (m *Member) Commit(now api.Time) { m.CommitSync(m.clock(now)) }
 
-// Shutdown asks the application to close its consumer, which it does after its batch.
-func (m *Member) Shutdown() { m.isClosing = true }
+// Shutdown asks the application to close its consumer, which it does after its batch. Unless it
+// waits, the timeout of close is zero.
+func (m *Member) Shutdown(waits bool) { m.isClosing, m.isHurried = true, !waits }
 
 // Act is one turn of the application and its client. The Polled of its effects are the records
 // that the application begins to process.
@@ -163,6 +164,9 @@ func (m *Member) Act(now api.Time) Effects {
 	if m.isClosing && !m.Busy() && !m.InCall() {
 		m.isClosing = false
 		m.Close(m.clock(now))
+		if c := &m.commits; m.isHurried {
+			c.closeBy, c.sync.deadline = m.clock(now), min(c.sync.deadline, m.clock(now))
+		}
 		return Effects{Events: []event.Event{m.event(event.PollChanged, why.ConsumerClosed)}}
 	}
 	m.isProcessing, m.actedAt = m.Busy() && !m.Hung, m.clock(now)

@@ -76,7 +76,7 @@ func TestIntervalsLastAsLongAsTheirCauses(t *testing.T) {
 			[]int64{14, 7}},
 		{"consumer-groups/reread", "uptime=4s",
 			"running:billing-2 auto-commit:billing-2 session:billing-2", api.Second,
-			[]int64{5, 4, 43}},
+			[]int64{5, 3, 43}},
 		{"tiers/fetched", "latency=600ms", "remote-read:billing remote-wait:billing",
 			100 * api.Millisecond, []int64{6, 5}},
 		{"when-it-fails/verdict", "outage=1h", "offline:b1 retries", api.Minute, []int64{60, 46}},

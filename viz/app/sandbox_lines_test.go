@@ -298,7 +298,7 @@ func TestAConsumerHoldsWhatItReadAndNotWhatHasTheOffsetNow(t *testing.T) {
 	s := atSandbox(t)
 	edit(t, s, `cluster brokers=2
 topic orders replicas=2 unclean.leader.election.enable=true
-consumer billing orders group.id=billing auto.offset.reset=earliest
+consumer billing orders group.id=billing auto.offset.reset=earliest group.protocol=consumer
 producer shop
 stop b2
 produce shop orders records=(bob=2)

@@ -44,7 +44,7 @@ func TestTheCauseChoosesTheChanges(t *testing.T) {
 		"a crashed consumer": {"consumer d t group=g; 20s; crash c; 55s",
 			"short-session supervise"},
 		"a rebalance loop": {"restart-group g max.poll.interval.ms=10000; 10s; " +
-			"processing-time c 5s; 100s", "small-polls long-poll"},
+			"processing-time c 5s; 100s", "faster-processing small-polls long-poll"},
 		"a seek to the end": {"poll c pause; 5s; poll c skip; poll c resume; 10s", "rewind-group"},
 		"a paused consumer": {"poll c pause; 20s", ""},
 		"no consumer":       {"close c; 20s", "supervise"},
@@ -206,8 +206,8 @@ func TestAChangeIsNotChargedWithARestartsBuffer(t *testing.T) {
 }
 
 func TestSyncedOffsetsSaveAGroupThatMovesToMirrorMakersCopy(t *testing.T) {
-	r := replayed(t, scene+"; cluster brokers=1; mirrormaker mm from=1 on=2 topics=(t); 70s; "+
-		"close c; 10s; consumer d A.t group=g on=2; 10s", groupSyncKey+"=true")
+	r := replayed(t, scene+"; 10s; cluster brokers=1; mirrormaker mm from=1 on=2 topics=(t); "+
+		"70s; close c; 10s; consumer d A.t group=g on=2; 10s", groupSyncKey+"=true")
 	assert.Positive(t, r.Own.Skipped)
 	assert.Zero(t, r.Other.Skipped)
 	assert.Equal(t, []string{"reread"}, ids(r.Prices))

@@ -103,7 +103,7 @@ func TestAnnouncementsNeverChange(t *testing.T) {
 
 func TestRecordsRewindToTheMomentOfTheDamage(t *testing.T) {
 	var found api.Time
-	w := play(t, orders+reading+"; produce app orders count=40 key=k%d; wait 3s; poll c1 rewind;"+
+	w := play(t, orders+reading+"; produce app orders count=40 key=k%d; wait 9s; poll c1 rewind;"+
 		"wait 2s", func(w *world.World) {
 		if found == 0 && w.Counters().Reread > 0 {
 			found = w.Now

@@ -171,18 +171,18 @@ var incidents = []struct {
 		"crash c1; restart c1 auto.commit.interval.ms=1000; wait 55s",
 		[]string{"read 3 records of orders-0 again: offsets 0–2 (`alice=v1`, `bob=v2`, …).",
 			"c1 crashed", "`auto.commit.interval.ms=60000`"}},
-	{"no commit", orders + reading + " enable.auto.commit=false; wait 2s;" + first +
+	{"no commit", orders + reading + " enable.auto.commit=false; wait 7s;" + first +
 		"restart c1; wait 9s",
 		[]string{"again: offset 0", "c1 gave up the partition", "`enable.auto.commit=false`"}},
-	{"session timeout", orders + reading + " auto.commit.interval.ms=60000; wait 2s;" + first +
+	{"session timeout", orders + reading + " auto.commit.interval.ms=60000; wait 7s;" + first +
 		"network cut c1;" +
 		"consumer c2 orders group=billing auto.offset.reset=earliest; wait 60s",
 		[]string{"again: offset 0", "c1 lost its coordinator"}},
-	{"no coordinator", orders + reading + " auto.commit.interval.ms=60000; wait 2s;" + first +
+	{"no coordinator", orders + reading + " auto.commit.interval.ms=60000; wait 7s;" + first +
 		"network cut c1; restart c1; network heal c1; wait 60s",
 		[]string{"again: offset 0", "the coordinator was unavailable"}},
 	{"poll timeout", orders + reading +
-		" max.poll.interval.ms=5000 enable.auto.commit=false;" + "wait 2s;" + first +
+		" max.poll.interval.ms=5000 enable.auto.commit=false;" + "wait 7s;" + first +
 		"poll c1 hang; wait 9s; poll c1 resume; wait 9s",
 		[]string{"again: offset 0", "c1 hung for longer than `max.poll.interval.ms`"}},
 	{"seek", orders + reading + "; wait 2s;" + first + two + "poll c1 rewind; wait 2s",
