@@ -52,7 +52,7 @@ var recountThemes = [][]string{
 		"add-mirror; wait 5s; network cut 1 2; wait 5s; outage begin on=1; mirror a-to-b stop; " +
 			"wait 9s; outage end on=1; wait 9s",
 		"add-mirror; restart MEMBER on=2 auto.offset.reset=RESET",
-		"add-mirror; consumer d t group=k enable.auto.commit=false; wait 5s; close d; wait 5s; " +
+		"add-mirror; consumer d t group=k enable.auto.commit=false; wait 12s; close d; wait 5s; " +
 			"restart d on=2",
 	},
 }
