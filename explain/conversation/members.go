@@ -242,9 +242,11 @@ func (r *reader) linkMembers(h *trace.Happening, turns []*Turn) {
 		switch {
 		case t.isOfMember():
 			known = r.membership[t.To]
-			hasActed := t.Case == Rebalancing && known != nil && known.Name == Revoked
-			isKnown := hasActed || t.repeats(known)
-			if t.Wire.Answer && t.Wire.Lost == why.None && t.role > housekeeping && !isKnown {
+			if t.Name == GroupError && !t.has(struck) && known != nil && known.heeds(t) {
+				t.role = housekeeping
+			}
+			isHeard := t.Wire.Answer && t.Wire.Lost == why.None
+			if isHeard && t.role > housekeeping && !t.repeats(known) {
 				r.membership[t.To] = t
 			}
 		case reason == why.ConsumerClosed && t.partOf == nil: // the command has said so already
@@ -265,6 +267,12 @@ func (r *reader) linkMembers(h *trace.Happening, turns []*Turn) {
 			}))
 		}
 	}
+}
+
+// heeds reports whether a member has already done in this turn what a later error asks of it.
+func (t *Turn) heeds(later *Turn) bool {
+	isFenced := later.Case == UnknownMember && t.Event.Why == why.MemberFenced
+	return t.Name == Revoked && (isFenced || later.Case == Rebalancing)
 }
 
 func (r *reader) lastCommandOf(node api.NodeID) *Turn {

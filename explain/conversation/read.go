@@ -77,6 +77,31 @@ func (c *Conversation) replay(q *Question, goOn func(api.Time) bool) *reader {
 // Find returns the press that has or folds an address, or else the nearest. It is -1 without any.
 func (c *Conversation) Find(a Address) int { return min(search(c.Turns, a), len(c.Turns)-1) }
 
+// Nearest finds the turn of a name, told or folded, that is nearest to a time. If several follow
+// each other closely there, nth counts them from 0. Without that name, any press will do.
+func (c *Conversation) Nearest(name Name, at api.Time, nth int) Address {
+	turns := slices.Concat(c.all, c.Turns)
+	turns = slices.DeleteFunc(turns, func(t *Turn) bool { return t.Name != name })
+	sorting.Stable(turns, byAddress)
+	turns = slices.Compact(turns)
+	if len(turns) == 0 {
+		turns, nth = c.Turns, 0
+	}
+	if len(turns) == 0 {
+		return Address{}
+	}
+	nearest := slices.MinFunc(turns, func(a, b *Turn) int {
+		return cmp.Compare(max(a.At-at, at-a.At), max(b.At-at, at-b.At))
+	})
+	for _, t := range turns[slices.Index(turns, nearest)+1:] {
+		if nth <= 0 || t.At > nearest.At.Add(briefWait) {
+			break
+		}
+		nearest, nth = t, nth-1
+	}
+	return nearest.Address
+}
+
 // reader cuts happenings into turns. The question decides only which repeats it may forget.
 type reader struct {
 	*Question

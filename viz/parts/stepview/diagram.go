@@ -163,11 +163,11 @@ func (d diagram) lifeline(n Node, head draw.Box) {
 	title, words := head, d.T.Words(theme.Body).Bold().At(draw.Middle)
 	const oneRowFrom = 72
 	if d.pitch() < oneRowFrom { // the names take two rows in turn, and a role replaces its name
+		title.Y += float32(slices.Index(d.nodes, n) % 2 * headRow / 2)
 		n.Title, n.Role = cmp.Or(n.Role, n.Title), ""
 		words.Px, title.H = theme.Tiny, headRow/2
 		title.W = min(words.Width(n.Title)+1, 2*d.pitch()-margin)
 		title.X = min(max(x-title.W/2, d.box.X), d.box.Right()-title.W)
-		title.Y += float32(slices.Index(d.nodes, n) % 2 * headRow / 2)
 	}
 	named(d.Kit, "lifeline "+n.Name, head, func() {
 		if n.Role != "" {

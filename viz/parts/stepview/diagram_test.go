@@ -35,6 +35,8 @@ func TestTheRowsOfADiagram(t *testing.T) {
 	answers := Row{Shape: Response, From: b1, To: shop, Label: "answer"}
 	lost, rejects := answers, answers
 	lost.Lost, rejects.Rejects = true, true
+	coordinator := b1
+	coordinator.Role = "coordinator"
 	tell(t, "diagram", []story{
 		{rule: "Nodes stand by their rank. The current row is lit, and a response is dashed.",
 			paint: diagramOf(300, 4, 3, Row{Label: "start"}, note(b1, "decides"), asks, answers)},
@@ -54,6 +56,10 @@ func TestTheRowsOfADiagram(t *testing.T) {
 		{rule: "In narrower ones, the names take two rows in turn.", kinds: "lifeline",
 			paint: diagramOf(150, 3, 2, note(Node{Name: "a", Title: "a very long client name"}, ""),
 				note(b1, ""), note(Node{Name: "c", Title: "controller", Rank: 9}, ""))},
+		{rule: "A role stands under its node's name.", kinds: "lifeline",
+			paint: diagramOf(300, 2, 1, note(shop, ""), note(coordinator, ""))},
+		{rule: "In a narrow column it replaces that name.", kinds: "lifeline",
+			paint: diagramOf(140, 2, 1, note(shop, ""), note(coordinator, ""))},
 	})
 }
 

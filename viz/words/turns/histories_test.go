@@ -58,8 +58,8 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 		says:     "No send was waiting", never: "unacknowledged"},
 	{rule: "a commit that the power failure took is not blamed on the consumer",
 		commands: oneBroker + "consumer c t group=g auto.offset.reset=earliest; " +
-			"produce p t key=a; produce p t key=b; wait 10s; close c; kill b1 losing=1; " +
-			"start b1; wait 20s; restart c; wait 20s",
+			"produce p t key=a; produce p t key=b; wait 10s; close c; kill b1 losing=2; " +
+			"start b1; wait 60s; restart c; wait 20s",
 		says: "lost that commit", never: "without committing"},
 	{rule: "a restarted broker waits for its own session, and no leader changes",
 		commands: oneBroker + "produce p t key=a; kill b1; start b1; produce p t key=b",
@@ -69,7 +69,7 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 			"produce p t records=(b=2); kill b1 losing=1 torn; start b1; wait 20s; consume c t",
 		says: "reads a=1 and b=2", never: "lost"},
 	{rule: "a busy member does not wait for a heartbeat",
-		commands: oneBroker + "produce p t count=6; consumer c t group=g processing=4s " +
+		commands: oneBroker + "produce p t count=6; consumer c t group=g processing=6s " +
 			"auto.offset.reset=earliest max.poll.interval.ms=10000 max.poll.records=3 " +
 			"commit=after group.protocol=consumer; wait 90s",
 		says: "still busy with an earlier batch", never: "at its next heartbeat"},

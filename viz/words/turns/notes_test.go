@@ -411,7 +411,7 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "a paused consumer misses a tombstone",
 		commands: "cluster; topic t cleanup.policy=compact segment.ms=60000 " +
 			"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; consumer c t" +
-			fromStart + "; wait 6s; poll c pause; produce p t records=(a); wait 2min; " +
+			fromStart + "; wait 6s; poll c pause; wait 1s; produce p t records=(a); wait 2min; " +
 			"produce p t records=(b=1); wait 5min; produce p t records=(c=1); wait 5min; " +
 			"poll c resume; wait 10s",
 		says: "removed while it was paused"},
@@ -439,10 +439,10 @@ var tables = []struct{ rule, commands, says, never string }{
 			"produce p t records=(a=1) timestamps=(30m); produce p t records=(a=2); wait 8s; " +
 			"produce p t records=(b=1); wait 40s",
 		says: "in the active segment; segment.ms counts from|ahead"},
-	{rule: "a late auto-commit of KIP-848 is a shortcut",
-		commands: slowBatch + "consumer; wait 35s", says: "In Kafka 4.2 that is a race"},
-	{rule: "a classic member has none",
-		commands: slowBatch + "classic; wait 35s", says: "repeated reads", never: "a race"},
+	{rule: "a slow member of KIP-848 reads its batch again and again",
+		commands: slowBatch + "consumer; wait 35s", says: "repeated reads"},
+	{rule: "so does a classic one",
+		commands: slowBatch + "classic; wait 35s", says: "repeated reads"},
 	{rule: "the rest of a wait is said to have no known cause",
 		commands: oneBroker + "consumer c t group.id=g group.protocol=classic; wait 10s; " +
 			"close c; produce p t count=2; delete-records t before=1; " +
