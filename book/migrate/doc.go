@@ -13,7 +13,8 @@
 //     errors name lines. A lesson file has no version, so the old word must be unambiguous.
 //  3. If the book drops a lesson, a scene, a stop, a variant or a value, add it to names.txt.
 //  4. If a machine's setup or moves change, copy the former ones into machines, without the words.
-//  5. Test the old form beside the step. tests/testdata/released/frozen.txt must not change.
+//  5. If the steps of a scene get other numbers, list what the former ones were in steps.txt.
+//  6. Test the old form beside the step. tests/testdata/released/frozen.txt must not change.
 //
 // Recordings and the browser's storage are read before any Go has loaded, so the page's scripts
 // have their half of the door in web.

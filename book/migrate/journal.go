@@ -18,6 +18,7 @@ const (
 	firstWithPlainJournal   = 15
 	firstWithKafkasDefaults = 16
 	lastWithEveryRetry      = 16
+	lastWithSilentMembers   = 17
 	sandbox                 = "sandbox"
 )
 

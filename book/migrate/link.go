@@ -35,8 +35,10 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 	if version < firstWithKafkasDefaults {
 		l = withFormerMoves(l, base)
 	}
-	if isFormer || version == lastWithEveryRetry {
-		l = withTodaysSteps(l, isFormer)
+	if isFormer {
+		l = withTodaysSteps(l, firstWithPlainJournal)
+	} else if version == lastWithEveryRetry || version == lastWithSilentMembers {
+		l = withTodaysSteps(l, version)
 	}
 	l = withFormerHistory(l)
 	step, _ := strconv.Atoi(l.Get("at"))
@@ -48,6 +50,9 @@ func Link(l link.Link, find func(id string) *lesson.Lesson) (link.Link, error) {
 		return l, err
 	}
 	l, gameErr := withFormerMachine(l, version)
+	if 0 < version && version <= lastWithSilentMembers {
+		l = withFormerSteps(l)
+	}
 	placed, _ := Place(l)
 	if find(placed.Get("lesson")) == nil && find(l.Get("lesson")) != nil {
 		// Its scene has moved to a lesson that this page has not loaded.

@@ -41,11 +41,12 @@ func mayRegister(w *world.World) bool {
 	})
 }
 
-// refusedRegistrations counts them in the steps of a timeline after the first ones.
-func refusedRegistrations(t *trace.Timeline, after int) (count int) {
-	isRefusal := func(e event.Event) bool { return e.Why == why.SessionStillValid }
+// newSteps counts the steps of a timeline, after the first ones, that an earlier version may have
+// lacked: a refused registration, and what a member has done at once up to version 17.
+func newSteps(t *trace.Timeline, after int) (count int) {
+	isNew := func(e event.Event) bool { return e.Why == why.SessionStillValid || e.Group != "" }
 	for n := after + 1; n <= t.Len(); n++ {
-		if slices.ContainsFunc(t.Step(n).Events, isRefusal) {
+		if slices.ContainsFunc(t.Step(n).Events, isNew) {
 			count++
 		}
 	}
@@ -56,10 +57,12 @@ func isWait(e trace.Entry) bool { return strings.HasPrefix(e.Command(), "wait ")
 
 // untilLastDoubt is how many entries must be played to see every one that may have changed.
 func untilLastDoubt(entries []trace.Entry) (count int) {
-	isPossible := false
+	isPossible, hasMembers := false, false
 	for i, e := range entries {
 		isPossible = isPossible || mayChangeWaits.MatchString(e.Text)
-		if isPossible && isWait(e) || strings.HasPrefix(e.Text, "drop-re") {
+		hasMembers = hasMembers || strings.HasPrefix(e.Text, "consumer ")
+		if isPossible && isWait(e) || hasMembers && !e.IsClock() ||
+			strings.HasPrefix(e.Text, "drop-re") {
 			count = i + 1
 		}
 	}
@@ -70,8 +73,9 @@ func untilLastDoubt(entries []trace.Entry) (count int) {
 //
 // It renumbers the steps after a wait that has got longer, whose stored end would cut it short. A
 // link does not say whether its wait was interrupted. One that has most of today's steps was not.
-// It also does so after a long wait, which up to version 16 had a step for every repeated failure.
-func withTodaysSteps(l link.Link, mayBeLonger bool) link.Link {
+// It also does so after a long wait, which up to version 16 had a step for every repeated failure,
+// and after any command in a world with a group's members.
+func withTodaysSteps(l link.Link, version int) link.Link {
 	j, damage := trace.ParseLink(l.Get("j"))
 	if damage != nil || untilLastDoubt(j.Lines) == 0 { // the reader of links reports the damage
 		return l
@@ -87,21 +91,26 @@ func withTodaysSteps(l link.Link, mayBeLonger bool) link.Link {
 		if i+1 < len(j.Lines) {
 			end = j.Lines[i+1].At
 		}
-		registers := isWait(j.Lines[i]) && mayRegister(p.World())
-		if registers || mayBeLonger && isWait(j.Lines[i]) && takesMoreSteps(p.World()) {
+		hasEveryRetry := version <= lastWithEveryRetry
+		registers := hasEveryRetry && isWait(j.Lines[i]) && mayRegister(p.World())
+		retries := version < lastWithEveryRetry && isWait(j.Lines[i]) && takesMoreSteps(p.World())
+		hasMembers := len(p.World().Members) > 0 && !j.Lines[i].IsClock()
+		if registers || retries || hasMembers {
 			whole := trace.NewPlayer(p.Timeline(), p.Len())
 			err := whole.Again(j.Lines[i], trace.StepsMax)
 			added := whole.Len() - end
 			ahead += whole.Work() - p.Work()
-			unexplained := added - refusedRegistrations(whole.Timeline(), p.Len())
+			unexplained := added - newSteps(whole.Timeline(), p.Len())
 			if err == nil && added > 0 && unexplained*addedShare <= whole.Len()-p.Len() {
 				l, end = withStepsAdded(l, j.Lines[i+1:], end, added), end+added
 			}
 		}
-		j.Lines[i].Text = withFormerDrop(p.World(), j.Lines[i].Text)
+		if hasEveryRetry {
+			j.Lines[i].Text = withFormerDrop(p.World(), j.Lines[i].Text)
+		}
 		lullAt := p.World().Now.Add(sim.LullTime)
 		err := p.Again(j.Lines[i], end) // the reader of links reports it
-		mayBeShorter := registers || p.World().Now > lullAt
+		mayBeShorter := registers || hasMembers || hasEveryRetry && p.World().Now > lullAt
 		if err == nil && p.Len() < end && end < trace.StepsMax && mayBeShorter {
 			l = withStepsAdded(l, j.Lines[i+1:], end, p.Len()-end)
 		}

@@ -24,7 +24,8 @@ func stepsAdded(t *testing.T, commands string, early int) int {
 	last := len(j.Lines) - 1
 	j.Lines[last].At -= early
 	stored := j.Lines[last].At
-	now, err := trace.ParseLink(withTodaysSteps(link.Link{}.With("j", j.Link()), true).Get("j"))
+	l := withTodaysSteps(link.Link{}.With("j", j.Link()), firstWithPlainJournal)
+	now, err := trace.ParseLink(l.Get("j"))
 	require.NoError(t, err)
 	return now.Lines[last].At - stored
 }
@@ -75,6 +76,23 @@ func TestAWaitOfVersion16OutlastsTheRefusedRegistrations(t *testing.T) {
 	played, err := trace.Play(j)
 	require.NoError(t, err)
 	assert.Equal(t, api.Minute.MS(), played.Step(played.Len()).At.Since().MS())
+}
+
+// The journal is one that version 17 wrote.
+func TestACommandOfVersion17OutlastsTheMessagesOfMembers(t *testing.T) {
+	stored, err := trace.ParseJournal("highwater 2\n0 cluster\n1 topic t\n2 producer p\n" +
+		"3 produce p t count=1\n4 consumer c t group=g auto.offset.reset=earliest\n" +
+		"5 wait 9s\n10 close c\n11 wait 1s\n12 producer last\n")
+	require.NoError(t, err)
+	l, err := Link(link.MustParse("lesson=x&v=17").With("j", stored.Link()), noLesson)
+	require.NoError(t, err)
+	j, err := trace.ParseLink(l.Get("j"))
+	require.NoError(t, err)
+	played, err := trace.Play(j)
+	require.NoError(t, err)
+	end := played.World(played.Len())
+	assert.InDelta(t, 10_000, end.Now.Since().MS(), 50)
+	assert.False(t, end.Member("c").Running)
 }
 
 func TestAStoredMirrorMakerStillCopies(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/explain/conversation"
 	"highwater/text/i18n"
 )
 
@@ -28,4 +29,11 @@ func TestThreeFaultsCanBeLaidOnTopOfEachOther(t *testing.T) {
 		assert.Equal(t, count, strings.Count(branch.WhatIfQuestion(i18n.EN), " and "))
 		s = branch
 	}
+}
+
+func TestAFaultAtAStepWithoutItIsTriedAtTheNearestThatHasIt(t *testing.T) {
+	s := stepsOf(t, "cluster; topic orders; producer shop; produce shop orders count=1")
+	branch, err := s.WithFault("999.0.1:drop-response")
+	require.NoError(t, err)
+	assert.Equal(t, conversation.Produce, branch.fault.turn.Name)
 }

@@ -9,6 +9,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/explain/conversation"
+	"highwater/viz/words/turns"
 )
 
 // These places name no turn. Start is before the first turn. Here is where the playhead stands,
@@ -50,7 +51,8 @@ func (p *toldTurn) depth() int {
 }
 
 // Open goes to a place, and opens the folds around it. If no turn is at that place, it goes to the
-// next turn.
+// next turn. A place may also describe a turn, by the time since its scene has begun, its name and
+// its index among those at that time: 2s5ms~append~0 is the nearest write to that.
 func (s *Stepper) Open(place string) error {
 	if place == Start || place == Here || place == AtTable {
 		s.GoTo(0)
@@ -109,9 +111,18 @@ func (s *Stepper) addressOf(place string) (conversation.Address, error) {
 		return conversation.ParseAddress(place)
 	}
 	var earlier uint
+	name, index, isDescribed := strings.Cut(count, "~")
+	if isDescribed {
+		count = index
+	}
 	since, clockErr := api.ParseSpan(clock)
 	if _, err := fmt.Sscan(count, &earlier); err != nil || clockErr != nil {
 		return conversation.Address{}, cmp.Or(clockErr, err)
+	}
+	if r := s.Head.Run; isDescribed && len(r.Stops) > 0 {
+		scene := turns.SceneRange(r, r.SceneAt(r.StopAhead(s.Head.Beat)).Name)
+		at := r.TimeAfter(scene.First - 1).Add(since)
+		return s.told.Nearest(conversation.Name(name), at, int(earlier)), nil
 	}
 	at := api.Start.Add(since)
 	s.goWhile(func(next *toldTurn) bool { return next.At <= at })

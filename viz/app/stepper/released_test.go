@@ -9,8 +9,20 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/lesson"
+	"highwater/book/link"
+	"highwater/book/migrate"
 	"highwater/tests/support/suite"
 )
+
+// migrated is today's form of a step or a fault in a released link.
+func migrated(t *testing.T, scene, key, value string) string {
+	id, _, _ := strings.Cut(scene, "/")
+	l, err := migrate.Link(link.To(id).With("v", "12").With(key, value),
+		func(string) *lesson.Lesson { return nil })
+	require.NoError(t, err)
+	return l.Get(key)
+}
 
 // eachReleased reads a file whose lines have a scene, and then fields of the form NAME=MEANING.
 func eachReleased(t *testing.T, file string, check func(s *Stepper, scene, name, want string)) {
@@ -38,25 +50,34 @@ func family(name string) string {
 func TestAReleasedAddressOpensItsMessageOrDecision(t *testing.T) {
 	for _, release := range []string{"8a5aeb5a", "a8dde53f"} {
 		eachReleased(t, release+"/addresses.txt", func(s *Stepper, scene, address, want string) {
-			require.NoError(t, s.Open(address))
+			place := migrated(t, scene, "steps", address)
+			require.NoError(t, s.Open(place))
 			p := s.current()
 			got := string(p.Name)
 			if p.Message != nil {
 				got = fmt.Sprint(p.From, ">", p.Message.API)
 			}
-			assert.Equal(t, address+" "+family(want), p.Address.String()+" "+family(got), scene)
+			assert.Equal(t, family(want), family(got), "%s %s", scene, address)
+			if place == address {
+				assert.Equal(t, address, p.Address.String(), scene)
+			}
 		})
 	}
 }
 
 func TestAReleasedWhatIfStrikesTheSameNodeAtTheSameStep(t *testing.T) {
 	eachReleased(t, "a8dde53f/faults.txt", func(s *Stepper, scene, fault, want string) {
-		branch, err := s.WithFault(fault)
+		today := migrated(t, scene, "whatif", fault)
+		branch, err := s.WithFault(today)
 		require.NoError(t, err, "%s %s", scene, fault)
 		_, verb, _ := strings.Cut(fault, ":")
 		var commands []string
 		for _, entry := range branch.Head.Run.Timeline.Journal().Lines {
 			commands = append(commands, fmt.Sprint(entry.Text, "@", entry.At))
+		}
+		if today != fault { // its steps have other numbers
+			node, _, _ := strings.Cut(want, "@")
+			want = fmt.Sprint(node, "@", branch.fault.Step)
 		}
 		assert.Contains(t, commands, verb+" "+want, "%s %s", scene, fault)
 	})

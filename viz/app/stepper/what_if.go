@@ -143,7 +143,8 @@ func (s *Stepper) WhatIf(n int) (*Stepper, error) {
 	return other, nil
 }
 
-// WithFault is WhatIf for one of the names of Faults.
+// WithFault is WhatIf for one of the names of Faults. If the turn at its place does not offer that
+// fault, the nearest that does is taken.
 func (s *Stepper) WithFault(fault string) (*Stepper, error) {
 	place, name, isGeneral := strings.Cut(fault, ":")
 	if !isGeneral {
@@ -154,6 +155,14 @@ func (s *Stepper) WithFault(fault string) (*Stepper, error) {
 	if err := s.Open(place); err != nil {
 		return nil, err
 	}
-	return s.WhatIf(1 + slices.IndexFunc(s.current().Faults,
-		func(f conversation.Fault) bool { return f.Name == name }))
+	isAsked := func(f conversation.Fault) bool { return f.Name == name }
+	for distance := range s.toldTurns {
+		for _, i := range [...]int{s.at + distance, s.at - distance} {
+			if 0 < i && i <= s.Count() && slices.ContainsFunc(s.toldTurns[i].Faults, isAsked) {
+				s.GoTo(i)
+				return s.WhatIf(1 + slices.IndexFunc(s.current().Faults, isAsked))
+			}
+		}
+	}
+	return nil, ErrNoFault
 }
