@@ -33,8 +33,8 @@ final class Client implements Time, ConsumerRebalanceListener {
     boolean blocked;
     boolean failed;
     boolean ended;
-    /** Why the rest of the history is not compared, if Kafka has met a defect of its own. */
-    String defect;
+    /** Why the rest of the history is not compared, or null. */
+    String ending;
     private boolean closing;
     private final SubscriptionState subscriptions;
     private final Object coordinator;
@@ -69,7 +69,8 @@ final class Client implements Time, ConsumerRebalanceListener {
         metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
         Network network = newNetwork(config, metadata);
         consumer = new KafkaConsumer<>(new LogContext(), this, config, bytes, bytes, network, subscriptions, metadata,
-            ConsumerPartitionAssignor.getAssignorInstances(config.getList("partition.assignment.strategy"), Map.of()));
+            ConsumerPartitionAssignor.getAssignorInstances(config.getList("partition.assignment.strategy"), Map.of()).stream()
+                .map(assignor -> assignor instanceof CooperativeStickyAssignor ? new WatchedStickyAssignor() : assignor).toList());
         Fields.set(network, "apiVersions", Fields.get(consumer, "delegate", "offsetFetcher", "apiVersions"));
         coordinator = Fields.get(consumer, "delegate", "coordinator");
         Fields.set(Fields.get(coordinator, "retryBackoff"), "jitter", 0.0);
@@ -79,10 +80,15 @@ final class Client implements Time, ConsumerRebalanceListener {
 
     private Network newNetwork(ConsumerConfig config, Metadata metadata) {
         NodeApiVersions versions = NodeApiVersions.create();
+        long earliestTrigger = config.getLong("metadata.recovery.rebootstrap.trigger.ms") - config.getLong("reconnect.backoff.max.ms");
         return new Network(config, MAX_IN_FLIGHT, metadata, wire, this, new ApiVersions(), new LogContext()) {
             @Override
             public List<ClientResponse> poll(long timeout, long stale) {
                 wire.idleMillis = 0;
+                // The trigger counts from the last poll at which all addresses were in their backoff, which depends on how often it polls.
+                if (metadata.fetch().isBootstrapConfigured() && Fields.<MetadataUpdater>get(this, "metadataUpdater").needsRebootstrap(now, earliestTrigger)) {
+                    ending = "the time of a repeated rebootstrap is open";
+                }
                 List<ClientResponse> responses = super.poll(timeout, now);
                 responses.forEach(Client.this::checkValidation);
                 wire.connected().stream().filter(wire::isChannelReady).forEach(id -> Fields.<ApiVersions>get(this, "apiVersions").update(id, versions));
@@ -96,11 +102,22 @@ final class Client implements Time, ConsumerRebalanceListener {
         };
     }
 
+    /** Kafka's assignor counts the partitions that members own beyond the leader's metadata. It then keeps some of them, or throws. */
+    private final class WatchedStickyAssignor extends CooperativeStickyAssignor {
+        @Override
+        public GroupAssignment assign(Cluster cluster, GroupSubscription group) {
+            if (group.groupSubscription().values().stream().flatMap(member -> member.ownedPartitions().stream()).anyMatch(tp -> cluster.partition(tp) == null)) {
+                ending = "the sticky assignor got an unknown partition";
+            }
+            return super.assign(cluster, group);
+        }
+    }
+
     /** The handler throws at an error for a partition that is no longer assigned, and skips the rest of its work in the order of hashes. */
     private void checkValidation(ClientResponse response) {
         if (response.responseBody() instanceof OffsetsForLeaderEpochResponse ends && ends.data().topics().find(Brokers.TOPIC).partitions().stream()
                 .anyMatch(end -> end.errorCode() != 0 && !subscriptions.isAssigned(new TopicPartition(Brokers.TOPIC, end.partition())))) {
-            defect = "a handler threw";
+            ending = "a handler threw";
         }
     }
 
@@ -159,9 +176,6 @@ final class Client implements Time, ConsumerRebalanceListener {
             }
             report.accept("app " + name + " " + e.getClass().getSimpleName().replace("Exception", ""));
             failed |= name.equals("poll");
-            if (Arrays.stream(e.getStackTrace()).anyMatch(frame -> frame.getClassName().contains("StickyAssignor"))) {
-                defect = "the sticky assignor threw";
-            }
             ended |= failed && e instanceof FencedInstanceIdException;
             polling = false;
         }

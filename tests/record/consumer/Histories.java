@@ -93,9 +93,9 @@ public final class Histories {
     }
 
     private void atRest() {
-        if (client.defect != null && steps <= STEPS) {
+        if (client.ending != null && steps <= STEPS) {
             out.setLength(out.lastIndexOf("\n"));
-            out.append("\n# " + client.defect);
+            out.append("\n# " + client.ending);
             steps = STEPS + 1;
         }
         if (steps > STEPS) {
