@@ -239,7 +239,8 @@ func (s *step) commitOffset(c *world.Command) error {
 
 // commitFor lets the coordinator of a group write the offset that an event tells of, with the
 // leader epoch of the record before it. It returns the high watermark that commits the write.
-func (s *step) commitFor(b *broker.Broker, group string, e *event.Event, epoch int32) (awaited int64) {
+func (s *step) commitFor(b *broker.Broker, group string, e *event.Event,
+	epoch int32) (awaited int64) {
 	o := api.TxnOffset{TP: api.TP{Topic: e.Topic, Partition: e.Part}, CommittedOffset: e.To,
 		CommittedLeaderEpoch: epoch}
 	e.Peer = b.ID
@@ -317,7 +318,8 @@ func (s *step) resetOffsets(c *world.Command) error {
 			return nil
 		}
 	}
-	e := s.offsetEvent(s.speaker(), c.Group, api.TxnOffset{TP: tp, CommittedOffset: offset}, why.None)
+	e := s.offsetEvent(s.speaker(), c.Group, api.TxnOffset{TP: tp, CommittedOffset: offset},
+		why.None)
 	if e.Kind == event.Refused {
 		s.emit(e)
 		return nil
@@ -327,7 +329,8 @@ func (s *step) resetOffsets(c *world.Command) error {
 
 // offsetEvent tells that a group is to go on at an offset, or refuses that if it has members: they
 // commit by themselves.
-func (s *step) offsetEvent(who api.NodeID, group string, o api.TxnOffset, reason why.Why) event.Event {
+func (s *step) offsetEvent(who api.NodeID, group string, o api.TxnOffset,
+	reason why.Why) event.Event {
 	was, _ := s.committed(group, o.TP)
 	e := event.Event{Kind: event.GroupOffset, Node: who, Topic: o.Topic, Part: o.Partition,
 		Group: group, From: was.Offset, To: o.CommittedOffset, Why: reason}

@@ -34,7 +34,8 @@ func (s *step) startMember(m *world.Member) {
 	if best != nil {
 		best = s.w.Broker(best.ID)
 		for _, id := range reached {
-			s.w.Net.ConnectConsumer(s.w.Now, m.ID, api.Broker(m.Cluster, id), api.ClientChannel, true)
+			s.w.Net.ConnectConsumer(s.w.Now, m.ID, api.Broker(m.Cluster, id), api.ClientChannel,
+				true)
 		}
 		m.Warm(s.w.Now, new(best.MetadataFor(m.MetadataRequest())), reached)
 		m.Informed = best.Image.Offset

@@ -59,7 +59,8 @@ func (s *step) servedLog(server api.NodeID, got *consumer.Polled) (l *log.Log, i
 			continue
 		}
 		start := max(b.BaseOffset, got.From)
-		l.Epochs.Entries = append(l.Epochs.Entries, log.EpochEntry{Epoch: b.LeaderEpoch, StartOffset: start})
+		l.Epochs.Entries = append(l.Epochs.Entries,
+			log.EpochEntry{Epoch: b.LeaderEpoch, StartOffset: start})
 		if isHeld {
 			epoch, _ := r.Log.Epochs.EpochAt(start)
 			isHeld = epoch == b.LeaderEpoch

@@ -22,8 +22,8 @@ func (s *step) setUpApplication(m *world.Member, c *world.Command) {
 	}
 }
 
-// keepRecords applies the records of a poll to the table, or schedules a result for each from a time
-// on.
+// keepRecords applies the records of a poll to the table, or schedules a result for each from a
+// time on.
 func (s *step) keepRecords(m *world.Member, got *consumer.Polled, at api.Time) {
 	switch {
 	case m.Table.IsKept:
@@ -32,7 +32,8 @@ func (s *step) keepRecords(m *world.Member, got *consumer.Polled, at api.Time) {
 		got.Each(func(r *record.Record, _ int32) {
 			at = at.Add(m.Processing)
 			m.Results.InWork = append(m.Results.InWork, ledger.Result{ID: ledger.IDOf(r),
-				Partition: got.Partition, Offset: r.Offset, SentAt: api.FromMS(r.Timestamp), At: at})
+				Partition: got.Partition, Offset: r.Offset, SentAt: api.FromMS(r.Timestamp),
+				At: at})
 		})
 		m.Results.Save(s.w.Now)
 	}

@@ -37,7 +37,8 @@ func (s *step) restMember(m *world.Member) {
 		routines |= consumer.Commits
 	}
 	image := s.w.Clusters[m.Cluster].Image()
-	if !m.WantsMetadata() && m.Informed == image.Offset && !s.w.Net.Awaits(m.ID, api.FetchMetadata) {
+	if !m.WantsMetadata() && m.Informed == image.Offset &&
+		!s.w.Net.Awaits(m.ID, api.FetchMetadata) {
 		routines |= consumer.Refreshes
 	}
 	m.Rest(s.w.Now, routines)
@@ -208,7 +209,8 @@ func (s *step) situation(m *world.Member) uint64 {
 		}
 	}
 	for i := range g.Sessions {
-		add(int64(g.Sessions[i].Client), int64(g.Sessions[i].Incarnation), int64(g.Sessions[i].Assigned))
+		add(int64(g.Sessions[i].Client), int64(g.Sessions[i].Incarnation),
+			int64(g.Sessions[i].Assigned))
 	}
 	for _, o := range g.Offsets {
 		add(o.Committed, key.Flag(o.Pending))

@@ -12,8 +12,8 @@ import (
 )
 
 // closeApplications shuts members and their copy readers down cleanly. An application notices the
-// request at its next poll, so time passes until each has processed its batch, and has left. One that
-// moves to another cluster does not wait for a coordinator that it cannot reach.
+// request at its next poll, so time passes until each has processed its batch, and has left. One
+// that moves to another cluster does not wait for a coordinator that it cannot reach.
 func (s *step) closeApplications(members ...*world.Member) {
 	var processes []*world.Member
 	for _, m := range members {

@@ -67,8 +67,11 @@ func (b *Broker) withholdRemote(r *Replica, ask *api.FetchPart, out *api.Fetched
 
 // remoteDelay is how long a consumer's fetch waits for remote storage.
 func (b *Broker) remoteDelay(q *api.FetchRequest) (delay api.Span) {
+	if !q.Replica.IsClient() {
+		return 0
+	}
 	for _, ask := range q.Parts {
-		if r, code := b.ledUnder(ask.TP, ask.LeaderEpoch); code == errcode.None && q.Replica.IsClient() {
+		if r, code := b.ledUnder(ask.TP, ask.LeaderEpoch); code == errcode.None {
 			takes, _ := b.RemoteRead(r.Log, ask.Offset, ask.MaxBytes)
 			delay = max(delay, takes)
 		}

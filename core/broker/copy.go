@@ -175,7 +175,8 @@ func (b *Broker) outsider(id api.NodeID) bool {
 	return id.IsClient() || id.Cluster() != b.ID.Cluster()
 }
 
-// serveOutsiders answers the fetches of consumers and other clusters that wait for the high watermark.
+// serveOutsiders answers the fetches of consumers and other clusters that wait for the high
+// watermark.
 func (b *Broker) serveOutsiders(now api.Time, tp api.TP, e *effect.Effects) {
 	for i := range b.Fetches {
 		if b.outsider(b.Fetches[i].Replica) && b.Fetches[i].asks(tp) {

@@ -42,7 +42,8 @@ type deferred struct {
 // unloads the others (GroupCoordinatorService.onElection and onResignation).
 func (b *Broker) leadGroups(now api.Time, e *effect.Effects) {
 	for i, shard := range slices.Backward(b.GroupShards) {
-		if b.Leads(shard.TP) && b.Replica(shard.Topic, shard.Partition).LeaderEpoch == shard.LeaderEpoch {
+		if b.Leads(shard.TP) &&
+			b.Replica(shard.Topic, shard.Partition).LeaderEpoch == shard.LeaderEpoch {
 			continue
 		}
 		b.GroupShards = slices.Delete(b.GroupShards, i, i+1)
@@ -51,7 +52,8 @@ func (b *Broker) leadGroups(now api.Time, e *effect.Effects) {
 			call.Resign()
 			b.replyAll(call.Replies, e)
 		}
-		b.endDeferred(now, errcode.NotCoordinator, e, func(d *deferred) bool { return d.TP == shard.TP })
+		b.endDeferred(now, errcode.NotCoordinator, e,
+			func(d *deferred) bool { return d.TP == shard.TP })
 	}
 	for _, r := range b.Replicas {
 		if r.Role == Leader && b.holdsOffsets(r.TP()) && b.shardAt(r.TP()) == nil {
@@ -94,13 +96,15 @@ func (s *GroupShard) Group(name string) *group.Group {
 }
 
 func (s *GroupShard) without(name string) []*group.Group {
-	return slices.DeleteFunc(slices.Clone(s.Groups), func(g *group.Group) bool { return g.Name == name })
+	return slices.DeleteFunc(slices.Clone(s.Groups),
+		func(g *group.Group) bool { return g.Name == name })
 }
 
 // Edit returns a group so that it may be changed.
 func (s *GroupShard) Edit(name string) *group.Group {
 	g := s.Group(name).Clone()
-	if i := slices.IndexFunc(s.Groups, func(x *group.Group) bool { return x.Name == name }); i >= 0 {
+	i := slices.IndexFunc(s.Groups, func(x *group.Group) bool { return x.Name == name })
+	if i >= 0 {
 		s.Groups = slices.Clone(s.Groups)
 		s.Groups[i] = g
 	} else {
@@ -196,7 +200,8 @@ func (b *Broker) replyAll(replies []group.Reply, e *effect.Effects) {
 }
 
 // coordinateGroup serves a consumer's request to its coordinator.
-func (b *Broker) coordinateGroup(now api.Time, in Incoming, q *api.GroupRequest, e *effect.Effects) {
+func (b *Broker) coordinateGroup(now api.Time, in Incoming, q *api.GroupRequest,
+	e *effect.Effects) {
 	shard, reply := b.ShardOf(q.Group), group.Reply{Msg: in.Msg}
 	switch {
 	case shard == nil:
@@ -206,7 +211,8 @@ func (b *Broker) coordinateGroup(now api.Time, in Incoming, q *api.GroupRequest,
 	case in.Request.Kind == api.OffsetCommit:
 		reply.Code = b.commitOffsets(now, shard, q, e)
 	default:
-		b.operate(now, shard, q.Group, e, func(c *group.Call) { c.Handle(in.Msg, in.Request.Kind, q) })
+		b.operate(now, shard, q.Group, e,
+			func(c *group.Call) { c.Handle(in.Msg, in.Request.Kind, q) })
 		return
 	}
 	if reply.Code == errcode.None {

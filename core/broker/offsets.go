@@ -111,8 +111,8 @@ func (b *Broker) stableOffsets(shard *GroupShard,
 	return offsets, errcode.None
 }
 
-// commitOffsets is OffsetMetadataManager.commitOffset. It writes only the offsets that have changed,
-// and tells of each once it is replicated.
+// commitOffsets is OffsetMetadataManager.commitOffset. It writes only the offsets that have
+// changed, and tells of each once it is replicated.
 func (b *Broker) commitOffsets(now api.Time, shard *GroupShard, q *api.GroupRequest,
 	e *effect.Effects) errcode.Code {
 	for _, o := range q.Offsets {
@@ -133,9 +133,11 @@ func (b *Broker) commitOffsets(now api.Time, shard *GroupShard, q *api.GroupRequ
 	d := deferred{TP: shard.TP, deadline: api.Never}
 	var changed []api.TxnOffset
 	for _, o := range q.Offsets {
-		if last, stable := b.latest(shard, q.Group, o.TP); last.Offset != o.CommittedOffset || !stable {
-			x := event.Event{Kind: event.OffsetCommitted, Node: q.Client, Peer: b.ID, Topic: o.Topic,
-				Part: o.Partition, Group: q.Group, From: o.CommittedOffset, To: o.CommittedOffset}
+		last, stable := b.latest(shard, q.Group, o.TP)
+		if last.Offset != o.CommittedOffset || !stable {
+			x := event.Event{Kind: event.OffsetCommitted, Node: q.Client, Peer: b.ID,
+				Topic: o.Topic,
+				Part:  o.Partition, Group: q.Group, From: o.CommittedOffset, To: o.CommittedOffset}
 			eventview.MemberFields{Epoch: int64(q.Generation)}.Put(&x)
 			changed, d.commits = append(changed, o), append(d.commits, x)
 		}

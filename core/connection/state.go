@@ -52,8 +52,8 @@ func (s *State) End(now api.Time, backoffMS int64) (lost []api.Request) {
 	if s.TriedAt != 0 { // a client that starts warm has made no attempt
 		s.TriedAt = now
 	}
-	lost = s.InFlight
-	s.Link, s.SetupBy, s.RetryAt, s.InFlight = Disconnected, api.Never, now+api.FromMS(backoffMS), nil
+	lost, s.InFlight = s.InFlight, nil
+	s.Link, s.SetupBy, s.RetryAt = Disconnected, api.Never, now+api.FromMS(backoffMS)
 	return lost
 }
 

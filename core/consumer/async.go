@@ -39,9 +39,11 @@ type asyncState struct {
 	isNew  bool
 	step   reconcileStep
 	commit commit
-	// isAsking is set while a heartbeat is out, and mustBeat if the next one does not wait its turn.
+	// isAsking is set while a heartbeat is out, and mustBeat if the next one does not wait its
+	// turn.
 	isAsking, mustBeat bool
-	// isFenced says that the member is stale because of the coordinator, and rejoins without a poll.
+	// isFenced says that the member is stale because of the coordinator, and rejoins without a
+	// poll.
 	isFenced bool
 	// offsetsBy ends the wait for committed offsets, or is 0.
 	offsetsBy api.Time
@@ -118,7 +120,8 @@ func (c *Client) consumerHeartbeat() *api.GroupRequest {
 	return q
 }
 
-// beginReconciliation is maybeReconcile. With auto commit it begins only in poll, and commits first.
+// beginReconciliation is maybeReconcile. With auto commit it begins only in poll, and commits
+// first.
 func (t turn) beginReconciliation() {
 	s := &t.async
 	if s.stage != joined || t.Epoch == 0 || s.step != reconciled ||

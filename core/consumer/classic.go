@@ -303,7 +303,8 @@ func (t turn) onJoin(id api.RequestID, q *api.GroupRequest, a *api.GroupResponse
 	case s.stage != preparingRebalance:
 		a = &api.GroupResponse{Code: errcode.CoordinatorLoadInProgress} // UnjoinedGroupException
 	default:
-		s.stage, t.memberID, t.generation = completingRebalance, a.Member.Number, a.Member.Generation
+		s.stage = completingRebalance
+		t.memberID, t.generation = a.Member.Number, a.Member.Generation
 		s.sessionEnd = t.now.Add(t.Config.SessionTimeout())
 		t.heartbeatAt = t.now.Add(t.Config.HeartbeatInterval())
 		t.pollDeadline = t.now.Add(t.Config.MaxPollInterval)

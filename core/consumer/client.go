@@ -55,7 +55,8 @@ type Client struct {
 	commits       commits
 	offsetFetch   offsetFetch
 	offsetFetchAt api.Time
-	// truncated are the positions for which the next poll throws. The list does not change in place.
+	// truncated are the positions for which the next poll throws. The list does not change in
+	// place.
 	truncated []Position
 	buffer    []fetched
 	resting   Routines

@@ -48,7 +48,8 @@ func (t turn) lookUp() bool {
 		return true
 	}
 	if id := t.leastLoaded(); id != api.NoNode {
-		t.lookup.request = t.send(id, api.FindCoordinator, &api.FindCoordinatorRequest{Key: t.Group})
+		t.lookup.request = t.send(id, api.FindCoordinator,
+			&api.FindCoordinatorRequest{Key: t.Group})
 	}
 	return t.lookup.request != 0
 }

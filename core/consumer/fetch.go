@@ -39,7 +39,8 @@ type Polled struct {
 func (c *Client) mayFetch(p *Position) bool {
 	return p.isFetchable() && !slices.ContainsFunc(c.buffer, func(f fetched) bool {
 		other := c.position(f.Partition)
-		return other == p || other != nil && other.isFetchable() && other.leader.node == p.leader.node
+		return other == p || other != nil && other.isFetchable() &&
+			other.leader.node == p.leader.node
 	})
 }
 

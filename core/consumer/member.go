@@ -42,7 +42,8 @@ type Member struct {
 	// held is what poll has returned, while the application commits it first.
 	held                 []Polled
 	isClosing, isHurried bool
-	// actedAt is the last turn of its client, by that one's clock. Later timers are still to be served.
+	// actedAt is the last turn of its client, by that one's clock. Later timers are still to be
+	// served.
 	actedAt api.Time
 }
 
@@ -125,7 +126,8 @@ func (m *Member) SetPaused(paused bool) {
 func (m *Member) Stop() {
 	m.forget()
 	m.Running, m.Paused, m.Hung, m.isClosing, m.held = false, false, false, false, nil
-	m.Batch, m.Trend, m.Idleness, m.StartsAt, m.Results.InWork = Batch{}, Trend{}, Idleness{}, 0, nil
+	m.Batch, m.Trend, m.Idleness = Batch{}, Trend{}, Idleness{}
+	m.StartsAt, m.Results.InWork = 0, nil
 }
 
 // Start begins a new process, whose bootstrap.servers lists some brokers.
@@ -227,5 +229,6 @@ func (m *Member) NextAct(now api.Time) api.Time {
 // Detach gives a shallow copy of a member its own lists.
 func (m *Member) Detach() {
 	m.Client, m.Table.Rows = m.Clone(), slices.Clone(m.Table.Rows)
-	m.Results.Saved, m.Results.InWork = slices.Clone(m.Results.Saved), slices.Clone(m.Results.InWork)
+	m.Results.Saved = slices.Clone(m.Results.Saved)
+	m.Results.InWork = slices.Clone(m.Results.InWork)
 }

@@ -65,7 +65,8 @@ func (t turn) onGroupResponse(r *api.Request, q *api.GroupRequest, response *api
 	if !hasCome {
 		a = &api.GroupResponse{Code: response.Code}
 	}
-	switch isMoved := a.Code == errcode.NotCoordinator || a.Code == errcode.CoordinatorNotAvailable; {
+	isMoved := a.Code == errcode.NotCoordinator || a.Code == errcode.CoordinatorNotAvailable
+	switch {
 	case a.Code == errcode.NetworkException:
 		t.coordinator = api.NoNode
 	case isMoved && r.Kind != api.LeaveGroup,
@@ -132,7 +133,8 @@ func (t turn) revoke(partitions assignor.Set, reason why.Why) {
 			t.tell(t.PartitionEvent(event.PartitionRevoked, p, reason))
 		}
 	}
-	t.Owned = slices.DeleteFunc(t.Owned, func(p Position) bool { return partitions.Has(p.Partition) })
+	t.Owned = slices.DeleteFunc(t.Owned,
+		func(p Position) bool { return partitions.Has(p.Partition) })
 }
 
 // loseAll gives up the partitions of a member that is no longer in its group (onPartitionsLost).

@@ -119,7 +119,8 @@ func (c *Client) takeHint(partition int32, hint leader) {
 // dueAt is Metadata.timeToNextUpdate.
 func (m *metadata) dueAt(maxAge api.Span) api.Time {
 	expiry := m.updatedAt.Add(maxAge)
-	allowed := max(m.triedAt.Add(backoff(m.failures)), min(m.triedAt.Add(backoff(m.repeats)), expiry))
+	allowed := max(m.triedAt.Add(backoff(m.failures)),
+		min(m.triedAt.Add(backoff(m.repeats)), expiry))
 	if m.isWanted {
 		return allowed
 	}

@@ -182,7 +182,8 @@ func (t turn) trySend() {
 	t.takeUnsent(func(r *api.Request) bool {
 		t.connect(r.Node)
 		n := t.node(r.Node)
-		isReady := n.Link == connection.Connected && len(n.InFlight) < maxInFlight && !t.isMetadataDue()
+		isReady := n.Link == connection.Connected && len(n.InFlight) < maxInFlight &&
+			!t.isMetadataDue()
 		if isReady {
 			t.write(*r)
 		}
@@ -275,7 +276,8 @@ func (t turn) disconnect(id int32) {
 func (t turn) lose(id int32) {
 	n := t.node(id)
 	n.rests = false
-	lost := n.End(t.now, connection.ExponentialMS(reconnectBackoffMS, retryBackoffMaxMS, n.Failures))
+	lost := n.End(t.now,
+		connection.ExponentialMS(reconnectBackoffMS, retryBackoffMaxMS, n.Failures))
 	for _, r := range lost {
 		t.end(r, &api.Response{Code: errcode.NetworkException})
 	}

@@ -29,12 +29,14 @@ func Visible(batches []record.Batch, aborted []api.AbortedTxn) (visible []record
 		for len(aborted) > 0 && aborted[0].FirstOffset <= b.LastOffset() {
 			producers, aborted = append(producers, aborted[0].ProducerID), aborted[1:]
 		}
-		if !b.Control() {
-			if !b.Transactional() || !slices.Contains(producers, b.ProducerID) {
-				visible = append(visible, b)
+		isOwn := func(id int64) bool { return id == b.ProducerID }
+		switch {
+		case b.Control():
+			if end, err := record.ParseControl(b); err == nil && end.Type == record.ControlAbort {
+				producers = slices.DeleteFunc(producers, isOwn)
 			}
-		} else if end, err := record.ParseControl(b); err == nil && end.Type == record.ControlAbort {
-			producers = slices.DeleteFunc(producers, func(id int64) bool { return id == b.ProducerID })
+		case !b.Transactional() || !slices.ContainsFunc(producers, isOwn):
+			visible = append(visible, b)
 		}
 	}
 	return visible

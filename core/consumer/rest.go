@@ -87,7 +87,8 @@ func (c *Client) skipRested(now api.Time) {
 	}
 }
 
-// Coordinator is the node.id of the broker that the client takes for its coordinator, or api.NoNode.
+// Coordinator is the node.id of the broker that the client takes for its coordinator, or
+// api.NoNode.
 func (c *Client) Coordinator() int32 {
 	id, _ := api.Address(c.coordinator)
 	return id

@@ -27,7 +27,7 @@ type Classic struct {
 	// Leader computes the assignment. It stays until it leaves or misses a join phase.
 	Leader api.MemberID
 
-	Rebalance `json:"-"`
+	Rebalance
 }
 
 // Rebalance is the part of a classic group that a new coordinator does not get from the log.
@@ -132,7 +132,7 @@ func (c *Call) addClassic(msg int64, id api.MemberID, q *api.GroupRequest) {
 }
 
 func (c *Call) awaitJoin(msg int64, s *Session, q *api.GroupRequest) {
-	c.refuse(s.Join, errcode.RebalanceInProgress) // an earlier request, on a connection that is gone
+	c.refuse(s.Join, errcode.RebalanceInProgress) // an earlier request, whose connection is gone
 	s.Subscription, s.Assigned, s.Revoking, s.Join = q.Subscription, q.Subscription.Owned, 0, msg
 	s.Hear(c.Now)
 	c.prepareRebalance(s.Client, q.Reason)
@@ -173,7 +173,7 @@ func (c *Call) replace(msg int64, id api.MemberID, q *api.GroupRequest) {
 func (c *Call) notePartitionCounts() (haveChanged bool) {
 	for i := range c.Sessions {
 		s := &c.Sessions[i]
-		count := int(c.Topic(s.Topic).Partitions)
+		count := c.Topic(s.Topic).Partitions
 		haveChanged, s.Partitions = haveChanged || s.Partitions != count, count
 	}
 	return haveChanged
@@ -336,7 +336,8 @@ func (c *Call) AssignmentStored(generation int32, code errcode.Code) {
 func (g *Group) takeTargets() {
 	for i := range g.Sessions {
 		s := &g.Sessions[i]
-		s.Epoch, s.Revoking, s.Assigned, s.Synced = g.Epoch, s.Assigned&^s.Target, s.Target, s.Target
+		s.Epoch, s.Revoking = g.Epoch, s.Assigned&^s.Target
+		s.Assigned, s.Synced = s.Target, s.Target
 	}
 }
 

@@ -10,6 +10,9 @@ import (
 	"highwater/core/assignor"
 	"highwater/core/errcode"
 	"highwater/core/group"
+	"highwater/core/log"
+	"highwater/core/metadata"
+	"highwater/core/record"
 )
 
 func strategy(t *testing.T, assignors string) assignor.Strategy {
@@ -144,4 +147,22 @@ func TestRoundRobinDealsInTheOrderOfInstanceIDs(t *testing.T) {
 	for i, want := range []assignor.Set{1<<0 | 1<<3, 1<<1 | 1<<4, 1 << 2} {
 		require.Equal(t, want, g.Sessions[i].Assigned)
 	}
+}
+
+func TestANewCoordinatorLoadsTheStoredGroupWithFullSessions(t *testing.T) {
+	g := stableGroup(t, "range,roundrobin range")
+	l := log.New("__consumer_offsets-0", metadata.DefaultConfig().Log, 0)
+	store := func(isGone bool) {
+		records := []record.Record{g.Record(0, isGone)}
+		_, code := l.AppendLeader(record.Build(record.NewSpec(record.None), records), 0, 0)
+		require.Equal(t, errcode.None, code)
+	}
+	store(false)
+	later := g.Now.Add(api.Hour)
+	for i := range g.Sessions {
+		g.Sessions[i].Hear(later)
+	}
+	require.Equal(t, []*group.Group{g.Group}, group.Load(l, later))
+	store(true)
+	require.Empty(t, group.Load(l, later))
 }

@@ -91,7 +91,8 @@ func (x *Ledger) endTransaction(producerID int64, isCommitted bool) {
 			x.put(e)
 		}
 	}
-	x.entries = slices.DeleteFunc(x.entries, func(e entry) bool { return e.producerID == producerID })
+	x.entries = slices.DeleteFunc(x.entries,
+		func(e entry) bool { return e.producerID == producerID })
 }
 
 // Latest is the function of that name, for what the ledger has read.

@@ -68,7 +68,7 @@ func (c *Call) follow(s *Session, owned assignor.Set) {
 	if topic := c.Topic(s.Topic); topic.Topic != s.Topic {
 		s.Topic, s.Target, s.Assigned, s.Revoking = topic.Topic, 0, 0, 0
 		c.rebalance(s.Topic)
-	} else if s.Partitions != int(topic.Partitions) {
+	} else if s.Partitions != topic.Partitions {
 		c.rebalance(s.Topic)
 	}
 	next := c.reconcile(*s, owned)
@@ -86,7 +86,7 @@ func (c *Call) follow(s *Session, owned assignor.Set) {
 func (g *Group) IsSettled(q *api.GroupRequest, known assignor.Set, topic api.TopicMeta) bool {
 	s := g.Session(q.MemberID)
 	return s != nil && s.Epoch == q.Generation && s.Assigned == known && s.Topic == topic.Topic &&
-		s.Partitions == int(topic.Partitions) && g.reconcile(*s, q.Subscription.Owned) == *s
+		s.Partitions == topic.Partitions && g.reconcile(*s, q.Subscription.Owned) == *s
 }
 
 // rebalance starts a new group epoch with a new target assignment for a topic.
@@ -104,8 +104,8 @@ func (c *Call) rebalance(topic int32) {
 	if len(members) == 0 {
 		return
 	}
-	partitions := int(c.Topic(topic).Partitions)
-	assignor.Uniform(members, partitions)
+	partitions := c.Topic(topic).Partitions
+	assignor.Uniform(members, int(partitions))
 	for i, s := range sessions {
 		s.Partitions, s.Target = partitions, members[i].Target
 	}

@@ -35,7 +35,7 @@ type Group struct {
 type Session struct {
 	api.Subscriber
 	// Partitions is the topic's partition count when Target was computed.
-	Partitions           int
+	Partitions           int32
 	Epoch, PreviousEpoch int32
 	Target, Revoking     assignor.Set
 	// Synced is a classic member's last assignment, even if it has revoked that to rejoin.
@@ -43,7 +43,7 @@ type Session struct {
 	// Away is set when a static member of KIP-848 has left with member epoch -2.
 	Away bool
 
-	Timers `json:"-"`
+	Timers
 }
 
 // Timers are the part of a Session that a new coordinator does not get from the log.
@@ -257,7 +257,8 @@ func (c *Call) add(id api.MemberID, q *api.GroupRequest) *Session {
 func (c *Call) remove(s Session, reason why.Why) {
 	c.refuse(s.Join, errcode.UnknownMemberID)
 	c.refuse(s.Sync, errcode.UnknownMemberID)
-	c.Sessions = slices.DeleteFunc(c.Sessions, func(x Session) bool { return x.MemberID == s.MemberID })
+	c.Sessions = slices.DeleteFunc(c.Sessions,
+		func(x Session) bool { return x.MemberID == s.MemberID })
 	known := len(c.Events)
 	if c.Classic.On {
 		c.prepareRebalance(s.Client, why.MembersChanged)

@@ -1,8 +1,9 @@
 package group
 
 import (
+	"bytes"
+	"cmp"
 	"encoding/binary"
-	"encoding/json"
 	"slices"
 
 	"highwater/core/api"
@@ -20,9 +21,55 @@ func (g *Group) Record(nowMS int64, isGone bool) record.Record {
 	key = binary.BigEndian.AppendUint16(key, uint16(len(g.Name)))
 	r := record.Record{Timestamp: nowMS, Key: append(key, g.Name...)}
 	if !isGone {
-		r.Value, _ = json.Marshal(g) // it has only numbers and strings
+		r.Value = appendFields(nil, &g.Epoch, &g.Classic.On, &g.Classic.Leader)
+		for i := range g.Sessions {
+			r.Value = appendFields(r.Value, g.Sessions[i].storedFields()...)
+		}
 	}
 	return r
+}
+
+func (s *Session) storedFields() []any {
+	return []any{&s.MemberID, &s.InstanceID, &s.Name, &s.Topic, &s.Owned, &s.OwnedIn, &s.Strategy,
+		&s.SessionTimeout, &s.RebalanceTimeout, &s.Assigned, &s.Partitions, &s.Epoch,
+		&s.PreviousEpoch, &s.Target, &s.Revoking, &s.Synced, &s.Away}
+}
+
+// appendFields writes what some pointers lead to: strings, and values of a fixed size.
+func appendFields(p []byte, fields ...any) []byte {
+	for _, field := range fields {
+		if text, isText := field.(*string); isText {
+			p = append(binary.BigEndian.AppendUint16(p, uint16(len(*text))), *text...)
+		} else {
+			p, _ = binary.Append(p, binary.BigEndian, field) // it fails only for other types
+		}
+	}
+	return p
+}
+
+func readFields(from *bytes.Buffer, fields ...any) (err error) {
+	for _, field := range fields {
+		if text, isText := field.(*string); isText {
+			var size uint16
+			err = cmp.Or(err, binary.Read(from, binary.BigEndian, &size))
+			*text = string(from.Next(int(size)))
+		} else {
+			err = cmp.Or(err, binary.Read(from, binary.BigEndian, field))
+		}
+	}
+	return err
+}
+
+// read takes the value of a Record. It fails for a tombstone.
+func (g *Group) read(value []byte) error {
+	from := bytes.NewBuffer(value)
+	err := readFields(from, &g.Epoch, &g.Classic.On, &g.Classic.Leader)
+	for err == nil && from.Len() > 0 {
+		var s Session
+		err = readFields(from, s.storedFields()...)
+		g.Sessions = append(g.Sessions, s)
+	}
+	return err
 }
 
 // Load reads the groups in a partition of __consumer_offsets. Each is as it was last stored, and
@@ -39,7 +86,7 @@ func Load(l *log.Log, now api.Time) (groups []*Group) {
 				}
 				g := &Group{Name: string(r.Key[4:])}
 				groups = slices.DeleteFunc(groups, func(x *Group) bool { return x.Name == g.Name })
-				if json.Unmarshal(r.Value, g) == nil {
+				if g.read(r.Value) == nil {
 					groups = append(groups, g)
 				}
 				return nil

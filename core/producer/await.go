@@ -49,7 +49,8 @@ func (c *Client) awaitNode(now api.Time, node int32, e *Effects) {
 func (c *Client) continueWait(now api.Time, e *Effects) bool {
 	n, _ := c.Node(c.wait.node)
 	if c.wait.phase == awaitingNode {
-		failed := n.Link == connection.Disconnected && (!c.awaitsCoordinator() || c.coordinatorIsLost())
+		failed := n.Link == connection.Disconnected &&
+			(!c.awaitsCoordinator() || c.coordinatorIsLost())
 		switch {
 		case !failed && c.usable(now, n.ID, e):
 			c.Txn.reached = c.Txn.reached || c.awaitsCoordinator()

@@ -119,7 +119,8 @@ func (r *reader) noteCommitted(t *Turn, member api.NodeID, decisions []*Turn) {
 // hasNewOffset reports whether a commit does more than repeat what its group has.
 func (t *Turn) hasNewOffset() bool {
 	return t.Others.Count > 0 ||
-		slices.ContainsFunc(t.Message.Partitions, func(p protocol.Partition) bool { return !p.Idle })
+		slices.ContainsFunc(t.Message.Partitions,
+			func(p protocol.Partition) bool { return !p.Idle })
 }
 
 // assignment is the set of partitions in a coordinator's response, or else empty.

@@ -8,7 +8,8 @@ import (
 )
 
 // Pending is a fault that waits for a client's request or response. It names the message by what
-// that is for, so it means the same in a run with other settings, where a message's number does not.
+// that is for, so it means the same in a run with other settings, where a message's number does
+// not.
 type Pending struct {
 	// Broker 0 stands for any.
 	Client, Broker api.NodeID

@@ -14,8 +14,8 @@ type Group struct {
 	// Coordinator is 0 while the group's partition of __consumer_offsets has no running leader, or
 	// too few in-sync replicas.
 	Coordinator api.NodeID
-	// Offsets are those in the Ledger for the partitions of subscribed topics. The Ledger has what is
-	// replicated, and is read anew with each LeaderEpoch.
+	// Offsets are those in the Ledger for the partitions of subscribed topics. The Ledger has what
+	// is replicated, and is read anew with each LeaderEpoch.
 	Offsets     []GroupOffset
 	Ledger      group.Ledger
 	LeaderEpoch int32
@@ -70,7 +70,9 @@ func (g *Group) State() string {
 }
 
 // Accepts reports whether the group takes a member with its protocol and assignors.
-func (g *Group) Accepts(m *Member) bool { return g.Group.Accepts(m.Config.Classic, m.Config.Strategy) }
+func (g *Group) Accepts(m *Member) bool {
+	return g.Group.Accepts(m.Config.Classic, m.Config.Strategy)
+}
 
 // Session finds the session of a member's present process, or returns nil.
 func (g *Group) Session(m *Member) *group.Session { return g.Group.Session(m.MemberID()) }
@@ -105,7 +107,8 @@ func (g *Group) sessionConfig() string {
 	return "group.consumer.session.timeout.ms"
 }
 
-// noticesPartitionsAt is the refresh at which a classic group's leader notices new partitions, or 0.
+// noticesPartitionsAt is the refresh at which a classic group's leader notices new partitions, or
+// 0.
 func (w *World) noticesPartitionsAt(m *Member) api.Time {
 	image := w.Clusters[m.Cluster].Image()
 	count := func(topic int32) int { return len(image.Topics[image.Current(topic)].Parts) }
