@@ -60,8 +60,8 @@ func groupOutcome(w *world.World) string {
 }
 
 // A resting fetch times out as if it had just been sent, and a sleeper's retries go on where they
-// stood. So the two runs may be a request timeout apart. They are compared once that has passed, and
-// without the phase of a rebalance that fails over and over.
+// stood. So the two runs may be a request timeout apart. They are compared once that has passed,
+// and without the phase of a rebalance that fails over and over.
 func TestRestingAndSleepingChangeNothing(t *testing.T) {
 	defer sim.SetMembersRest(sim.SetMembersRest(true))
 	slept := tally.AtLeast(t, 20, "histories in which a member sleeps")
