@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"highwater/book/link"
 	"highwater/book/migrate"
 )
 
@@ -113,7 +114,9 @@ clock 20s`))
 	for range 20 {
 		do(t, s, "steps next")
 	}
-	assert.Contains(t, s.Link()+"&", "steps=24.2.1&", "the result's address in released links")
+	result := s.Link()
+	require.NoError(t, s.OpenLink(link.MustParse(result).With("steps", "24.2.1").String()))
+	assert.Equal(t, result, s.Link(), "the result's address in released links")
 }
 
 func TestAfterAFailoverTheCardOffersNoneAndTheTableHasThePicturesDowntime(t *testing.T) {

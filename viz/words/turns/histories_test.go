@@ -57,7 +57,8 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 		commands: oneBroker + "produce p t count=5; wait 10s; crash p",
 		says:     "No send was waiting", never: "unacknowledged"},
 	{rule: "a commit that the power failure took is not blamed on the consumer",
-		commands: oneBroker + "consumer c t group=g auto.offset.reset=earliest; " +
+		commands: "cluster; topic t flush.messages=1; producer p; " +
+			"consumer c t group=g auto.offset.reset=earliest; " +
 			"produce p t key=a; produce p t key=b; wait 10s; close c; kill b1 losing=2; " +
 			"start b1; wait 60s; restart c; wait 20s",
 		says: "lost that commit", never: "without committing"},
@@ -69,9 +70,10 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 			"produce p t records=(b=2); kill b1 losing=1 torn; start b1; wait 20s; consume c t",
 		says: "reads a=1 and b=2", never: "lost"},
 	{rule: "a busy member does not wait for a heartbeat",
-		commands: oneBroker + "produce p t count=6; consumer c t group=g processing=6s " +
-			"auto.offset.reset=earliest max.poll.interval.ms=10000 max.poll.records=3 " +
-			"commit=after group.protocol=consumer; wait 90s",
+		commands: "cluster; topic t partitions=2; producer p; " +
+			"consumer c t group=g processing=30s commit=after group.protocol=consumer; " +
+			"consumer d t group=g group.protocol=consumer; wait 11s; " +
+			"produce p t partition=0 count=1; close d; produce p t partition=1 count=1; wait 90s",
 		says: "still busy with an earlier batch", never: "at its next heartbeat"},
 	{rule: "a timeout names the error of its attempts",
 		commands: threeBrokers + "min.insync.replicas=3; stop b3; " +
