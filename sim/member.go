@@ -104,10 +104,8 @@ func (s *step) controlProcess(m *world.Member, c *world.Command) error {
 	case c.Verb == world.ControlPoll:
 		return s.controlPoll(m, c.How)
 	case c.Verb == world.CommitOffset:
-		hasReturned := func(m *world.Member) bool { return !m.InCall() }
-		s.awaitMembers(hasReturned, m)
-		m.Commit(s.w.Now)
-		s.awaitMembers(hasReturned, m)
+		m.Commit()
+		s.awaitMembers(func(m *world.Member) bool { return !m.IsCommitting() }, m)
 	case c.Verb == world.CloseClient:
 		s.closeApplications(m)
 	default:

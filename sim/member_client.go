@@ -61,7 +61,7 @@ func (s *step) memberActs(m *world.Member) {
 		s.tellBehind(m)
 	}
 	hasAsked := false
-	for n := 0; n < turnsMax && m.Running && !m.IsAsleep(); n++ {
+	for idle := 0; idle < turnsMax && m.Running && !m.IsAsleep(); idle++ {
 		epoch, topic, wasBusy := m.Epoch, m.Topic, m.Busy() && m.Batch.End > s.w.Now
 		e := m.Act(s.w.Now)
 		if epoch > 0 && m.Epoch == 0 {
@@ -74,6 +74,9 @@ func (s *step) memberActs(m *world.Member) {
 			break
 		}
 		s.applyMember(m, &e)
+		if e.Polled != nil { // a buffer can take any number of polls
+			idle = 0
+		}
 		if m.Busy() && !wasBusy {
 			m.Batch.LogEnds, _ = s.backlog(m)
 		}

@@ -19,10 +19,15 @@ import (
 // renewOffsets dates a member's offsets as if it had just committed them, because the commits
 // that repeat an offset are not simulated.
 func (s *step) renewOffsets(m *world.Member, commits bool) {
-	g := s.groupOf(m)
-	if commits && s.w.ReachesCoordinator(m) && g.Session(m) != nil {
-		for _, p := range m.Owned {
-			g.Offset(m.TP(p.Partition)).CommittedAt = s.w.Now
+	if commits && s.w.ReachesCoordinator(m) && s.groupOf(m).Session(m) != nil {
+		s.dateOffsets(m)
+	}
+}
+
+func (s *step) dateOffsets(m *world.Member) {
+	for _, p := range m.Owned {
+		if o := s.groupOf(m).Offset(m.TP(p.Partition)); o != nil && o.Committed >= 0 {
+			o.CommittedAt = s.w.Now
 		}
 	}
 }

@@ -27,24 +27,26 @@ func TestAMembersMessagesCanBeDroppedAndDelayed(t *testing.T) {
 		processed  = "Stable with 1: -1/1/1, read 1, reread 0, skipped 0"
 	)
 	for _, protocol := range []string{classic, kip848} {
-		scenario.Check(t, threeBrokers+"consumer a t group=g auto.offset.reset=earliest commit=after"+
-			protocol+"; wait 10s", groupOutcome, []scenario.Row{
-			{Rule: "a lost commit is not stored", Commands: lostCommit + "wait 29s", Want: processed},
-			{Rule: "it is sent again after request.timeout.ms", Commands: lostCommit + "wait 32s",
-				Want: committed},
-			{Rule: "a crash before that repeats the record", Commands: lostCommit + crash,
-				Want: "Stable with 1: 1/1/1, read 2, reread 1, skipped 0"},
-			{Rule: "not so if only the response was lost", Want: committed,
-				Commands: "drop response of=a api=OffsetCommit; produce p t; " + crash},
-			{Rule: "a delayed commit is not stored yet", Commands: lateCommit + "wait 4s",
-				Want: processed},
-			{Rule: "but when it arrives", Commands: lateCommit + "wait 6s", Want: committed},
-			{Rule: "a lost Fetch response holds the member up", Commands: lostFetch + "wait 29s",
-				Want: "Stable with 1: -1/0/1, read 0, reread 0, skipped 0"},
-			{Rule: "until request.timeout.ms", Commands: lostFetch + "wait 32s", Want: committed},
-			{Rule: "a delayed one as long as it takes", Want: committed,
-				Commands: "delay response of=a api=Fetch by=3s; produce p t; wait 4s"},
-		})
+		scenario.Check(t,
+			threeBrokers+"consumer a t group=g auto.offset.reset=earliest commit=after"+
+				protocol+"; wait 10s", groupOutcome, []scenario.Row{
+				{Rule: "a lost commit is not stored", Commands: lostCommit + "wait 29s",
+					Want: processed},
+				{Rule: "it is sent again after request.timeout.ms", Commands: lostCommit + "wait 32s",
+					Want: committed},
+				{Rule: "a crash before that repeats the record", Commands: lostCommit + crash,
+					Want: "Stable with 1: 1/1/1, read 2, reread 1, skipped 0"},
+				{Rule: "not so if only the response was lost", Want: committed,
+					Commands: "drop response of=a api=OffsetCommit; produce p t; " + crash},
+				{Rule: "a delayed commit is not stored yet", Commands: lateCommit + "wait 4s",
+					Want: processed},
+				{Rule: "but when it arrives", Commands: lateCommit + "wait 6s", Want: committed},
+				{Rule: "a lost Fetch response holds the member up", Commands: lostFetch + "wait 29s",
+					Want: "Stable with 1: -1/0/1, read 0, reread 0, skipped 0"},
+				{Rule: "until request.timeout.ms", Commands: lostFetch + "wait 32s", Want: committed},
+				{Rule: "a delayed one as long as it takes", Want: committed,
+					Commands: "delay response of=a api=Fetch by=3s; produce p t; wait 4s"},
+			})
 	}
 }
 
@@ -80,7 +82,7 @@ func TestAMemberThatIsCutOff(t *testing.T) {
 					Commands: "cut a b1; wait 1m; produce p t; wait 1s; heal a b1; wait 1m",
 					Want:     "Stable with 1: 1/1/1, read 2, reread 1, skipped 0"},
 				{Rule: "a coordinator that is split off stores no commit",
-					Commands: "split brokers=(b1); wait 15s; produce p t; wait 20s; crash a; " +
+					Commands: "split brokers=(b1); produce p t; wait 6s; crash a; " +
 						"kill b1; restart a; wait 2m",
 					Want: "Stable with 1: 1/1/1, read 2, reread 1, skipped 0"},
 				{Rule: "a leader that is split off sends no error, so the member stays there",
@@ -112,21 +114,23 @@ func lastCode(t *testing.T, r *sim.Run, command string) errcode.Code {
 
 // Each result is that of Kafka 4.2.0 with its Java client.
 func TestWhatAMemberKnowsDecidesWhatItReads(t *testing.T) {
-	const scaleOut = "consumer a t group=g; wait 20s; alter t partitions=2; consumer b t group=g; " +
-		"wait 20s; restart p; produce p t partition=1; "
+	const scaleOut = "consumer a t group=g; wait 20s; alter t partitions=2; " +
+		"consumer b t group=g; wait 20s; restart p; produce p t partition=1; "
 	scenario.Check(t, threeBrokers, groupOutcome, []scenario.Row{
-		{Rule: "the leader of a group assigns from its cached metadata", Commands: scaleOut + "wait 4m",
-			Want: "Stable with 2: 0/0/0 -1/-1/1, read 0, reread 0, skipped 0"},
+		{Rule: "the leader of a group assigns from its cached metadata",
+			Commands: scaleOut + "wait 4m",
+			Want:     "Stable with 2: 0/0/0 -1/-1/1, read 0, reread 0, skipped 0"},
 		{Rule: "so the new partition starts at its end, after the next refresh",
 			Commands: scaleOut + "wait 6m",
 			Want:     "Stable with 2: 0/0/0 1/1/1, read 0, reread 0, skipped 1"},
 		{Rule: "the first auto commit counts from the assignment, and a crash before it skips",
-			Commands: "consumer a t group=g; wait 4s; produce p t; wait 2s; crash a; produce p t; " +
-				"restart a; wait 1m",
+			Commands: "consumer a t group=g; wait 4s; produce p t; wait 2s; crash a; " +
+				"produce p t; restart a; wait 1m",
 			Want: "Stable with 1: 2/2/2, read 1, reread 0, skipped 1"},
 		{Rule: "polls are served from what was fetched, even if the log has lost it",
 			Commands: "produce p t count=1000; reset-offsets g t to=0; " +
-				"consumer a t group=g processing=100ms; wait 20s; delete-records t before=-1; wait 3m",
+				"consumer a t group=g processing=100ms; wait 20s; " +
+				"delete-records t before=-1; wait 3m",
 			Want: "Stable with 1: 1000/1000/1000, read 1000, reread 0, skipped 0"},
 	})
 	scenario.Check(t, "cluster brokers=3; topic t; producer p", groupOutcome, []scenario.Row{

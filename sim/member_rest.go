@@ -41,6 +41,9 @@ func (s *step) restMember(m *world.Member) {
 		!s.w.Net.Awaits(m.ID, api.FetchMetadata) {
 		routines |= consumer.Refreshes
 	}
+	if m.Rests(consumer.Commits) && routines&consumer.Commits == 0 {
+		s.dateOffsets(m)
+	}
 	m.Rest(s.w.Now, routines)
 	m.RestFetches(s.w.Now, func(id int32) bool { return s.repeatsFetch(m, id) })
 }
@@ -208,6 +211,7 @@ func (s *step) situation(m *world.Member) uint64 {
 			}
 		}
 	}
+	add(key.Flag(g.State() == "Stable"))
 	for i := range g.Sessions {
 		add(int64(g.Sessions[i].Client), int64(g.Sessions[i].Incarnation),
 			int64(g.Sessions[i].Assigned))

@@ -79,7 +79,8 @@ func TestRestingAndSleepingChangeNothing(t *testing.T) {
 				s.must(fmt.Sprintf("wait %dms", 160_000+s.draw.Below(20_000)))
 				outcomes = append(outcomes,
 					strings.Replace(groupOutcome(s.run.W), "Completing", "Preparing", 1))
-				hasSlept = hasSlept || s.run.W.Members[0].IsAsleep() || s.run.W.Members[1].IsAsleep()
+				hasSlept = hasSlept || s.run.W.Members[0].IsAsleep() ||
+					s.run.W.Members[1].IsAsleep()
 			}
 			return outcomes
 		}
@@ -143,7 +144,8 @@ func TestAGroupThatOnlyWaitsCostsLittleAndGoesOnAfterwards(t *testing.T) {
 				for _, long := range []string{"wait 7d", "jump 365d"} {
 					r := start.Clone()
 					require.Less(t, falls(t, r, long), fallsOfAWait, long)
-					w := scenario.Play(t, r, stuck.cure+"; wait 6m; restart p; "+writeBoth+"; wait 1m")
+					w := scenario.Play(t, r,
+						stuck.cure+"; wait 6m; restart p; "+writeBoth+"; wait 1m")
 					require.Equal(t, "Stable with 2: 2/2/2 2/2/2, read 4, reread 0, skipped 0",
 						groupOutcome(w), long)
 				}

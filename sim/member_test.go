@@ -74,7 +74,8 @@ func TestGroupsRecoverFromRandomFaults(t *testing.T) {
 			endure(t, r, "consumer c t group=g auto.offset.reset=earliest")
 			for range 30 {
 				move := strings.NewReplacer("M", string("abc"[random.Below(3)]), "B",
-					fmt.Sprint("b", 1+random.Below(3))).Replace(moves[random.Below(int64(len(moves)))])
+					fmt.Sprint("b",
+						1+random.Below(3))).Replace(moves[random.Below(int64(len(moves)))])
 				snapshot, hash := r.W.Clone(), r.W.Hash()
 				t.Log(move, give(r, move, "wait 1s")) // a move may not apply
 				require.Equal(t, hash, snapshot.Hash())

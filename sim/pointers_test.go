@@ -50,7 +50,8 @@ func TestPointers(t *testing.T) {
 		{"and then passed", overtaken + ";consume c t group=g;commit c",
 			"c at 5 skipped 3..5, group g at 5"},
 		{"a commit in a transaction", "consume c t group=g;producer x transactional.id=x;" +
-			"txn x init;txn x begin;txn x offsets of=c;txn x commit;wait 1s", "c at 3, group g at 3"},
+			"txn x init;txn x begin;txn x offsets of=c;txn x commit;wait 1s",
+			"c at 3, group g at 3"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := sim.NewRun()
@@ -130,7 +131,8 @@ func requireCommitsOfLog(t *rapid.T, w *world.World) {
 				}
 			}
 			want := c.Offset.Offset
-			if g := w.Group(0, c.Group); g != nil && g.Offset(api.TP{Partition: c.Partition}) != nil {
+			if g := w.Group(0, c.Group); g != nil &&
+				g.Offset(api.TP{Partition: c.Partition}) != nil {
 				want = replicatedCommit(r, c.Group, c.Partition, got)
 			}
 			require.Equal(t, want, got, "%+v", c)

@@ -175,7 +175,8 @@ func requireCaughtUpOrWaiting(t rapid.TB, w *world.World, m *world.Member, p wor
 		return true
 	}
 	holds := map[consumer.Wait]bool{
-		"":                        p.Offset == leader.Log.HW && (!m.Config.AutoCommit || committed.Offset == p.Offset),
+		"": p.Offset == leader.Log.HW &&
+			(!m.Config.AutoCommit || committed.Offset == p.Offset),
 		consumer.PartitionPaused:  m.Paused,
 		consumer.PollThrows:       m.Config.Reset == consumer.NoReset,
 		consumer.StaleLeaderEpoch: max(p.Epoch, committed.Epoch) > leader.LeaderEpoch,

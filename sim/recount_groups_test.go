@@ -152,7 +152,8 @@ func (r *recount) readsCommitted(id api.NodeID) bool {
 // overhear notes the records in a Fetch response that reaches a member.
 func (r *recount) overhear(h observe.Happening, _ *world.World) {
 	m := h.Message
-	if m == nil || !m.OfConsumer() || !m.Answer || m.Request.Kind != api.Fetch || m.Lost != why.None {
+	if m == nil || !m.OfConsumer() || !m.Answer || m.Request.Kind != api.Fetch ||
+		m.Lost != why.None {
 		return
 	}
 	for i, part := range m.Response.Body.(*api.FetchResponse).Parts {

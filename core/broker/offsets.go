@@ -91,6 +91,9 @@ func judged(q *api.TxnOffsetCommitRequest, code errcode.Code) *api.TxnOffsetComm
 
 // latest is a group's last commit for a partition, whether or not that is replicated.
 func (b *Broker) latest(shard *GroupShard, name string, tp api.TP) (o group.Offset, stable bool) {
+	if int(tp.Topic) >= len(b.Image.Topics) { // the broker has yet to hear of the topic
+		return group.Offset{Offset: -1, Epoch: -1}, true
+	}
 	l := b.Replica(shard.Topic, shard.Partition).Log
 	shard.offsets.Replay(l, l.EndOffset)
 	o, _, stable = shard.offsets.Latest(name, b.Image.Topics[tp.Topic].Name, tp.Partition)

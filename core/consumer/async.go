@@ -1,6 +1,8 @@
 package consumer
 
 import (
+	"slices"
+
 	"highwater/core/api"
 	"highwater/core/assignor"
 	"highwater/core/errcode"
@@ -47,19 +49,23 @@ type asyncState struct {
 	isFenced bool
 	// offsetsBy ends the wait for committed offsets, or is 0.
 	offsetsBy api.Time
-	// lost are the positions that it has given up since the application's last poll.
-	lost []api.TxnOffset
 }
 
 // Processed returns the offsets that an application sends to a transaction. It knows them from its
 // last poll, even if the background thread has given up their partitions since.
-func (c *Client) Processed() []api.TxnOffset { return append(c.Consumed(), c.async.lost...) }
+func (c *Client) Processed() []api.TxnOffset { return append(c.Consumed(), c.givenUp...) }
+
+func (c *Client) noteGivenUp(partitions assignor.Set) {
+	c.givenUp = slices.Concat(c.givenUp, slices.DeleteFunc(c.Consumed(),
+		func(o api.TxnOffset) bool { return !partitions.Has(o.Partition) }))
+}
 
 // runAsync is an iteration of AsyncKafkaConsumer.poll, and then one of the background thread. A
 // poll that has records in stock does not wait for that thread, so an auto commit includes them.
 func (t turn) runAsync(isInPoll bool) {
 	s := &t.async
 	if isInPoll && !t.Rejected {
+		t.givenUp = nil
 		t.collect()
 		t.beginReconciliation()
 		t.autoCommitIfDue()
@@ -144,7 +150,7 @@ func (t turn) beginReconciliation() {
 func (t turn) runCallback() {
 	switch s := &t.async; {
 	case s.stage == stale:
-		s.lost = t.Consumed()
+		t.noteGivenUp(t.Partitions())
 		t.loseAll()
 		s.stage, t.e.goesOn = unsubscribed, true
 		if s.isFenced {
@@ -152,6 +158,7 @@ func (t turn) runCallback() {
 		}
 	case s.step == revoking:
 		added := s.goal &^ t.Partitions()
+		t.noteGivenUp(t.Partitions() &^ s.goal)
 		t.revoke(t.Partitions()&^s.goal, why.TargetMoved)
 		t.assign(added, why.PartitionReleased)
 		t.hold(added)

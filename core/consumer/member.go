@@ -40,8 +40,9 @@ type Member struct {
 	Idleness
 
 	// held is what poll has returned, while the application commits it first.
-	held                 []Polled
-	isClosing, isHurried bool
+	held                    []Polled
+	isClosing, isHurried    bool
+	commitsSoon, commitsNow bool
 	// actedAt is the last turn of its client, by that one's clock. Later timers are still to be
 	// served.
 	actedAt api.Time
@@ -127,7 +128,7 @@ func (m *Member) Stop() {
 	m.forget()
 	m.Running, m.Paused, m.Hung, m.isClosing, m.held = false, false, false, false, nil
 	m.Batch, m.Trend, m.Idleness = Batch{}, Trend{}, Idleness{}
-	m.StartsAt, m.Results.InWork = 0, nil
+	m.StartsAt, m.Results.InWork, m.commitsSoon, m.commitsNow = 0, nil, false, false
 }
 
 // Start begins a new process, whose bootstrap.servers lists some brokers.
@@ -143,8 +144,11 @@ func (m *Member) WarmCoordinator(id int32) {
 	m.node(m.coordinator).Establish()
 }
 
-// Commit lets the application call commitSync.
-func (m *Member) Commit(now api.Time) { m.CommitSync(m.clock(now)) }
+// Commit asks the application to call commitSync, once it is in no other call.
+func (m *Member) Commit() { m.commitsSoon = true }
+
+// IsCommitting reports whether that call has yet to return.
+func (m *Member) IsCommitting() bool { return m.commitsSoon || m.commitsNow }
 
 // Shutdown asks the application to close its consumer, which it does after its batch. Unless it
 // waits, the timeout of close is zero.
@@ -153,15 +157,24 @@ func (m *Member) Shutdown(waits bool) { m.isClosing, m.isHurried = true, !waits 
 // Act is one turn of the application and its client. The Polled of its effects are the records
 // that the application begins to process.
 func (m *Member) Act(now api.Time) Effects {
+	if m.InPoll() { // it has polled all the time since its last turn
+		m.pollDeadline = m.clock(now).Add(m.Config.MaxPollInterval)
+	}
 	m.Results.Save(now)
 	if m.Busy() && m.Batch.End <= now {
 		m.Batch = Batch{}
 		if m.Config.CommitSync && !m.Hung && !m.InCall() {
-			m.Commit(now)
+			m.CommitSync(m.clock(now))
 		}
 	}
 	if m.held != nil && !m.InCall() {
 		return m.release(now)
+	}
+	if !m.InCall() {
+		m.commitsNow, m.commitsSoon = m.commitsSoon, false
+		if m.commitsNow {
+			m.CommitSync(m.clock(now))
+		}
 	}
 	if m.isClosing && !m.Busy() && !m.InCall() {
 		m.isClosing = false
@@ -175,7 +188,11 @@ func (m *Member) Act(now api.Time) Effects {
 	e := m.RunOnce(m.clock(now), m.InPoll())
 	if m.CommitsFirst && e.Polled != nil {
 		m.held, e.Polled, e.goesOn = e.Polled, nil, true
-		m.Commit(now)
+		m.CommitSync(m.clock(now))
+	}
+	isLookup := func(r api.Request) bool { return r.Kind == api.FindCoordinator }
+	if slices.ContainsFunc(e.Requests, isLookup) {
+		m.firstBroker++ // or a broker that is split off might be asked for ever
 	}
 	m.process(now, e.Polled)
 	return e
@@ -210,7 +227,7 @@ func (m *Member) process(now api.Time, polled []Polled) {
 		m.Batch = Batch{Records: records, Start: now,
 			End: now.Add(api.Span(records)*m.Processing + m.CommitDelay)}
 	case m.Config.CommitSync:
-		m.Commit(now)
+		m.CommitSync(m.clock(now))
 	}
 }
 

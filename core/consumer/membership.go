@@ -32,6 +32,10 @@ type membership struct {
 	isProcessing bool
 	// leftFor is why it has left its group, until it is back.
 	leftFor why.Why
+	// givenUp are the positions that a background thread has given up since the last poll.
+	givenUp []api.TxnOffset
+	// firstBroker stands for the random place at which leastLoadedNode begins to look.
+	firstBroker int
 }
 
 // beats reports whether a thread of the client sends heartbeats.

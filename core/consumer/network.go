@@ -85,7 +85,8 @@ func (t turn) isUnavailable(id int32) bool {
 
 func (t turn) leastLoaded() int32 {
 	nodes := func(yield func(int32, *connection.State) bool) {
-		for _, id := range t.meta.brokers {
+		for i := range t.meta.brokers {
+			id := t.meta.brokers[(t.firstBroker+i)%len(t.meta.brokers)]
 			if !yield(id, &t.node(id).State) {
 				return
 			}

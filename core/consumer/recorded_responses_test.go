@@ -16,7 +16,8 @@ func (r *replay) response(q *api.Request, words []string) *api.Response {
 	a := &api.Response{Request: q.ID, Kind: q.Kind, Node: q.Node}
 	switch q.Kind {
 	case api.FetchMetadata:
-		a.Brokers, a.Topics = r.numbers(words[0]), []api.TopicMeta{{Partitions: int32(len(words) - 1)}}
+		a.Brokers, a.Topics = r.numbers(words[0]),
+			[]api.TopicMeta{{Partitions: int32(len(words) - 1)}}
 		for i, word := range words[1:] {
 			leader := api.Leader{TP: r.TP(int32(i))}
 			r.scan(word, "%d/%d", &leader.Node, &leader.Epoch)
@@ -91,11 +92,13 @@ func (r *replay) part(word string) (part api.FetchedPart) {
 func (r *replay) batch(text string) record.Batch {
 	spec, kind := record.NewSpec(record.None), text[0]
 	var producer int64
-	r.scan(text[1:], "%d/%d@%d-%d", &producer, &spec.LeaderEpoch, &spec.BaseOffset, &spec.LastOffset)
+	r.scan(text[1:], "%d/%d@%d-%d", &producer, &spec.LeaderEpoch, &spec.BaseOffset,
+		&spec.LastOffset)
 	switch kind {
 	case 'c', 'a':
-		return record.EndMarker(record.Marker{Offset: spec.BaseOffset, LeaderEpoch: spec.LeaderEpoch,
-			ProducerID: producer, Commit: kind == 'c'})
+		return record.EndMarker(record.Marker{Offset: spec.BaseOffset,
+			LeaderEpoch: spec.LeaderEpoch,
+			ProducerID:  producer, Commit: kind == 'c'})
 	case 't':
 		spec.Transactional, spec.ProducerID = true, producer
 	}

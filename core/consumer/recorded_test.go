@@ -260,8 +260,9 @@ var (
 		why.PositionOutOfRange: "OffsetOutOfRange", why.PositionTruncated: "LogTruncation",
 		why.InstanceFenced: "FencedInstanceId"}
 	commitExceptions = map[errcode.Code]string{errcode.UnknownMemberID: "CommitFailed",
-		errcode.IllegalGeneration: "CommitFailed", errcode.RebalanceInProgress: "RebalanceInProgress",
-		errcode.FencedInstanceID: "FencedInstanceId", errcode.RequestTimedOut: "Timeout"}
+		errcode.IllegalGeneration:   "CommitFailed",
+		errcode.RebalanceInProgress: "RebalanceInProgress",
+		errcode.FencedInstanceID:    "FencedInstanceId", errcode.RequestTimedOut: "Timeout"}
 )
 
 // describeEvent returns what the application sees of an event, if anything. A fenced member's

@@ -50,7 +50,14 @@ func (c *Call) joinConsumer(q *api.GroupRequest) (*Session, errcode.Code) {
 		return nil, errcode.UnreleasedInstanceID
 	case holder != nil:
 		s, c.Stores = holder, true
-		s.MemberID, s.Away = q.MemberID, false
+		former := s.Topic
+		s.MemberID, s.Away, s.Subscription = q.MemberID, false, q.Subscription
+		s.Topic, s.SessionTimeout = c.Topic(s.Topic).Topic, SessionTimeout
+		if s.Topic != former {
+			s.Target, s.Assigned = 0, 0
+			c.assign(former)
+			c.rebalance(s.Topic)
+		}
 	default:
 		if c.Classic.On || c.Epoch == 0 {
 			c.Epoch, c.Classic = c.FirstEpoch, Classic{}
@@ -93,6 +100,10 @@ func (g *Group) IsSettled(q *api.GroupRequest, known assignor.Set, topic api.Top
 func (c *Call) rebalance(topic int32) {
 	c.Epoch++
 	c.Stores = true
+	c.assign(topic)
+}
+
+func (c *Call) assign(topic int32) {
 	var members []*assignor.Member
 	var sessions []*Session
 	for i := range c.Sessions {

@@ -128,13 +128,13 @@ func (g *Group) CheckCommit(m *api.Member, isTransactional bool) errcode.Code {
 		return errcode.None
 	}
 	s, code := g.validate(m)
-	switch {
-	case s == nil:
+	if s == nil {
 		return code
-	case g.Classic.On && m.Generation != g.Epoch,
-		!g.Classic.On && m.Generation != s.Epoch && isTransactional:
+	}
+	switch isStale := !g.Classic.On && (m.Generation != s.Epoch || s.Away); {
+	case g.Classic.On && m.Generation != g.Epoch, isStale && isTransactional:
 		return errcode.IllegalGeneration
-	case !g.Classic.On && m.Generation != s.Epoch:
+	case isStale:
 		return errcode.StaleMemberEpoch
 	case g.Classic.Phase == Completing && !isTransactional:
 		return errcode.RebalanceInProgress

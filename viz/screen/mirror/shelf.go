@@ -291,9 +291,13 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 		reading := func(other logrow.Reader) bool {
 			return !other.Committed() && other.Group == r.Group
 		}
+		stuck := func(c client) bool { return c.id == r.Client && c.blocked }
 		switch {
 		case s.isTranslated(l, r):
 			continue
+		case !r.Committed() && !s.isDark(l.at) && slices.ContainsFunc(s.clients, stuck):
+			m.shape, m.tone = positionPointer, view.ToneGone
+			m.text = s.in.Say("sites.stuck", "name", r.Group)
 		case !r.Committed():
 			m.shape, m.text = positionPointer, s.in.After.Name(s.consumerOf(r.Client))
 		case member < 0:
