@@ -61,6 +61,13 @@ func (f *finder) consumerGroup(e *event.Event) (Ref, bool) {
 			isAssignment := x.Node == e.Node && x.Kind == event.PartitionAssigned && samePart(x, e)
 			return isAssignment || own(x, why.ApplicationSeeked) && x.Kind == event.PollChanged
 		})
+	}
+	return f.groupOffset(e)
+}
+
+// groupOffset finds why a member's position is invalid, or its group's offsets are out of reach.
+func (f *finder) groupOffset(e *event.Event) (Ref, bool) {
+	switch e.Why {
 	case why.PositionOutOfRange:
 		return f.back(func(x *event.Event) bool {
 			passesPosition := x.Kind == event.LogStartMoved && x.To > e.From
