@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -125,6 +126,9 @@ func Links(t testing.TB) []Link {
 // condition no longer holds at the end.
 var solvedInPassing = []string{"challenge-failover"}
 
+// faultAddress matches the step before a fault's verb, whose number a migration may change.
+var faultAddress = regexp.MustCompile(`\d+\.\d+\.\d+(-in)?:`)
+
 // Check compares the status after opening the link with what the link showed when it was made. A
 // reader's commands keep their result. A place of the book is the nearest one today.
 func (l Link) Check(t testing.TB, got app.Status) {
@@ -156,10 +160,13 @@ func (l Link) Check(t testing.TB, got app.Status) {
 	switch {
 	case keys.Has("steps"): // the step on which an address lands may change
 		assert.NotNil(t, got.Turn, "Step by step is not open")
-		for _, question := range []string{"follow", "whatif"} {
-			if keys.Has(question) {
-				assert.Equal(t, keys.Get(question), link.MustParse(got.Link).Get(question))
-			}
+		today := link.MustParse(got.Link)
+		if keys.Has("follow") {
+			assert.Equal(t, keys.Get("follow"), today.Get("follow"))
+		}
+		if keys.Has("whatif") { // viz/app/stepper checks the step and the node that a fault strikes
+			assert.Equal(t, faultAddress.ReplaceAllString(keys.Get("whatif"), ""),
+				faultAddress.ReplaceAllString(today.Get("whatif"), ""))
 		}
 	case want.Own:
 		for _, log := range want.Logs {
