@@ -83,13 +83,16 @@ func (s *step) countAppend(e *event.Event, tp api.TP) {
 		// Losing a leader raises the epoch once. Any more, and another has led in between.
 		w.Deposed = p != nil && p.Leader != e.Node &&
 			(p.Leader != 0 || p.LeaderEpoch > r.LeaderEpoch+1)
-		if b := s.client(e.Peer).Client.Batch(part.Batch); b != nil && len(b.Records) > 0 {
-			w.Order = int64(b.Records[0].Send)
-		}
 		w.Broker, w.Data, w.Sends = e.Node, storedBytes(r.Log, e.From, &part.Data), part.Sends
 		w.Sender = audit.Sender{Producer: s.w.Name(e.Peer), Acks: m.Request.Acks,
-			MaxInFlight: s.client(e.Peer).Client.Config.MaxInFlight}
-		s.w.EditAudit().Appended(s.w.Now, e.Peer, w, r.Log)
+			MaxInFlight: s.client(e.Peer).Client.Config.MaxInFlight,
+			ProducerID:  api.PIDEpoch{PID: part.Data.ProducerID, Epoch: part.Data.ProducerEpoch}}
+		s.w.EditAudit().Appended(s.w.Now, e.Peer, w, func(other *audit.Write) *log.Log {
+			if other.TP == tp {
+				return r.Log
+			}
+			return s.w.Clusters[w.Cluster].BestLog(other.TP)
+		})
 		s.w.EditAudit().WroteIn(w.Cluster, tp, w.Epoch)
 		if len(r.Books) == 0 { // without followers, the high watermark moves without an event
 			s.noteCommit(e, w.To)
@@ -112,9 +115,8 @@ func (s *step) countRequest(client api.NodeID, message int64, r *api.Request) {
 		return
 	}
 	for i := range r.Parts {
-		s.w.EditAudit().SentWithoutAck(message, s.w.Name(client), s.w.ClusterOf(client),
-			r.Parts[i].TP, &r.Parts[i].Data)
-		s.w.EditAudit().NameUnwritten(client, r.Parts[i].Sends)
+		s.w.EditAudit().SentWithoutAck(message, client, s.w.Name(client), s.w.ClusterOf(client),
+			&r.Parts[i])
 	}
 }
 

@@ -2,7 +2,9 @@ package sim
 
 import (
 	"highwater/core/api"
+	"highwater/core/producer"
 	"highwater/core/record"
+	"highwater/sim/audit"
 	"highwater/sim/line"
 	"highwater/sim/world"
 )
@@ -17,17 +19,22 @@ func (s *step) restartAndResend(c world.Command) error {
 		return &line.Error{Key: line.ErrTogether, Got: "resend", Want: "keep="}
 	}
 	type kept struct {
+		call   audit.Call
 		tp     api.TP
 		record record.Record
 	}
 	var outbox []kept
+	keep := func(send producer.SendID, tp api.TP, r record.Record) {
+		call := s.w.EditAudit().RunningCall(p.ID, int64(send))
+		outbox = append(outbox, kept{call: call, tp: tp, record: r})
+	}
 	for _, attempt := range s.w.Attempts(p) {
 		for _, sent := range attempt.Batch.Records {
-			outbox = append(outbox, kept{tp: attempt.Batch.TP, record: sent.Record})
+			keep(sent.Send, attempt.Batch.TP, sent.Record)
 		}
 	}
 	for _, call := range p.Client.Calls {
-		outbox = append(outbox, kept{tp: call.TP, record: call.Record})
+		keep(call.Send, call.TP, call.Record)
 	}
 	var bytes int
 	for _, k := range outbox {
@@ -44,13 +51,15 @@ func (s *step) restartAndResend(c world.Command) error {
 	s.w.EditAudit().Dropped = dropped // the outbox still has them
 	s.w.EditAudit().Resends(s.w.Now, p.ID)
 	for _, k := range outbox {
-		s.sendAgain(p.ID, k.tp, k.record)
+		s.sendAgain(k.call, k.tp, k.record)
 	}
 	return nil
 }
 
-// sendAgain is a new call of send for a record, which still counts once.
-func (s *step) sendAgain(id api.NodeID, tp api.TP, r record.Record) {
+// sendAgain is a new call of send for the record of an earlier one, which still counts once.
+func (s *step) sendAgain(earlier audit.Call, tp api.TP, r record.Record) {
+	id := earlier.Producer
+	s.w.EditAudit().Resent(earlier, int64(s.client(id).Client.NextSend))
 	tp.Topic = s.currentTopic(s.client(id).Cluster, tp.Topic)
 	s.warm(id, tp.Topic)
 	s.hand(id, tp, r)
@@ -72,7 +81,11 @@ func (s *step) sendOutbox(id api.NodeID) {
 		if send.RetryAt == 0 || send.RetryAt > s.w.Now || p.Client.Closed {
 			continue
 		}
+		earlier := s.w.EditAudit().RunningCall(id, int64(send.Call))
+		if send.RetryAt <= s.w.Retries(p).ResentAt { // the process before has left it
+			earlier.Life--
+		}
 		send.Call, send.RetryAt = p.Client.NextSend, 0
-		s.sendAgain(id, send.TP, send.Record())
+		s.sendAgain(earlier, send.TP, send.Record())
 	}
 }

@@ -54,7 +54,9 @@ type sender struct {
 func (l *Ledger) noteSend(h *trace.Happening, w *world.World, d *trace.Decision) {
 	row := l.row(l.walk.Sent(w, d), w.ClusterOf(d.Event.Node))
 	row.Step, row.At, row.Answer.Told = h.Step, h.At, Waiting
-	l.noteResend(h, w, row, eventview.Send(&d.Event).Number)
+	if first := l.walk.FirstCall(row.ID); first != row.ID {
+		row.Journey.IsFromOutbox, row.first = true, l.table.byID[first]
+	}
 	// In milliseconds, because a timestamp may lie beyond the range of a Time.
 	skew := row.Timestamp - h.At.MS()
 	if row.Timestamp >= 0 && max(skew, -skew) >= skewLeast.MS() {

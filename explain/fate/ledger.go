@@ -244,7 +244,6 @@ func (l *Ledger) Close(end *world.World) *Table {
 	t.closeGaps()
 	t.closeShortcuts(end)
 	l.closeRows(end)
-	l.findResends(end)
 	return t
 }
 

@@ -169,10 +169,6 @@ func (p *printer) printNotes() {
 	for _, u := range p.Unread {
 		p.line("! unread by", u.Group, "in", p.place(u.Place)+":", p.names(u.Rows...), u.Removal)
 	}
-	for _, r := range p.Resends {
-		p.line("! resent by", p.World.Name(r.Producer), "after", answer(r.After)+":",
-			p.names(r.Rows...))
-	}
 	for _, e := range slices.Concat(p.Warnings, p.StableStarts, p.FailedUploads) {
 		p.line("! note:", e.Kind, when(e.Node.IsClient(), p.World.Name(e.Node)), reason(e.Why))
 	}

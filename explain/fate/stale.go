@@ -1,6 +1,7 @@
 package fate
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/core/why"
@@ -11,7 +12,7 @@ import (
 const StaleHarm = "stale"
 
 // StaleValue is a key whose last record in a leader's log is not the one that was sent last,
-// because a retry or a late request has put Older at Offset, behind Newer.
+// because a retry, a late request or an outbox has put Older at Offset, behind Newer.
 type StaleValue struct {
 	Place
 	Older, Newer *Row
@@ -34,6 +35,9 @@ func (l *Ledger) findStaleValues(end *world.World) {
 	}
 }
 
+// rank orders rows by their sends. One that an outbox has repeated keeps its place.
+func (r *Row) rank() int { return cmp.Or(r.first, r).number }
+
 func (r *replica) staleValues() (list []StaleValue) {
 	newest, last := map[string]*Row{}, map[string]*write{}
 	for _, w := range r.byOffset {
@@ -42,7 +46,7 @@ func (r *replica) staleValues() (list []StaleValue) {
 			continue
 		}
 		last[w.row.Key] = w
-		if known := newest[w.row.Key]; known == nil || known.number < w.row.number {
+		if known := newest[w.row.Key]; known == nil || known.rank() < w.row.rank() {
 			newest[w.row.Key] = w.row
 		}
 	}

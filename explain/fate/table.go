@@ -40,7 +40,6 @@ type Table struct {
 	AbortedInputs []AbortedInput
 	Gaps          []Gap
 	Unread        []Unread
-	Resends       []Resend
 	Shortcuts     []Shortcut
 
 	wasDark        bool // all brokers of a cluster have been down at once
@@ -81,7 +80,7 @@ type Row struct {
 	request int64 // the message that has last carried it
 	// requeued is why its producer has last put it back in the queue.
 	requeued Retry
-	resentAs *Row // the call with which an outbox has repeated it
+	first    *Row // the call that an outbox repeats with this one, or nil
 }
 
 // Answer is what an application was told. Only Failed has a Code and a Why.

@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/log"
-	"highwater/core/record"
 )
 
 // Retries is what has become of a producer's repeated requests, over all its processes.
@@ -49,7 +47,7 @@ func (a *Audit) Recognised(producer api.NodeID, seen Recognition) {
 	a.changeRetries(producer, func(r *Retries) { r.Recognised = remember(r.Recognised, seen) })
 }
 
-// Resends notes that a producer's new process sends records of the old one, with their timestamps.
+// Resends notes that a producer's next process is going to send records of the old one.
 func (a *Audit) Resends(now api.Time, producer api.NodeID) {
 	a.changeRetries(producer, func(r *Retries) { r.ResentAt = now })
 }
@@ -74,65 +72,4 @@ func (a *Audit) LatestWrite(producer api.NodeID, batch api.BatchID,
 		}
 	}
 	return -1, 0
-}
-
-// reportResent counts the records of a write that another process of its producer has written or
-// overtaken. If there are none, it returns false. overtaker is that of the same process, or nil.
-func (a *Audit) reportResent(w, overtaker *Write, l *log.Log) bool {
-	if a.RetriesOf(w.process.producer).ResentAt == 0 {
-		return false
-	}
-	records := decode(w.Data)
-	if !slices.ContainsFunc(records, func(r record.Record) bool {
-		_, related := a.harmOfResend(&r, w, l)
-		return related >= 0
-	}) {
-		return false
-	}
-	for i, r := range records {
-		r.Offset = w.From + int64(i)
-		harmed := Describe(&r, w.Epoch)
-		d := Damage{Cluster: w.Cluster, TP: w.TP, At: w.at, Count: 1, From: r.Offset,
-			To: r.Offset + 1, Cause: Cause{Reason: resent, Client: w.Producer, Acks: w.Acks}}
-		d.Kind, harmed.Related = a.harmOfResend(&r, w, l)
-		switch {
-		case d.Kind == Duplicated:
-			a.Duplicated++
-		case d.Kind == Reordered:
-			a.Reordered++
-		case overtaker != nil:
-			d.Kind, harmed.Related = Reordered, overtaker.From
-			a.Reordered++
-		default:
-			continue
-		}
-		if d.Kind == Reordered {
-			w.related = harmed.Related
-		}
-		a.report(d, w.Epoch, func(int64) []Record { return []Record{harmed} })
-	}
-	return true
-}
-
-// harmOfResend finds the offset at which another process has written a record of a write, or else
-// a newer record. It is -1 if there is neither.
-func (a *Audit) harmOfResend(r *record.Record, w *Write, l *log.Log) (kind Kind, related int64) {
-	related = -1
-	for _, s := range a.streams {
-		if s.producer != w.process.producer || s.process == w.process || s.tp != w.TP {
-			continue
-		}
-		for old := s.latest; old != nil && old.at.MS() >= r.Timestamp; old = old.previous {
-			for i, other := range decode(old.Data) {
-				switch {
-				case other.Timestamp < r.Timestamp || !a.keptIn(old, l):
-				case other.Timestamp > r.Timestamp:
-					kind, related = Reordered, old.From+int64(i)
-				case bytes.Equal(other.Key, r.Key) && bytes.Equal(other.Value, r.Value):
-					return Duplicated, old.From + int64(i)
-				}
-			}
-		}
-	}
-	return kind, related
 }

@@ -26,6 +26,7 @@ type Audit struct {
 
 	processes []process
 	streams   []stream
+	resends   []resend // sorted
 	unwritten []unwritten
 	written   []writtenRange
 	misses    []miss
@@ -70,7 +71,7 @@ func (a Audit) Clone() Audit {
 	a.unwritten, a.written = slices.Clone(a.unwritten), slices.Clone(a.written)
 	a.routes, a.makerBatches = slices.Clone(a.routes), slices.Clone(a.makerBatches)
 	a.passes, a.misses = slices.Clone(a.passes), slices.Clone(a.misses)
-	a.groups = slices.Clone(a.groups)
+	a.groups, a.resends = slices.Clone(a.groups), slices.Clone(a.resends)
 	for i := range a.groups {
 		g := &a.groups[i]
 		g.offsets = slices.Clone(g.offsets)
@@ -94,7 +95,7 @@ func (a Audit) Clone() Audit {
 func (a *Audit) ListedEntries() int {
 	const perHistory = 4
 	n := len(a.streams) + len(a.unwritten) + len(a.written) + len(a.misses) + len(a.passes) +
-		len(a.resumes) + len(a.flows) + len(a.fetches) + len(a.progress)
+		len(a.resumes) + len(a.flows) + len(a.fetches) + len(a.progress) + len(a.resends)
 	for i := range a.histories {
 		n += perHistory + len(a.histories[i].commits) + len(a.histories[i].served)
 	}

@@ -243,8 +243,8 @@ func TestAFailedBatchThatALeaderHasCountsOnce(t *testing.T) {
 	var a Audit
 	a.Restarted(101, 0)
 	for offset := range int64(2) {
-		a.Appended(0, 101, Write{Range: Range{From: offset, To: offset + 1}, Batch: 1},
-			logWith(t, ""))
+		a.Appended(0, 101, Write{Range: Range{From: offset, To: offset + 1}, Batch: 1,
+			Sends: []int64{1}}, always(logWith(t, "")))
 	}
 	a.BatchFailed(101, api.TP{}, 1)
 	for l, want := range map[*log.Log]int64{logWith(t, "11"): 1, logWith(t, ""): 0, nil: 0} {

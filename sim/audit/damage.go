@@ -57,7 +57,8 @@ type Record struct {
 	Key, Value string
 	Tombstone  bool
 	// Related is the offset of a duplicate's original, of the record that overtook this one, of the
-	// removed tombstone, or of the open transaction's first record. It is -1 otherwise.
+	// removed tombstone, or of the open transaction's first record. It is -1 otherwise, and if the
+	// original is in another partition.
 	Related int64
 	// Error made the producer retry a duplicated or reordered record.
 	Error errcode.Code
@@ -115,6 +116,7 @@ const (
 	newProducerEpoch Reason = "new-epoch"         // the retry had another producer ID or epoch
 	noProducerState  Reason = "no-producer-state" // the leader could not check the sequence
 	resent           Reason = "resent"            // by the application, after a restart
+	outbox           Reason = "outbox"            // by the application, after an error
 	makerRestarted   Reason = "maker-restart"     // MirrorMaker 2 went on from its stored offsets
 	makerRetried     Reason = "maker-retry"       // its producer is not idempotent
 	makerLoop        Reason = "maker-loop"        // two of them copy a topic back and forth

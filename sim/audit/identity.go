@@ -73,13 +73,7 @@ func (a *Audit) Index() *Index {
 
 // callOf names a call of the process that has sent a message.
 func (a *Audit) callOf(producer api.NodeID, message, send int64) Call {
-	c := Call{Producer: producer, Send: send}
-	for _, p := range a.processes {
-		if p.producer == producer && p.firstMessage <= message {
-			c.Life++
-		}
-	}
-	return c
+	return Call{Producer: producer, Life: a.sender(producer, message).life, Send: send}
 }
 
 // RunningCall names a call of a producer's latest process.
@@ -139,8 +133,8 @@ func (x *Index) sources(at Place, o Origin, passed []*copyRun) (list []source) {
 }
 
 func (x *Index) callAt(s source) Call {
-	if w := s.write; w != nil && s.Offset-w.From < int64(len(w.Sends)) {
-		return x.audit.callOf(w.process.producer, w.Message, w.Sends[s.Offset-w.From])
+	if w := s.write; w != nil {
+		return w.callAt(s.Offset)
 	}
 	return Call{Producer: api.Controller(s.Cluster), Log: s.TP, Offset: s.Offset, Epoch: s.Epoch}
 }
@@ -159,6 +153,10 @@ func (x *Index) InLog(at Place, b *record.Batch, r *record.Record) Call {
 		}
 	}
 	return x.callAt(source{Place: at, Origin: o})
+}
+
+func (w *Write) callAt(offset int64) Call {
+	return Call{Producer: w.process.producer, Life: w.process.life, Send: w.Sends[offset-w.From]}
 }
 
 func (w *Write) has(offset int64, r *record.Record) bool {

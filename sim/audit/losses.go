@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/log"
-	"highwater/core/record"
 )
 
 // writtenRange is records that an application was told are written, and that are not yet lost.
@@ -36,16 +35,11 @@ type unwritten struct {
 }
 
 // SentWithoutAck notes a batch of a request with acks=0, which the application takes as written.
-func (a *Audit) SentWithoutAck(message int64, producer string, cluster int, tp api.TP,
-	b *record.Batch) {
-	a.unwritten = append(a.unwritten, unwritten{message: message, records: int64(b.Count), tp: tp,
-		cluster: cluster, producer: producer, data: b.Bytes})
-}
-
-// NameUnwritten gives the latest batch of SentWithoutAck its calls.
-func (a *Audit) NameUnwritten(producer api.NodeID, sends []int64) {
-	u := &a.unwritten[len(a.unwritten)-1]
-	u.sender, u.sends = a.RunningCall(producer, 0), sends
+func (a *Audit) SentWithoutAck(message int64, producer api.NodeID, name string, cluster int,
+	part *api.RequestPart) {
+	a.unwritten = append(a.unwritten, unwritten{message: message, records: int64(part.Data.Count),
+		tp: part.TP, cluster: cluster, producer: name, data: part.Data.Bytes,
+		sender: a.RunningCall(producer, 0), sends: part.Sends})
 }
 
 func (a *Audit) reachedLog(w *Write) {
@@ -115,9 +109,7 @@ func (u *unwritten) describe(n int64) (list []Record) {
 	for i, r := range decode(u.data)[:n] {
 		r.Offset = -1
 		list = append(list, Describe(&r, log.UndefinedEpoch))
-		if i < len(u.sends) {
-			list[i].call = &Call{Producer: u.sender.Producer, Life: u.sender.Life, Send: u.sends[i]}
-		}
+		list[i].call = &Call{Producer: u.sender.Producer, Life: u.sender.Life, Send: u.sends[i]}
 	}
 	return list
 }
@@ -137,8 +129,7 @@ func (a *Audit) FindLosses(now api.Time, leaderOf func(cluster int, tp api.TP) L
 	var duplicates []writtenRange
 	misses := a.reopenMisses(leaderOf)
 	for _, r := range a.written {
-		if leader := leaderOf(r.cluster, r.TP); leader.Log != nil {
-			l := leader.Log
+		if l := leaderOf(r.cluster, r.TP).Log; l != nil {
 			missing := r.Range
 			if !r.deposed || r.From >= l.LogStart {
 				missing.From, r.deposed = r.keptTo(l), false
@@ -147,7 +138,7 @@ func (a *Audit) FindLosses(now api.Time, leaderOf func(cluster int, tp api.TP) L
 				missing.From = r.From
 			}
 			if missing.From < missing.To {
-				survivors, missed := a.lose(now, &r, missing, leader)
+				survivors, missed := a.lose(now, &r, missing.From, leaderOf)
 				duplicates, misses = append(duplicates, survivors...), append(misses, missed...)
 			}
 			r.failedOver = false
@@ -158,37 +149,38 @@ func (a *Audit) FindLosses(now api.Time, leaderOf func(cluster int, tp api.TP) L
 		}
 		remaining = append(remaining, r)
 	}
-	a.written = append(remaining, duplicates...)
+	a.written = remaining
+	for _, r := range duplicates {
+		a.watch(r)
+	}
 	for _, m := range misses {
 		a.settle(m, leaderOf(m.write.Cluster, m.TP).Log)
 	}
 }
 
-// lose counts the missing part of a range, except for the records that the leader has from another
-// attempt, and those that a failover has missed. It returns both.
-func (a *Audit) lose(now api.Time, r *writtenRange, missing Range,
-	leader Leader) (survivors []writtenRange, misses []miss) {
-	for _, w := range a.writesIn(r.TP, missing.From, missing.To) {
-		if w.Epoch != r.Epoch || w.Cluster != r.origin {
-			continue
-		}
-		from, to := max(w.From, missing.From), min(w.To, missing.To)
-		if other := a.find(a.stream(w.process, w.TP), w.Batch, leader.Log); other != nil {
-			shift := other.From - w.From
-			survivors = append(survivors, writtenRange{cluster: r.cluster, origin: other.Cluster,
-				Range: Range{r.TP, from + shift, to + shift, other.Epoch}})
-			continue
-		}
-		own := Range{TP: r.TP, From: from, To: to, Epoch: w.Epoch}
-		switch {
+// lose counts a range from an offset on, except for the records of which a leader has another copy,
+// and those that a failover has missed. It returns both.
+func (a *Audit) lose(now api.Time, r *writtenRange, from int64,
+	leaderOf func(cluster int, tp api.TP) Leader) (survivors []writtenRange, misses []miss) {
+	isKept := func(w *Write) bool {
+		l := leaderOf(r.cluster, w.TP).Log
+		return l != nil && a.keptIn(w, l)
+	}
+	copies := a.splitMissing(r, from, isKept, func(w *Write, gone Range) {
+		switch leader := leaderOf(r.cluster, r.TP); {
 		case r.failedOver && r.cluster != r.origin:
-			misses = append(misses, miss{Range: own, write: w, destination: r.cluster,
+			misses = append(misses, miss{Range: gone, write: w, destination: r.cluster,
 				unanswered: r.unanswered, foundAt: now})
 		case leader.Mirrors:
-			a.countLost(now, r.cluster, own, w, Cause{Reason: failback})
+			a.countLost(now, r.cluster, gone, w, Cause{Reason: failback})
 		default:
-			a.countLost(now, r.cluster, own, w, a.history(r.cluster, r.TP).lossCause(w, leader.ID))
+			cause := a.history(r.cluster, r.TP).lossCause(w, leader.ID)
+			a.countLost(now, r.cluster, gone, w, cause)
 		}
+	})
+	for _, c := range copies {
+		survivors = append(survivors, writtenRange{cluster: r.cluster, origin: c.Cluster,
+			Range: Origin{Offset: c.offset, Epoch: c.Epoch}.in(c.TP)})
 	}
 	return survivors, misses
 }
@@ -199,15 +191,6 @@ func (a *Audit) countLost(now api.Time, cluster int, r Range, w *Write, cause Ca
 	a.report(Damage{Kind: Lost, Cluster: cluster, TP: r.TP, Cause: cause, At: now,
 		Count: r.To - r.From, From: r.From, To: r.To}, r.Epoch,
 		func(room int64) []Record { return w.records(r.From, room) })
-}
-
-// find returns a write of a batch that a log has, or nil.
-func (a *Audit) find(s *stream, batch api.BatchID, l *log.Log) *Write {
-	w := s.latest
-	for w != nil && (w.Batch != batch || !a.keptIn(w, l)) {
-		w = w.previous
-	}
-	return w
 }
 
 // TopicDeleted stops tracking records that were deleted on purpose.

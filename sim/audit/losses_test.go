@@ -17,6 +17,8 @@ func logOf(end int64, epochs ...log.EpochEntry) *log.Log {
 	return l
 }
 
+func always(l *log.Log) LogOf { return func(*Write) *log.Log { return l } }
+
 func TestARecordIsLostOnlyWithItsLastCopy(t *testing.T) {
 	const producer, batch = api.NodeID(101), api.BatchID(1)
 	data := record.Build(record.NewSpec(0), []record.Record{{Value: []byte("v")}}).Bytes
@@ -44,7 +46,7 @@ func TestARecordIsLostOnlyWithItsLastCopy(t *testing.T) {
 			var a Audit
 			for n := range int64(2) {
 				a.Appended(0, producer, Write{Range: Range{From: n, To: n + 1, Epoch: int32(n)},
-					Batch: batch, Data: data}, both)
+					Batch: batch, Data: data, Sends: []int64{1}}, always(both))
 			}
 			a.Acked(producer, 0, api.TP{}, batch, 1)
 			for _, l := range c.leaders {
@@ -62,8 +64,9 @@ func TestARetryRepeatsOnlyWhatTheLogHad(t *testing.T) {
 	for deposed, duplicated := range map[bool]int64{false: 1, true: 0} {
 		var a Audit
 		a.Appended(0, 101, Write{Range: Range{From: 3, To: 4}, Batch: 1, Data: data,
-			Deposed: deposed}, l)
-		a.Appended(0, 101, Write{Range: Range{From: 9, To: 10, Epoch: 1}, Batch: 1, Data: data}, l)
+			Sends: []int64{1}, Deposed: deposed}, always(l))
+		a.Appended(0, 101, Write{Range: Range{From: 9, To: 10, Epoch: 1}, Batch: 1, Data: data,
+			Sends: []int64{1}}, always(l))
 		require.Equal(t, duplicated, a.Duplicated, "first written by a deposed leader: %t", deposed)
 	}
 }

@@ -76,9 +76,9 @@ func (a *Audit) OrderOf(broker api.NodeID, tp api.TP, l *log.Log, from int64, ca
 		}
 	}
 	for _, w := range writes {
-		for i, send := range w.Sends {
-			if call, isAsked := indexes[a.callOf(w.process.producer, w.Message, send)]; isAsked {
-				keep(call, w.From+int64(i))
+		for offset := w.From; offset < w.To; offset++ {
+			if call, isAsked := indexes[w.callAt(offset)]; isAsked {
+				keep(call, offset)
 			}
 		}
 	}

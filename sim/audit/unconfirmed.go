@@ -45,36 +45,6 @@ func (a *Audit) FailedYetWritten(logOf func(cluster int, tp api.TP) *log.Log) (n
 	return n
 }
 
-// SentAgain returns the offsets at which a log has the key and value of a record that was reported
-// as failed and is in it too, from a later call of the same producer.
-func (a *Audit) SentAgain(cluster int, tp api.TP, l *log.Log) (offsets []int64) {
-	failed := map[content]*Write{}
-	from := l.EndOffset
-	for _, w := range a.failedWrites {
-		if w.Cluster != cluster || w.TP != tp || !a.keptIn(w, l) {
-			continue
-		}
-		from = min(from, w.To)
-		for r := range dataIn(l, w.From, w.To) {
-			failed[contentOf(r)] = w
-		}
-	}
-	for r := range dataIn(l, from, l.HW) {
-		first := failed[contentOf(r)]
-		if first == nil || r.Offset < first.To {
-			continue
-		}
-		again := a.writeAt(cluster, tp, r.Offset)
-		isOtherCall := again != nil && again.process.producer == first.process.producer &&
-			(again.process != first.process || again.Batch != first.Batch)
-		if isOtherCall {
-			offsets = append(offsets, r.Offset)
-			delete(failed, contentOf(r))
-		}
-	}
-	return offsets
-}
-
 // DiedInBuffer notes a batch that was waiting to be sent when its producer's process ended. An
 // earlier attempt may have reached a log.
 func (a *Audit) DiedInBuffer(producer api.NodeID, tp api.TP, batch api.BatchID, records int64) {

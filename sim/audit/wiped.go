@@ -10,26 +10,22 @@ import (
 // Wiped lists the acknowledged records that no log has, and that FindLosses has yet to count. Each
 // cause names only the broker that wrote them.
 func (a *Audit) Wiped(logsOf func(api.TP) []*log.Log) (list []Damage) {
+	isKept := func(w *Write) bool {
+		return slices.ContainsFunc(logsOf(w.TP), func(l *log.Log) bool { return a.keptIn(w, l) })
+	}
 	for _, r := range a.written {
-		logs, kept := logsOf(r.TP), r.From
-		for _, l := range logs {
+		kept := r.From
+		for _, l := range logsOf(r.TP) {
 			kept = max(kept, r.keptTo(l))
 		}
 		if kept == r.To {
 			continue
 		}
-		for _, w := range a.writesIn(r.TP, kept, r.To) {
-			hasRetry := func(l *log.Log) bool {
-				return a.find(a.stream(w.process, w.TP), w.Batch, l) != nil
-			}
-			if w.Epoch != r.Epoch || w.Cluster != r.origin || slices.ContainsFunc(logs, hasRetry) {
-				continue
-			}
-			from, to := max(w.From, kept), min(w.To, r.To)
-			list = append(list, Damage{Kind: Lost, Cluster: r.cluster, TP: r.TP, From: from, To: to,
-				Count: to - from, Cause: Cause{Broker: w.Broker},
-				Records: w.records(from, to-from)})
-		}
+		a.splitMissing(&r, kept, isKept, func(w *Write, gone Range) {
+			list = append(list, Damage{Kind: Lost, Cluster: r.cluster, TP: r.TP, From: gone.From,
+				To: gone.To, Count: gone.To - gone.From, Cause: Cause{Broker: w.Broker},
+				Records: w.records(gone.From, gone.To-gone.From)})
+		})
 	}
 	return list
 }

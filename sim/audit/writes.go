@@ -3,12 +3,10 @@ package audit
 import (
 	"math"
 	"slices"
-	"strconv"
 
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/log"
-	"highwater/core/record"
 )
 
 // Write is an append of a producer's batch.
@@ -17,8 +15,6 @@ type Write struct {
 	Cluster int
 	Batch   api.BatchID
 	Message int64
-	// Order is the number of the batch's first send call, 0 if the producer has forgotten it.
-	Order int64
 	// Deposed is set if the controller had already elected another leader.
 	Deposed bool
 	Broker  api.NodeID
@@ -31,6 +27,10 @@ type Write struct {
 	at       api.Time
 	process  process
 	previous *Write
+	// firsts has the first call of each record's send, and they lie from lowest to highest. No
+	// write of its stream so far has one above reach.
+	firsts                 []rank
+	lowest, highest, reach rank
 	// harm is what a retry has done. related is the offset of its original or of its overtaker.
 	harm    Kind
 	related int64
@@ -41,6 +41,7 @@ type Sender struct {
 	Producer    string
 	Acks        int16
 	MaxInFlight int32
+	ProducerID  api.PIDEpoch
 }
 
 // retry is the error after which a batch was first sent again.
@@ -53,6 +54,7 @@ type retry struct {
 type process struct {
 	producer     api.NodeID
 	firstMessage int64
+	life         int32 // counted from 1
 }
 
 // stream is what a process has written to a partition. Clones share the immutable list.
@@ -61,7 +63,6 @@ type stream struct {
 	tp       api.TP
 	latest   *Write
 	maxBatch api.BatchID
-	maxOrder int64
 	retries  []retry
 	failed   []api.BatchID // the latest ones, of which a request may still arrive
 }
@@ -83,11 +84,13 @@ func (s *stream) retryOf(batch api.BatchID) *retry {
 
 // Restarted notes that a new process of a producer sends the messages from nextMessage on.
 func (a *Audit) Restarted(producer api.NodeID, nextMessage int64) {
-	a.processes = append(a.processes, process{producer, nextMessage})
+	a.processes = append(a.processes, process{producer: producer, firstMessage: nextMessage,
+		life: a.running(producer).life + 1})
 }
 
 // sender returns the process that sent a message. Requests can outlive it.
-func (a *Audit) sender(producer api.NodeID, message int64) (sender process) {
+func (a *Audit) sender(producer api.NodeID, message int64) process {
+	sender := process{producer: producer}
 	for _, p := range a.processes {
 		if p.producer == producer && p.firstMessage <= message {
 			sender = p
@@ -108,80 +111,29 @@ func (a *Audit) stream(p process, tp api.TP) *stream {
 	return &a.streams[len(a.streams)-1]
 }
 
-// Appended notes a write to a leader's log. It is a duplicate if that log already has the batch,
-// and otherwise out of order if the log has a batch that was sent later.
-func (a *Audit) Appended(now api.Time, producer api.NodeID, w Write, l *log.Log) {
+// Appended notes a write to a leader's log.
+func (a *Audit) Appended(now api.Time, producer api.NodeID, w Write, logOf LogOf) {
 	sender := a.sender(producer, w.Message)
 	s := a.stream(sender, w.TP)
-	if sender != a.running(producer) {
-		w.Order = 0
-		if s.latest != nil {
+	w.at, w.process, w.previous, w.related = now, sender, s.latest, -1
+	w.firsts = make([]rank, len(w.Sends))
+	for i, send := range w.Sends {
+		w.firsts[i] = a.firstOf(producer, rankOf(sender.life, send))
+	}
+	w.lowest, w.highest = slices.Min(w.firsts), slices.Max(w.firsts)
+	w.reach = w.highest
+	if s.latest != nil {
+		w.reach = max(w.reach, s.latest.reach)
+		if sender != a.running(producer) {
 			w.MaxInFlight = s.latest.MaxInFlight
 		}
 	}
-	w.at, w.process, w.previous = now, sender, s.latest
-	var related *Write
-	duplicate := false
-	if w.Batch <= s.maxBatch || w.Order > 0 && w.Order < s.maxOrder {
-		for old := s.latest; old != nil && !duplicate; old = old.previous {
-			if (old.sentAfter(&w) || old.Batch == w.Batch) && a.keptIn(old, l) {
-				duplicate, related = old.Batch == w.Batch, old
-			}
-		}
-	}
-	if duplicate {
-		a.Duplicated += w.To - w.From
-		a.reportWrite(now, Duplicated, &w, related, s.retryOf(w.Batch))
-	} else if !a.reportResent(&w, related, l) && related != nil {
-		a.Reordered += w.To - w.From
-		a.reportWrite(now, Reordered, &w, related, s.retryOf(w.Batch))
-	}
-	s.latest, s.maxBatch, s.maxOrder = &w, max(s.maxBatch, w.Batch), max(s.maxOrder, w.Order)
+	a.judge(&w, logOf)
+	s.latest, s.maxBatch = &w, max(s.maxBatch, w.Batch)
 	a.reachedLog(&w)
 	if slices.Contains(s.failed, w.Batch) {
 		a.failedWrites = append(slices.Clip(a.failedWrites), &w)
 	}
-}
-
-// reportWrite remembers a write that repeats an earlier one, or that an earlier one overtook.
-func (a *Audit) reportWrite(now api.Time, kind Kind, w, earlier *Write, again *retry) {
-	w.harm, w.related = kind, earlier.From
-	cause := Cause{Reason: retried, Client: w.Producer, Acks: w.Acks}
-	this, that := parse(w.Data), parse(earlier.Data)
-	switch {
-	case this.ProducerID != that.ProducerID || this.ProducerEpoch != that.ProducerEpoch:
-		cause.Reason = newProducerEpoch
-	case this.ProducerID != record.NoProducerID:
-		cause.Reason = noProducerState
-	case kind == Reordered && (again == nil || w.MaxInFlight == 1):
-		cause.Reason = lateRequest
-	case kind == Reordered:
-		cause.Config = "max.in.flight.requests.per.connection"
-		cause.Value = strconv.Itoa(int(w.MaxInFlight))
-	}
-	a.report(Damage{Kind: kind, Cluster: w.Cluster, TP: w.TP, Cause: cause, At: now,
-		Count: w.To - w.From, From: w.From, To: w.To}, w.Epoch, func(room int64) []Record {
-		records := w.records(w.From, room)
-		for i := range records {
-			r := &records[i]
-			r.Related = earlier.From
-			if kind == Duplicated {
-				r.Related += int64(i)
-			}
-			if again != nil {
-				r.Error = again.code
-			}
-		}
-		return records
-	})
-}
-
-// sentAfter compares send calls if it can, because the parts of a split batch get new IDs.
-func (w *Write) sentAfter(other *Write) bool {
-	if w.Order == 0 || other.Order == 0 {
-		return w.Batch > other.Batch
-	}
-	return w.Order > other.Order
 }
 
 // keptIn reports whether a log has a write, or had it.

@@ -16,8 +16,8 @@ type Counters struct {
 	// reported as written, under any acks, but reached no log, or a later leader lacked them, or a
 	// mirror's destination at failover while their source does not serve them.
 	Acknowledged, Lost int64
-	// Duplicated records were appended again by a producer's retry, or by MirrorMaker 2. Reordered
-	// ones were appended behind a record that the producer sent later.
+	// Duplicated records are a further copy of one send, made by a retry, a resend, an outbox or
+	// MirrorMaker 2. Reordered ones were appended behind a record that the producer sent later.
 	Duplicated, Reordered int64
 	// Reread records were delivered to a group again. Lag is the sum over all groups.
 	Reread, Lag int64

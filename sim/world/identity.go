@@ -41,6 +41,9 @@ func (o Origins) At(cluster int, tp api.TP, offset int64) SendCall {
 		audit.Origin{Offset: offset, Epoch: log.UndefinedEpoch})
 }
 
+// FirstCall is the call that an application has repeated with another, or else that call itself.
+func (o Origins) FirstCall(c SendCall) SendCall { return o.index.FirstCall(c) }
+
 // Damaged names a record of some damage.
 func (o Origins) Damaged(d *Damage, r DamagedRecord) SendCall { return o.index.Damaged(d, r) }
 

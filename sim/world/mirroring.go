@@ -182,12 +182,12 @@ func (w *World) comparePartition(r *route, n int32, clients routeClients) Mirror
 func (w *World) side(t clusterTopic, partition int32) audit.Side {
 	tp := api.TP{Topic: t.topic, Partition: partition}
 	return audit.Side{Place: audit.Place{Cluster: t.cluster, TP: tp},
-		Log: w.Clusters[t.cluster].bestLog(tp)}
+		Log: w.Clusters[t.cluster].BestLog(tp)}
 }
 
-// bestLog is the log of a partition's leader or, if there is none, the most advanced one on any
+// BestLog is the log of a partition's leader or, if there is none, the most advanced one on any
 // disk. It is nil if the cluster lacks the partition.
-func (c *Cluster) bestLog(tp api.TP) (best *log.Log) {
+func (c *Cluster) BestLog(tp api.TP) (best *log.Log) {
 	if c.Partition(tp.Topic, tp.Partition) == nil {
 		return nil
 	}

@@ -26,7 +26,7 @@ func (w *World) makerObstacle(m *MirrorMaker, p *MirroredPartition, first audit.
 	}
 	hasCopy := w.Clusters[p.Target.Cluster].Partition(p.Target.Topic, p.Target.Partition) != nil
 	deletedCopies := w.deletedNamesakes(p.Target, config.Remote(source.Topic))
-	sourceLog := w.Clusters[p.Source.Cluster].bestLog(p.Source.TP)
+	sourceLog := w.Clusters[p.Source.Cluster].BestLog(p.Source.TP)
 	switch {
 	case m.Worker.Overlooks(source):
 		return untilRefresh("maker-not-found")

@@ -19,13 +19,6 @@ func (w *World) Order(broker api.NodeID, tp api.TP, from int64, calls []SendCall
 	return w.observed.audit.OrderOf(broker, tp, l, from, calls)
 }
 
-// SentAgain returns the offsets at which a replica has a record for the second time, because its
-// application sent it again after an error. The replica must exist.
-func (w *World) SentAgain(broker api.NodeID, tp api.TP) []int64 {
-	l := w.Broker(broker).Replica(tp.Topic, tp.Partition).Log
-	return w.observed.audit.SentAgain(broker.Cluster(), tp, l)
-}
-
 // HarmOfWrite tells whether a retry at an offset is "duplicated" or "reordered", and where its
 // original or its overtaker begins. The kind is empty otherwise.
 func (w *World) HarmOfWrite(broker api.NodeID, tp api.TP, offset int64) (audit.Kind, int64) {

@@ -90,8 +90,8 @@ type Deletion struct{ From, To, Records, Lost int64 }
 // its source. The mirror need not exist. Nothing is truncated while either side is still a copy.
 func (w *World) MirrorWouldDelete(source, target int, tp api.TP) Deletion {
 	from, to := &w.Clusters[source], &w.Clusters[target]
-	l := to.bestLog(tp)
-	if l == nil || from.bestLog(tp) == nil || copies(to.Image().Topics[tp.Topic].Desired) {
+	l := to.BestLog(tp)
+	if l == nil || from.BestLog(tp) == nil || copies(to.Image().Topics[tp.Topic].Desired) {
 		return Deletion{}
 	}
 	last, topic := mirror.Nowhere, &from.Image().Topics[tp.Topic]
@@ -116,13 +116,13 @@ func (c *Cluster) lastMirrored(tp api.TP) mirror.Position {
 	topic, states := &c.Image().Topics[tp.Topic], c.Image().TopicIndex(mirror.Topic)
 	key := mirror.Key{Mirror: topic.Mirror, Topic: topic.Name, Partition: tp.Partition}
 	for n := range c.Image().Topics[states].Parts {
-		if l := c.bestLog(api.TP{Topic: states, Partition: int32(n)}); l != nil {
+		if l := c.BestLog(api.TP{Topic: states, Partition: int32(n)}); l != nil {
 			if e := mirror.Find(l, key); e.State == mirror.Stopped || e.Last != mirror.Nowhere {
 				return e.Last
 			}
 		}
 	}
-	return mirror.Ends(c.bestLog(tp))
+	return mirror.Ends(c.BestLog(tp))
 }
 
 // NextGroupSync is when groups' offsets are next due in the target, or api.Never if they are not.

@@ -67,7 +67,7 @@ func TestTheImageOfASandboxsLinkSkipsItsImpossibleLineAndDatesAnOutput(t *testin
 	assert.Regexp(t, `(?s)start b1.*30.s.+after.+the.+start`, strings.Join(drawnWords(image), " "))
 }
 
-func TestTheVerdictNamesAFailedSendThatWasWrittenAndSentAgain(t *testing.T) {
+func TestTheVerdictNamesAFailedSendThatWasWrittenAndOnlyAnOutboxRepeatsIt(t *testing.T) {
 	const failed = `cluster brokers=1
 topic pay
 producer shop retries=0 enable.idempotence=false request.timeout.ms=5000
@@ -77,17 +77,12 @@ drop-response shop
 produce shop pay records=(alice=10)
 `
 	s := atSandbox(t)
-	edit(t, s, failed+"produce shop pay records=(alice=10)")
-	assert.Equal(t, "1 record is in the log twice; 1 send failed",
-		spaced(s.Status().Sandbox.Verdict))
-	assert.Contains(t, cardWords(s), "the same key and value again, which is at offset 2")
+	edit(t, s, strings.Replace(failed, "shop", "shop keep=outbox", 1)+"wait 20s")
+	assert.Contains(t, spaced(s.Status().Sandbox.Verdict), "1 duplicate")
 
-	for _, later := range []string{"produce shop pay records=(alice=11)",
-		"produce shop pay records=(bob=5)", "produce other pay records=(alice=10)"} {
-		edit(t, s, failed+later)
-		assert.NotContains(t, cardWords(s), "twice", later)
-		assert.Contains(t, cardWords(s), "1 record reached the log despite the error", later)
-	}
+	edit(t, s, failed+"produce shop pay records=(alice=10)")
+	assert.NotRegexp(t, "twice|duplicate", cardWords(s), "two typed records are distinct")
+	assert.Contains(t, cardWords(s), "1 record reached the log despite the error")
 	lostRequest := strings.Replace(failed, "drop-response", "drop-request", 1)
 	edit(t, s, lostRequest+"produce shop pay records=(alice=10)")
 	assert.NotRegexp(t, "twice|reached the log", cardWords(s))

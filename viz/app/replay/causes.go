@@ -118,7 +118,7 @@ var causes = []struct {
 
 	// Duplicated and reordered records.
 	{"retry late-request new-epoch no-producer-state", []cure{idempotence, deduplicate}},
-	{"resent", []cure{deduplicate}},
+	{"resent outbox", []cure{deduplicate}},
 	{"retry/reordered late-request/reordered resent/reordered", []cure{idempotence, oneInFlight}},
 
 	// Skipped records, and those read twice.

@@ -78,6 +78,8 @@ func pinSet(d *world.Damage, r world.DamagedRecord) []*pin {
 	other := &pin{DamagedRecord: world.DamagedRecord{Offset: r.Related, Related: r.Offset,
 		Epoch: log.UndefinedEpoch}}
 	switch {
+	case r.Related < 0:
+		return []*pin{p}
 	case d.Kind == "duplicated":
 		other.Key, _ = r.Whole()
 		other.Value, other.Tombstone = r.Value, r.Tombstone

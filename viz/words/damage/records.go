@@ -69,8 +69,13 @@ func (w writer) related(entries []world.Damage) string {
 	var runs []run
 	for _, d := range entries {
 		for _, r := range d.Records {
-			runs = append(runs, run{r.Related, r.Related + 1})
+			if r.Related >= 0 {
+				runs = append(runs, run{r.Related, r.Related + 1})
+			}
 		}
+	}
+	if runs == nil {
+		return w.say("damage.elsewhere")
 	}
 	if int64(len(runs)) < count(entries) {
 		return w.say("damage.and-others", "offsets", w.offsets(runs, true))

@@ -38,7 +38,7 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 			Text: w.say("fate.wiped", "records", w.named(w.Wiped))})
 	}
 	notes = slices.Concat(notes, w.uncreated(), w.autoCreated(), w.suspendedTraffic(),
-		w.unheard(), w.gaps(), w.resends(), w.staleValues())
+		w.unheard(), w.gaps(), w.staleValues())
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
 			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,
@@ -143,21 +143,6 @@ func (w Words) gaps() (notes []fateview.Note) {
 		notes = append(notes, fateview.Note{Tone: fateview.Bad, Detail: detail,
 			Text: w.say("fate.gap", "records", w.named(gap.Rows), "part", w.place(gap.Source),
 				"target", cluster.Letter(gap.Target), "n", min(len(gap.Rows), 2))})
-	}
-	return notes
-}
-
-// resends names the duplicates that an outbox has made.
-func (w Words) resends() (notes []fateview.Note) {
-	for _, r := range w.Resends {
-		cause := w.say("fate.resent-ended")
-		if r.After.Told == fate.Failed {
-			cause = w.say("fate.resent-failed", "error", fate.ErrorName(r.After.Code, r.After.Why))
-		}
-		notes = append(notes, fateview.Note{Tone: fateview.Bad,
-			Text: w.say("fate.resent", "records", w.named(r.Rows), "n", min(len(r.Rows), 2),
-				"client", w.World.Name(r.Producer)),
-			Detail: cause + " " + w.say("fate.resent-rule")})
 	}
 	return notes
 }

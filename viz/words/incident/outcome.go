@@ -52,11 +52,7 @@ func (w Words) Card(o *world.Outcome, actions []Action) *Card {
 		card.leading = order[0].ID
 	}
 	var phrases []string
-	twice, resent := w.sentAgain(o)
 	for _, m := range order {
-		if m.ID == "failed" && twice > 0 {
-			phrases = append(phrases, w.say("outcome.twice", "n", w.real(twice)))
-		}
 		phrases = append(phrases, w.Measure(m, o))
 		if slices.Contains(recordHarms(o), m.ID) {
 			card.harmed = append(card.harmed, w.Measure(m, o))
@@ -81,28 +77,9 @@ func (w Words) Card(o *world.Outcome, actions []Action) *Card {
 	named := min(len(phrases), headlineMost)
 	card.Headline = events.Capital(strings.Join(phrases[:named], "; "))
 	card.Totals = w.totals(o, phrases[named:])
-	causes := slices.Concat(w.mirroring(o), resent, w.causes(o))
+	causes := slices.Concat(w.mirroring(o), w.causes(o))
 	w.addCauses(card, o, causes, actions, order[:min(len(order), headlineMost)])
 	return card
-}
-
-// sentAgain counts the failed sends that were written and then repeated by their applications. It
-// has a paragraph for each partition.
-func (w Words) sentAgain(o *world.Outcome) (n int64, paragraphs []paragraph) {
-	if o.FailedYetWritten == 0 || w.World == nil {
-		return 0, nil
-	}
-	for leader, r := range leaderLogs(w.World) {
-		offsets := w.World.SentAgain(leader, r.TP())
-		if len(offsets) == 0 {
-			continue
-		}
-		n += int64(len(offsets))
-		paragraphs = append(paragraphs, paragraph{measures: []string{"failed"},
-			text: w.say("outcome.sent-again", "parts", w.partitions([]api.TP{r.TP()}),
-				"offset", offsets[0])})
-	}
-	return n, paragraphs
 }
 
 // IsOver reports whether nothing has been damaged, and nothing waits any longer.

@@ -37,7 +37,7 @@ var causes = []struct {
 	{`recognised the retry`, happened(event.Duplicate)},
 	{`resumed from its stored offsets`, commanded("restart m")},
 	{`Retention deleted|^Deleted: `, happened(event.LogStartMoved)},
-	{`An earlier send was written`, commanded("keep=outbox")},
+	{`outbox.* called send again`, commanded("keep=outbox")},
 	{`position was no longer in the log|of range`,
 		happened(event.PositionReset, why.PositionOutOfRange)},
 	{`beyond the end of the log`, happened(event.PositionReset)},

@@ -303,11 +303,6 @@ var claims = map[string]func(v *evidence, text string, m []string){
 	`deleted from .* before group g had read`: func(v *evidence, text string, _ []string) {
 		v.each(text, "", func(f fateOf) bool { return f.is(fate.Removed) && f.reads == 0 })
 	},
-	`^(\S+) .*written more than once: the outbox`: func(v *evidence, text string, m []string) {
-		written := slices.DeleteFunc(v.fates(),
-			func(f fateOf) bool { return f.Text() != m[1] || f.Offset < 0 })
-		assert.Greater(v, len(written), 1, text)
-	},
 	`^A producer’s process ended`: func(v *evidence, text string, _ []string) {
 		v.each(text, "", func(f fateOf) bool {
 			return f.Answer.Told == fate.Abandoned && !f.is(fate.Readable) && !f.is(fate.Removed)

@@ -421,11 +421,11 @@ var tables = []struct{ rule, commands, says, never string }{
 		says: "another consumer of its group read it"},
 	{rule: "an outbox duplicates a send that has timed out",
 		commands: outbox + "wait 100ms; cut p b1; wait 5s; heal p b1; wait 30s",
-		says: "a=1 was written more than once: the outbox of p|got TimeoutException for it|" +
+		says: "t-0 has 1 duplicate|got an error. Its outbox called send again|" +
 			"resent by the outbox, as a new send; duplicated"},
 	{rule: "but not one that was never written",
 		commands: outbox + "cut p b1; wait 5s; heal p b1; wait 30s",
-		says:     "resent by the outbox", never: "more than once"},
+		says:     "resent by the outbox", never: "duplicate"},
 	{rule: "a split is the cause of a retry",
 		commands: "cluster; topic t max.message.bytes=1000; producer p linger.ms=100; " +
 			"produce p t count=4 key=k%d size=400",
