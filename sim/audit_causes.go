@@ -7,7 +7,6 @@ import (
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/log"
-	"highwater/core/record"
 	"highwater/core/why"
 	"highwater/sim/audit"
 	"highwater/sim/world"
@@ -57,15 +56,15 @@ func (s *step) noteReplicas(e *event.Event, tp api.TP) {
 			e.Why == why.TombstoneExpired || e.Why == why.TombstoneAgreed)
 		if e.Why == why.TombstoneExpired {
 			config := s.w.Broker(e.Node).Replica(e.Topic, e.Part).Log.Config
-			s.w.EditAudit().TombstoneExpired(cluster, tp, config.DeleteRetentionMs)
+			s.w.EditAudit().TombstoneExpired(cluster, tp, e.From, config.DeleteRetentionMs)
 		}
 	case e.Kind == event.ISRChanged && eventview.ISRChanged(e).Joined &&
 		!s.w.Topics()[e.Topic].Internal():
 		joined := s.w.Broker(e.Node).Replica(e.Topic, e.Part)
 		if leader := s.w.Of(e.Node).LeaderReplica(e.Topic, e.Part); joined != nil && leader != nil {
 			from := leader.Log.LogStart
-			s.w.EditAudit().JoinedISR(s.w.Now, tp, e.Node, committedRecords(joined.Log, from),
-				committedRecords(leader.Log, from))
+			s.w.EditAudit().JoinedISR(s.w.Now, tp, e.Node, world.Records(joined.Log, true, from),
+				world.Records(leader.Log, true, from))
 		}
 	}
 }
@@ -100,16 +99,6 @@ func deletionCause(reason why.Why, c *log.Config) audit.Cause {
 		return audit.Cause{Reason: audit.DeleteRecords}
 	}
 	return audit.Cause{}
-}
-
-func committedRecords(l *log.Log, from int64) audit.Reader {
-	return func(take func(*record.Record, int32)) {
-		world.Poll(l, true, max(from, l.LogStart), func(r *record.Record) bool {
-			epoch, _ := l.Epochs.EpochAt(r.Offset)
-			take(r, epoch)
-			return true
-		})
-	}
 }
 
 // noteReaders tells the audit of the events after which a group may skip or re-read records.

@@ -3,6 +3,7 @@ package sim
 import (
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/core/log"
 	"highwater/core/mirror"
 	"highwater/core/mirrormaker"
 	"highwater/sim/audit"
@@ -24,16 +25,21 @@ func (s *step) noteMirror(e *event.Event) {
 
 // noteCopies tells the audit of records that have come from another cluster.
 func (s *step) noteCopies(e *event.Event, tp api.TP) {
-	switch {
-	case e.Kind == event.Fetched && e.Peer.IsBroker() && e.Peer.Cluster() != e.Node.Cluster():
-		s.w.EditAudit().MirrorFetched(e.Peer.Cluster(),
-			audit.Place{Cluster: e.Node.Cluster(), TP: tp},
-			s.w.Broker(e.Node).Replica(e.Topic, e.Part).Log, e.From, e.To+1)
-	case e.Kind == event.Appended && e.Peer.IsMaker():
-		r := s.w.Broker(e.Node).Replica(e.Topic, e.Part)
-		s.w.EditAudit().MakerAppended(s.w.Now, e.Msg,
+	isMirrored := e.Kind == event.Fetched && e.Peer.IsBroker() &&
+		e.Peer.Cluster() != e.Node.Cluster()
+	if !isMirrored && (e.Kind != event.Appended || !e.Peer.IsMaker()) {
+		return
+	}
+	a, r := s.w.EditAudit(), s.w.Broker(e.Node).Replica(e.Topic, e.Part)
+	target := audit.Place{Cluster: e.Node.Cluster(), TP: tp}
+	if isMirrored {
+		a.MirrorFetched(e.Peer.Cluster(), target, r.Log, e.From, e.To+1)
+	} else {
+		a.MakerAppended(s.w.Now, e.Msg,
 			audit.Range{TP: tp, From: e.From, To: e.To + 1, Epoch: r.LeaderEpoch}, r.Log)
 	}
+	a.Copied(s.w.Now, target, audit.Leader{ID: e.Node, Log: r.Log},
+		func(at audit.Place) *log.Log { return s.w.Clusters[at.Cluster].BestLog(at.TP) })
 }
 
 // endsOf returns the partition that MirrorMaker 2 copies to one of its target's, and that one.

@@ -15,7 +15,7 @@ import (
 // countReads notes the records that a group gets in a fetch, which a function hands over. It
 // returns their number, and how many of them the group has received before.
 func (s *step) countReads(client api.NodeID, f audit.Fetch, l *log.Log,
-	each func(take func(*record.Record, int32))) (records, reread int64) {
+	each audit.Reader) (records, reread int64) {
 	a := s.w.EditAudit()
 	before := a.Reread
 	sync := s.syncLookup(f.Group, audit.Place{Cluster: f.Cluster, TP: f.TP})
@@ -39,13 +39,7 @@ func (s *step) countProbe(client api.NodeID, f audit.Fetch, l *log.Log, readComm
 	s.noteRecreation(f.Cluster, f.Group, f.TP.Topic)
 	s.w.EditAudit().Reached(s.w.Now,
 		auditedPosition(f.Cluster, f.Group, f.TP, f.From, l, readCommitted))
-	s.countReads(client, f, l, func(take func(*record.Record, int32)) {
-		world.Poll(l, readCommitted, f.From, func(r *record.Record) bool {
-			epoch, _ := l.Epochs.EpochAt(r.Offset)
-			take(r, epoch)
-			return true
-		})
-	})
+	s.countReads(client, f, l, world.Records(l, readCommitted, f.From))
 }
 
 // receipts are the last records of a fetch, as many as a world keeps.

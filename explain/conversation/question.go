@@ -62,8 +62,8 @@ type Choice struct {
 // ChoiceOf is the first record of some damage.
 func (q *Question) ChoiceOf(d *world.Damage) *Choice {
 	c := &Choice{ID: q.Walker.Damaged(d, d.Records[0]), Harm: d}
-	if related := d.Records[0].Related; related >= 0 {
-		c.Related = []fate.ID{q.Walker.At(d.Cluster, d.TP, related)}
+	if related, exists := q.Walker.Related(d, d.Records[0]); exists {
+		c.Related = []fate.ID{related}
 	}
 	return c
 }

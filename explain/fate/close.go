@@ -166,7 +166,6 @@ func (l *Ledger) compareLogs(end *world.World) {
 			}
 			if w.IsThere() && w.Successor == nil && !w.row.Tombstone && replacedBy[w.row] != nil {
 				w.Missed = l.missedTombstone(r, w.row, replacedBy)
-				w.Loss = l.table.lossOf(w.Missed, r.place())
 			}
 			if w.Hold != nil && !isSettled {
 				w.Hold.Event.Time = 0

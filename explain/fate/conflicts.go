@@ -12,9 +12,7 @@ type Conflict struct {
 	Giving *Log
 	// Aborting is nil if the Giving log has missed their tombstones.
 	Aborting *Log
-	// Loss is set if those tombstones cannot come any more.
-	Loss Loss
-	Rows []*Row
+	Rows     []*Row
 }
 
 func (l *Log) aborts(row *Row) bool {
@@ -45,13 +43,13 @@ func (l *Log) gives(row *Row) *Cell {
 // Conflicts lists the records on which a section's logs disagree. It leaves out the keys that the
 // audit has counted as resurrected.
 func (s *Section) Conflicts() (list []Conflict) {
-	add := func(giving, aborting *Log, loss Loss, row *Row) {
+	add := func(giving, aborting *Log, row *Row) {
 		i := slices.IndexFunc(list, func(c Conflict) bool {
-			return c.Giving == giving && c.Aborting == aborting && c.Loss == loss
+			return c.Giving == giving && c.Aborting == aborting
 		})
 		if i < 0 {
 			i = len(list)
-			list = append(list, Conflict{Giving: giving, Aborting: aborting, Loss: loss})
+			list = append(list, Conflict{Giving: giving, Aborting: aborting})
 		}
 		list[i].Rows = append(list[i].Rows, row)
 	}
@@ -65,9 +63,9 @@ func (s *Section) Conflicts() (list []Conflict) {
 			switch c := s.Logs[i].gives(row); {
 			case c == nil:
 			case aborting >= 0:
-				add(&s.Logs[i], &s.Logs[aborting], Loss{}, row)
+				add(&s.Logs[i], &s.Logs[aborting], row)
 			case c.Missed != nil && !slices.Contains(row.Harms, resurrectedHarm):
-				add(&s.Logs[i], nil, c.Loss, row)
+				add(&s.Logs[i], nil, row)
 			}
 		}
 	}

@@ -26,48 +26,9 @@ func (t *Table) hasReached(cluster int, row *Row) bool {
 		func(r *replica) bool { return r.broker.Cluster() == cluster && r.of[row] != nil })
 }
 
-// Loss says why a tombstone will never reach a copy. It has the fields of the Gap that holds the
-// tombstone, in a form that can be compared. The zero value says that the run has recorded none.
-type Loss struct {
-	Source            Place
-	Removal, Obstacle string
-	ByCleaner         bool
-}
-
-// lossOf is zero unless a log on the way to a place has removed a tombstone before it was copied.
-func (t *Table) lossOf(tombstone *Row, at Place) Loss {
-	if tombstone == nil {
-		return Loss{}
-	}
-	for i, gap := range slices.Concat(t.Gaps, t.cleanerGaps) {
-		if !slices.Contains(gap.Rows, tombstone) || t.hasReached(gap.Target, tombstone) {
-			continue
-		}
-		isUpstream := t.upstreamOf(at)
-		for _, way := range t.routes {
-			if way.source == gap.Source && way.target.Cluster == gap.Target &&
-				isUpstream[way.target] {
-				return Loss{Source: gap.Source, Removal: gap.Removal, Obstacle: gap.Obstacle,
-					ByCleaner: i >= len(t.Gaps)}
-			}
-		}
-	}
-	return Loss{}
-}
-
-// isUncopiedTombstone reports whether a write is a tombstone that some cluster has never had.
-func (t *Table) isUncopiedTombstone(own *write, clusters int) bool {
-	for cluster := range clusters {
-		if own.row.Tombstone && !t.hasReached(cluster, own.row) {
-			return true
-		}
-	}
-	return false
-}
-
-// noteGaps adds to a list those of the writes that a leader has just removed which have not reached
-// a mirror of its partition.
-func (l *Ledger) noteGaps(list *[]Gap, w *world.World, r *replica, passed []*write) {
+// noteGaps notes those of the writes that a leader has just deleted which have not reached a mirror
+// of its partition.
+func (l *Ledger) noteGaps(w *world.World, r *replica, passed []*write) {
 	leader, _ := w.ActiveLeader(r.broker.Cluster(), r.TP)
 	if len(w.Clusters) < 2 || leader != r.broker || len(passed) == 0 {
 		return
@@ -75,28 +36,28 @@ func (l *Ledger) noteGaps(list *[]Gap, w *world.World, r *replica, passed []*wri
 	for _, m := range w.Mirroring() {
 		for _, p := range m.Partitions {
 			if Place(p.Source) == r.place() && p.Obstacle.Reason != "mirror-stopped" {
-				l.table.addGap(list, Gap{Source: r.place(), Target: m.Target,
+				l.table.addGap(Gap{Source: r.place(), Target: m.Target,
 					Obstacle: string(p.Obstacle.Reason)}, passed)
 			}
 		}
 	}
 }
 
-func (t *Table) addGap(list *[]Gap, next Gap, passed []*write) {
+func (t *Table) addGap(next Gap, passed []*write) {
 	for _, own := range passed {
 		isData := own.row.Marker == "" && own.AbortedBy == "" && own.row.Step > 0
 		if !isData || t.hasReached(next.Target, own.row) {
 			continue
 		}
 		next.Removal = own.Reason()
-		i := slices.IndexFunc(*list, func(old Gap) bool {
+		i := slices.IndexFunc(t.Gaps, func(old Gap) bool {
 			return old.Source == next.Source && old.Target == next.Target &&
 				old.Removal == next.Removal && old.Obstacle == next.Obstacle
 		})
 		if i < 0 {
-			i, *list = len(*list), append(*list, next)
+			i, t.Gaps = len(t.Gaps), append(t.Gaps, next)
 		}
-		(*list)[i].Rows = append((*list)[i].Rows, own.row)
+		t.Gaps[i].Rows = append(t.Gaps[i].Rows, own.row)
 	}
 }
 

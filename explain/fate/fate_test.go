@@ -148,20 +148,24 @@ func TestAnAtSignIsAnOffsetOrAPartOfTheKey(t *testing.T) {
 	assert.Nil(t, table.Find("@-5", nil))
 }
 
-func TestAMissedTombstoneIsLostOnceItsSourceHasRemovedIt(t *testing.T) {
+func TestACopyHasAKeyBackOnceItHasPassedTheRemovedTombstone(t *testing.T) {
 	const deleted = "cluster; cluster; topic t cleanup.policy=compact segment.ms=1000 " +
 		"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; " +
 		"mirrormaker m from=1 on=2 topics=(t); produce p t records=(a=1); wait 1m; close m; " +
 		"produce p t records=(a); wait 2s; produce p t records=(b=1); wait 30s"
-	for ending, want := range map[string]fate.Loss{
-		"": {},
-		"; wait 2m; produce p t records=(c=1); wait 2m": {Removal: "tombstone-expired",
-			Obstacle: "maker-down", ByCleaner: true},
+	const expired = "; wait 2m; produce p t records=(c=1); wait 2m"
+	const again = "; restart m; wait 1m; produce p t records=(d=1); wait 1m"
+	for ending, want := range map[string]struct{ conflicts, resurrected int }{
+		"":              {conflicts: 1},
+		again:           {},
+		expired:         {conflicts: 1},
+		expired + again: {resurrected: 1},
+		"; produce p t records=(a=2)" + expired + again: {},
 	} {
 		_, table := play(t, deleted+ending)
-		conflicts := table.Sections(nil)[0].Conflicts()
-		require.Len(t, conflicts, 1)
-		assert.Equal(t, want, conflicts[0].Loss)
+		assert.Len(t, table.Sections(nil)[0].Conflicts(), want.conflicts, ending)
+		assert.EqualValues(t, want.resurrected, table.World.Outcome().Resurrected, ending)
+		assert.Len(t, table.Rows[0].Harms, want.resurrected, ending)
 		assert.Empty(t, table.Gaps)
 	}
 }

@@ -41,6 +41,8 @@ type reader struct {
 	Place
 	client api.NodeID
 	got    map[*Row]int
+	// left has those that it got, and that its group skipped because it never processed them.
+	left map[*Row]bool
 	// isDirty says that one of its reads was with read_uncommitted.
 	isDirty  bool
 	passages []passage
@@ -186,7 +188,7 @@ func (l *Ledger) reader(w *world.World, client api.NodeID, at Place) *reader {
 			return r
 		}
 	}
-	r := &reader{Place: at, client: client, got: map[*Row]int{}}
+	r := &reader{Place: at, client: client, got: map[*Row]int{}, left: map[*Row]bool{}}
 	if m != nil {
 		r.group, r.isDirty = m.Group, !m.Config.ReadCommitted
 	}
@@ -227,7 +229,7 @@ func (l *Ledger) Close(end *world.World) *Table {
 	for _, r := range t.logs {
 		if !isCounted[r.TP] {
 			isCounted[r.TP] = true
-			l.markHarms(end.DamagedRuns(r.TP))
+			l.markRuns(end, end.DamagedRuns(r.TP))
 		}
 		for i := range end.Members { // a member that has got nothing has a column too
 			if m := &end.Members[i]; m.Cluster == r.broker.Cluster() && m.Topic == r.Topic {
@@ -235,12 +237,10 @@ func (l *Ledger) Close(end *world.World) *Table {
 			}
 		}
 	}
-	l.markWiped(end)
-	l.markStranded(end)
+	l.markOpenHarms(end)
 	l.findStaleValues(end)
 	l.closeAbortedInputs(end)
 	l.findUnheard()
-	l.findUnread(end)
 	t.closeGaps()
 	t.closeShortcuts(end)
 	l.closeRows(end)
@@ -258,27 +258,6 @@ func (l *Ledger) closeRows(end *world.World) {
 		}
 		if row.Partition.Index < 0 && c.Partition(row.Partition.Topic, 1) == nil {
 			row.Partition.Index = 0 // the topic has no other partition
-		}
-	}
-}
-
-// Some kinds of damage, as the world names them.
-const (
-	lostHarm        = "lost"
-	duplicatedHarm  = "duplicated"
-	reorderedHarm   = "reordered"
-	rereadHarm      = "reread"
-	resurrectedHarm = "resurrected"
-)
-
-// markHarms adds to each row the kinds of damage that the audit has counted for it.
-func (l *Ledger) markHarms(runs []world.DamagedRun) {
-	for i := range runs {
-		kind := string(runs[i].Kind)
-		for _, id := range l.walk.InRun(&runs[i]) {
-			if row := l.table.byID[id]; row != nil && !slices.Contains(row.Harms, kind) {
-				row.Harms = append(row.Harms, kind)
-			}
 		}
 	}
 }

@@ -189,13 +189,8 @@ func (l *Ledger) noteRemoval(w *world.World, r *replica, e *event.Event, affecte
 			}
 		}
 	}
-	isUncopied := func(own *write) bool { return l.table.isUncopiedTombstone(own, len(w.Clusters)) }
-	switch {
-	case e.Kind == event.LogStartMoved:
-		l.noteGaps(&l.table.Gaps, w, r, affected)
-	case e.Kind == event.RecordRemoved && e.Why != why.RecordSuperseded &&
-		slices.ContainsFunc(affected, isUncopied):
-		l.noteGaps(&l.table.cleanerGaps, w, r, affected)
+	if e.Kind == event.LogStartMoved {
+		l.noteGaps(w, r, affected)
 	}
 }
 

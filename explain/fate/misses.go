@@ -114,12 +114,6 @@ func (t *Table) memberOf(r *reader) *world.Member {
 	return nil
 }
 
-// hasRead reports whether any consumer of a group has got a record, in any cluster.
-func (t *Table) hasRead(group string, row *Row) bool {
-	return slices.ContainsFunc(t.readers,
-		func(r *reader) bool { return r.group == group && r.got[row] > 0 })
-}
-
 // Missed says why a consumer has not got a record. It is zero if the consumer has got it.
 func (s *Section) Missed(r *Reader, row *Row) Miss {
 	if r.got[row] > 0 || row.Offset < 0 {

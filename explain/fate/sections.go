@@ -46,6 +46,9 @@ type Reader struct {
 // Times says how often a poll has returned a record.
 func (r *Reader) Times(row *Row) int { return r.got[row] }
 
+// HasLeft reports whether it has fetched a record, and ended without processing it or coming back.
+func (r *Reader) HasLeft(row *Row) bool { return r.left[row] }
+
 // Line is a row, or a run of consecutive ones that have the same fate in every column.
 type Line []*Row
 
@@ -92,7 +95,7 @@ func (c *Cell) Reason() string {
 // isLike compares two fates, apart from their offsets, times and successors.
 func (c *Cell) isLike(o *Cell) bool {
 	return c.State == o.State && c.IsRemote == o.IsRemote && c.Reason() == o.Reason() &&
-		(c.Missed == nil) == (o.Missed == nil) && c.Loss == o.Loss
+		(c.Missed == nil) == (o.Missed == nil)
 }
 
 // Sections arranges the rows that a test accepts. The test may be nil.
@@ -242,7 +245,8 @@ func (s *Section) shareFate(a, b *Row) bool {
 	isSentAlike := a.Cluster == b.Cluster && a.Answer == b.Answer &&
 		a.Journey.retries() == b.Journey.retries() && a.SkewMS == b.SkewMS
 	isReadOtherwise := func(r Reader) bool {
-		return r.got[a] != r.got[b] || s.Missed(&r, a) != s.Missed(&r, b)
+		return r.got[a] != r.got[b] || r.left[a] != r.left[b] ||
+			s.Missed(&r, a) != s.Missed(&r, b)
 	}
 	isStoredOtherwise := func(l Log) bool {
 		return !slices.EqualFunc(l.Cells(a), l.Cells(b), func(x, y Cell) bool {

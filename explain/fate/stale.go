@@ -19,7 +19,7 @@ type StaleValue struct {
 	Offset       int64
 }
 
-// findStaleValues lists the stale values of each leader's log. It must be called after markHarms
+// findStaleValues lists the stale values of each leader's log. It must be called after markRuns
 // and closeLogs, whose results it reads.
 func (l *Ledger) findStaleValues(end *world.World) {
 	for _, r := range l.table.logs {
@@ -28,9 +28,7 @@ func (l *Ledger) findStaleValues(end *world.World) {
 		}
 		for _, stale := range r.staleValues() {
 			l.table.StaleValues = append(l.table.StaleValues, stale)
-			if !slices.Contains(stale.Older.Harms, StaleHarm) {
-				stale.Older.Harms = append(stale.Older.Harms, StaleHarm)
-			}
+			stale.Older.mark(StaleHarm)
 		}
 	}
 }

@@ -52,8 +52,6 @@ type Table struct {
 	reprieves      []Reprieve
 	// stoppedBehind has the obstacle of each copy when its mirror was last stopped.
 	stoppedBehind map[Place]string
-	// cleanerGaps hold tombstones. They matter only where a copy keeps the value.
-	cleanerGaps []Gap
 }
 
 // Row is one call of send. Its Offset is that of its first write, or -1.
@@ -137,8 +135,6 @@ type Cell struct {
 	// Missed is the tombstone that has removed it from another log, if this one has never had that,
 	// and has no newer record of its key.
 	Missed *Row
-	// Loss is set if that tombstone cannot come any more.
-	Loss Loss
 	// AbortedBy says what has led to the ABORT marker that this log has for it: "call", "timeout",
 	// "init" or "mirror-stop". It is empty if there is none, or that is not known.
 	AbortedBy string

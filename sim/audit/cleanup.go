@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/log"
-	"highwater/core/record"
 )
 
 // Pass is the latest one of a replica's cleaner. At is 0 before the first.
@@ -84,16 +83,6 @@ func (a *Audit) RaisedMTRO(cluster int, tp api.TP, mtro int64) {
 	h.highestMTRO = max(h.highestMTRO, mtro)
 }
 
-// writeAt is the write of the latest epoch that has an offset in a cluster, or nil.
-func (a *Audit) writeAt(cluster int, tp api.TP, offset int64) (last *Write) {
-	for _, w := range a.writesIn(tp, offset, offset+1) {
-		if w.Cluster == cluster && (last == nil || w.Epoch > last.Epoch) {
-			last = w
-		}
-	}
-	return last
-}
-
 // Cleanup is what retention and compaction have done to a replica.
 type Cleanup struct {
 	Pass Pass
@@ -116,12 +105,8 @@ func (a *Audit) CleanupOf(broker api.NodeID, tp api.TP, l *log.Log, read Reader)
 	if p := a.passOf(broker, tp); p != nil {
 		c.Pass = *p
 	}
-	for i := range a.histories {
-		if h := &a.histories[i]; h.cluster == c.cluster && h.tp == tp {
-			c.LongestTombstone = h.longestTombstone
-			c.HighestMTRO = h.highestMTRO
-		}
-	}
+	h := a.pastOf(c.cluster, tp)
+	c.LongestTombstone, c.HighestMTRO = h.longestTombstone, h.highestMTRO
 	return c
 }
 
@@ -178,31 +163,9 @@ func (a *Audit) DeletedAmong(cluster int, tp api.TP, table Reader, position int6
 	return Cleanup{audit: a, cluster: cluster, tp: tp, read: table}.deletedBefore(position)
 }
 
-func (c Cleanup) deletedBefore(end int64) (list []Record) {
-	keys, values := lastValues(c.read)
-	c.audit.findTombstones(c.tp, values)
-	for _, key := range keys {
-		r, isRead := values[key]
-		delete(values, key)
-		if !isRead || r.Related < 0 || r.Related >= end {
-			continue
-		}
-		if last, _ := c.Written(r.Related); last.Tombstone { // a later leader has not replaced it
-			list = append(list, r)
-		}
-	}
-	return list
-}
-
-// lastValues is the table that a consumer builds, with the key of each value in the log's order.
-func lastValues(read Reader) (keys []string, values map[string]Record) {
-	values = map[string]Record{}
-	read(func(r *record.Record, epoch int32) {
-		delete(values, string(r.Key))
-		if r.Key != nil && r.Value != nil {
-			keys = append(keys, string(r.Key))
-			values[string(r.Key)] = Describe(r, epoch)
-		}
+func (c Cleanup) deletedBefore(end int64) []Record {
+	return slices.DeleteFunc(c.audit.deleted(c.tp, lastValues(c.read)), func(r Record) bool {
+		last, _ := c.Written(r.Related) // a later leader may have replaced the tombstone
+		return r.Related >= end || !last.Tombstone
 	})
-	return keys, values
 }

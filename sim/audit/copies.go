@@ -27,7 +27,9 @@ type route struct {
 	translates bool
 	// sourceEnd is the offset after the highest one that was copied.
 	sourceEnd int64
-	latest    *copyRun // clones share the immutable list
+	// comparedTo is the sourceEnd up to which the copy was searched for deleted keys.
+	comparedTo int64
+	latest     *copyRun // clones share the immutable list
 }
 
 // copyRun is consecutive records, as the source and the target have them.
@@ -40,11 +42,19 @@ type copyRun struct {
 	previous  *copyRun
 }
 
-func (a *Audit) route(source, target Place, translates bool) *route {
+// routeOf is nil if nothing was ever copied that way.
+func (a *Audit) routeOf(source, target Place) *route {
 	for i := range a.routes {
 		if r := &a.routes[i]; r.source == source && r.target == target {
 			return r
 		}
+	}
+	return nil
+}
+
+func (a *Audit) route(source, target Place, translates bool) *route {
+	if r := a.routeOf(source, target); r != nil {
+		return r
 	}
 	a.routes = append(a.routes, route{source: source, target: target, translates: translates})
 	return &a.routes[len(a.routes)-1]
@@ -204,10 +214,7 @@ func (a *Audit) firstCopy(r *route, x Origin, l *log.Log) int64 {
 }
 
 // copies reports whether one partition is copied to another, or has been.
-func (a *Audit) copies(source, target Place) bool {
-	return slices.ContainsFunc(a.routes,
-		func(r route) bool { return r.source == source && r.target == target })
-}
+func (a *Audit) copies(source, target Place) bool { return a.routeOf(source, target) != nil }
 
 // reportCopy counts record n of a batch as a duplicate of the one at the offset first.
 func (a *Audit) reportCopy(now api.Time, b *MakerBatch, n int, at Origin, first int64) {
@@ -218,7 +225,6 @@ func (a *Audit) reportCopy(now api.Time, b *MakerBatch, n int, at Origin, first 
 	case b.Retry:
 		cause.Reason = makerRetried
 	}
-	a.Duplicated++
 	a.report(Damage{Kind: Duplicated, Cluster: b.Target.Cluster, TP: b.Target.TP, Cause: cause,
 		At: now, Count: 1, From: at.Offset, To: at.Offset + 1}, at.Epoch, func(int64) []Record {
 		r := Describe(&decode(b.Data)[n], at.Epoch)

@@ -57,8 +57,8 @@ type Record struct {
 	Key, Value string
 	Tombstone  bool
 	// Related is the offset of a duplicate's original, of the record that overtook this one, of the
-	// removed tombstone, or of the open transaction's first record. It is -1 otherwise, and if the
-	// original is in another partition.
+	// removed tombstone, or of the open transaction's first record. It is -1 otherwise, and if that
+	// record is in another partition.
 	Related int64
 	// Error made the producer retry a duplicated or reordered record.
 	Error errcode.Code
@@ -67,6 +67,14 @@ type Record struct {
 	wholeKey, wholeValue string
 	// call is set only if the record has reached no log.
 	call *Call
+	// other is set in place of Related if that record is in another partition.
+	other *position
+}
+
+// position is an offset of one cluster's partition.
+type position struct {
+	Place
+	Offset int64
 }
 
 // Cause is what decided the damage, with the configs as they were then. A field is zero unless the
@@ -131,13 +139,19 @@ const (
 	beyondEnd      Reason = "beyond-end" // the offset was; then as resetToLatest
 	newPartition   Reason = "new-partition"
 	recreatedTopic Reason = "recreated-topic"
-	noOffset       Reason = "no-offset"        // it had been reading, without a commit
-	earlyCommit    Reason = "early-commit"     // a crash after a KIP-848 client's auto-commit
-	notSynced      Reason = "not-synced"       // it moved to the other end of MirrorMaker 2
-	rewritten      Reason = "rewritten"        // other records took offsets that it had passed
-	committedAhead Reason = "committed-ahead"  // none of the above explains the group's offset
-	OffsetsExpired Reason = "offsets-expired"  // also of re-read records
-	missedDeletion Reason = "missed-tombstone" // of resurrected records
+	noOffset       Reason = "no-offset"       // it had been reading, without a commit
+	earlyCommit    Reason = "early-commit"    // a crash after a KIP-848 client's auto-commit
+	notSynced      Reason = "not-synced"      // it moved to the other end of MirrorMaker 2
+	rewritten      Reason = "rewritten"       // other records took offsets that it had passed
+	committedAhead Reason = "committed-ahead" // none of the above explains the group's offset
+	OffsetsExpired Reason = "offsets-expired" // also of re-read records
+)
+
+// Reasons for resurrected records.
+const (
+	missedDeletion   Reason = "missed-tombstone" // by a replica
+	expiredUncopied  Reason = "expired-uncopied" // the source's cleaner has removed the tombstone
+	uncopiedDeletion Reason = "deleted-uncopied" // the source's log start offset has passed it
 )
 
 // Reasons for re-read records.
@@ -167,12 +181,33 @@ const (
 // Damage returns the remembered damage, oldest first.
 func (a *Audit) Damage() []Damage { return slices.Clone(a.damage) }
 
-// report adds the records that d counts to the entry of their kind and cause. They are of one
-// leader epoch. records returns up to a number of them.
+func (a *Audit) addToTotal(kind Kind, n int64) {
+	switch kind {
+	case Lost:
+		a.Lost += n
+	case Duplicated:
+		a.Duplicated += n
+	case Reordered:
+		a.Reordered += n
+	case Reread:
+		a.Reread += n
+	case Skipped:
+		a.Skipped += n
+	}
+}
+
+func (a *Audit) reportRecord(kind Kind, at Place, now api.Time, cause Cause, r Record) {
+	a.report(Damage{Kind: kind, Cluster: at.Cluster, TP: at.TP, Cause: cause, At: now, Count: 1,
+		From: r.Offset, To: r.Offset + 1}, r.Epoch, func(int64) []Record { return []Record{r} })
+}
+
+// report adds the records that d counts to their total, and to the entry of their kind and cause.
+// They are of one leader epoch. records returns up to a number of them.
 func (a *Audit) report(d Damage, epoch int32, records func(room int64) []Record) {
 	if d.Count <= 0 {
 		return
 	}
+	a.addToTotal(d.Kind, d.Count)
 	a.addRun(&d, epoch, records)
 	a.visit.include(&d)
 	i := slices.IndexFunc(a.damage, func(old Damage) bool {

@@ -81,6 +81,13 @@ func (a *Audit) Uncopied(here, there Side) (offsets []int64) {
 	return offsets
 }
 
+// Stranded lists those that are Promised.
+func (a *Audit) Stranded(here, there Side) []int64 {
+	promised := a.promised(here)
+	return slices.DeleteFunc(a.Uncopied(here, there),
+		func(offset int64) bool { return !promised.has(offset) })
+}
+
 // shared returns the offsets of one log whose records the other has, or had until they expired.
 func (a *Audit) shared(here, there Side) offsetSet {
 	if there.Log == nil {
@@ -129,23 +136,19 @@ func (a *Audit) WasCopied(source, target Place, x Origin) bool {
 
 // CopiedEnd is the offset after the highest one that has been copied between two partitions.
 func (a *Audit) CopiedEnd(source, target Place) int64 {
-	for i := range a.routes {
-		if r := &a.routes[i]; r.source == source && r.target == target {
-			return r.sourceEnd
-		}
+	if r := a.routeOf(source, target); r != nil {
+		return r.sourceEnd
 	}
 	return 0
 }
 
 // Repeated counts the records of a log that are a further copy of one of a source's.
 func (a *Audit) Repeated(source Place, target Side) (n int64) {
-	i := slices.IndexFunc(a.routes,
-		func(r route) bool { return r.source == source && r.target == target.Place })
-	l := target.Log
-	if i < 0 || l == nil {
+	r, l := a.routeOf(source, target.Place), target.Log
+	if r == nil || l == nil {
 		return 0
 	}
-	for run := a.routes[i].latest; run != nil; run = run.previous {
+	for run := r.latest; run != nil; run = run.previous {
 		if !run.repeated || abortedIn(l).at(run.target.From) {
 			continue
 		}

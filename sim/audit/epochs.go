@@ -38,14 +38,7 @@ func (a *Audit) WroteIn(cluster int, tp api.TP, epoch int32) {
 // in one of that number, the target has truncated its own, and the number now means the source's.
 func (a *Audit) copiedEpoch(source int, target Place, epoch int32) {
 	n := int64(epoch)
-	owns := func(cluster int) bool {
-		for i := range a.histories {
-			if h := &a.histories[i]; h.cluster == cluster && h.tp == target.TP {
-				return h.ownEpochs.has(n)
-			}
-		}
-		return false
-	}
+	owns := func(cluster int) bool { return a.pastOf(cluster, target.TP).ownEpochs.has(n) }
 	if !owns(target.Cluster) || !owns(source) {
 		return
 	}

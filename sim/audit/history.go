@@ -24,6 +24,7 @@ type history struct {
 	ownEpochs offsetSet
 	// tombstoneRetention is delete.retention.ms when a tombstone last expired, or empty.
 	tombstoneRetention string
+	tombstonesGoneTo   int64 // the offset after the last one that has expired
 	longestTombstone   api.Span
 	highestMTRO        int64
 	markers, compacted *unseen
@@ -63,11 +64,21 @@ type deletion struct {
 	cause Cause
 }
 
-func (a *Audit) history(cluster int, tp api.TP) *history {
+// pastOf is a history for a query, which must change nothing.
+func (a *Audit) pastOf(cluster int, tp api.TP) *history {
 	for i := range a.histories {
 		if h := &a.histories[i]; h.cluster == cluster && h.tp == tp {
 			return h
 		}
+	}
+	return &noHistory
+}
+
+var noHistory history
+
+func (a *Audit) history(cluster int, tp api.TP) *history {
+	if h := a.pastOf(cluster, tp); h != &noHistory {
+		return h
 	}
 	a.histories = append(a.histories, history{cluster: cluster, tp: tp})
 	return &a.histories[len(a.histories)-1]

@@ -199,6 +199,12 @@ func (x *Index) Damaged(d *Damage, r Record) Call {
 	return x.callAt(s)
 }
 
+// Related names the record that explains one of some damage, if there is one.
+func (x *Index) Related(d *Damage, r Record) (c Call, exists bool) {
+	at := cmp.Or(r.other, &position{Place: Place{Cluster: d.Cluster, TP: d.TP}, Offset: r.Related})
+	return x.At(at.Place, Origin{Offset: at.Offset, Epoch: log.UndefinedEpoch}), at.Offset >= 0
+}
+
 // InRun names all records of a run.
 func (x *Index) InRun(run *Run) (calls []Call) {
 	d := Damage{Cluster: run.Cluster, TP: run.TP}

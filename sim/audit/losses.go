@@ -96,7 +96,6 @@ func (a *Audit) FindUnwritten(now api.Time, exists func(message int64) bool) {
 	a.unwritten = slices.DeleteFunc(a.unwritten, func(u unwritten) bool {
 		gone := !exists(u.message)
 		if gone {
-			a.Lost += u.records
 			a.report(Damage{Kind: Lost, Cluster: u.cluster, TP: u.tp, At: now, Count: u.records,
 				From: -1, To: -1, Cause: Cause{Reason: neverWritten, Client: u.producer}},
 				log.UndefinedEpoch, u.describe)
@@ -187,7 +186,7 @@ func (a *Audit) lose(now api.Time, r *writtenRange, from int64,
 
 // countLost counts some records of a write as lost.
 func (a *Audit) countLost(now api.Time, cluster int, r Range, w *Write, cause Cause) {
-	a.Lost, cause.Acks = a.Lost+r.To-r.From, w.Acks
+	cause.Acks = w.Acks
 	a.report(Damage{Kind: Lost, Cluster: cluster, TP: r.TP, Cause: cause, At: now,
 		Count: r.To - r.From, From: r.From, To: r.To}, r.Epoch,
 		func(room int64) []Record { return w.records(r.From, room) })

@@ -50,7 +50,7 @@ type Entry struct {
 func (a *Audit) OrderOf(broker api.NodeID, tp api.TP, l *log.Log, from int64, calls []Call) Order {
 	writes := slices.DeleteFunc(a.writesIn(tp, 0, math.MaxInt64),
 		func(w *Write) bool { return w.Cluster != broker.Cluster() || !a.keptIn(w, l) })
-	o := Order{Read: entriesOf(l, from, writes), Presence: make([]Presence, len(calls))}
+	o := Order{Read: entriesOf(broker.Cluster(), l, from, writes), Presence: make([]Presence, len(calls))}
 	readable, runs := map[int64]bool{}, a.Runs(tp)
 	for i := range o.Read {
 		e := &o.Read[i]
@@ -61,7 +61,7 @@ func (a *Audit) OrderOf(broker api.NodeID, tp api.TP, l *log.Log, from int64, ca
 				e.Harm, e.Repeats, e.Restarted = run.Kind, false, false
 			}
 		}
-		if w := writeOf(writes, e.Offset); w != nil && e.Harm == Reordered {
+		if w := latestAt(writes, broker.Cluster(), e.Offset); w != nil && e.Harm == Reordered {
 			e.Overtaker = &a.lastWritten(w.Cluster, tp, w.related, 1)[0]
 		}
 	}
@@ -101,11 +101,11 @@ func (a *Audit) HarmOfWrite(cluster int, tp api.TP, offset int64) (kind Kind, ea
 }
 
 // entriesOf lists the readable records, and finds those that repeat another.
-func entriesOf(l *log.Log, from int64, writes []*Write) (list []Entry) {
+func entriesOf(cluster int, l *log.Log, from int64, writes []*Write) (list []Entry) {
 	senders := map[content]process{}
 	for r := range dataIn(l, max(from, l.LogStart), l.HW) {
 		e := Entry{Offset: r.Offset}
-		if w := writeOf(writes, r.Offset); w != nil {
+		if w := latestAt(writes, cluster, r.Offset); w != nil {
 			c := contentOf(r)
 			earlier, repeats := senders[c]
 			e.Repeats = repeats
@@ -126,15 +126,6 @@ type content struct {
 func contentOf(r *record.Record) content {
 	return content{key: string(r.Key), value: string(r.Value), noKey: r.Key == nil,
 		tombstone: r.Value == nil}
-}
-
-func writeOf(writes []*Write, offset int64) *Write {
-	for _, w := range slices.Backward(writes) {
-		if w.From <= offset && offset < w.To {
-			return w
-		}
-	}
-	return nil
 }
 
 // Diverge reports whether two logs each have a record at an offset, and not the same one. A retry

@@ -103,7 +103,6 @@ func (a *Audit) Delivered(sync SyncLookup, now api.Time, c *Consumer, tp api.TP,
 		}
 		cause = syncCause(sync, there, offset, got.Offset)
 	}
-	a.Reread++
 	last := a.reader(c, tp)
 	switch {
 	case isNew:

@@ -74,17 +74,11 @@ func (a *Audit) writesIn(tp api.TP, from, to int64) (list []*Write) {
 	return list
 }
 
-// lastWritten describes n records from an offset on, which a log may no longer have. Of several
-// writes to one offset, that of the given cluster counts, and then that of the latest epoch.
+// lastWritten describes n records from an offset on, which a log may no longer have.
 func (a *Audit) lastWritten(cluster int, tp api.TP, from, n int64) (list []Record) {
 	writes := a.writesIn(tp, from, from+n)
 	for offset := from; offset < from+n; offset++ {
-		var last *Write
-		for _, w := range writes {
-			if w.From <= offset && offset < w.To && (last == nil || w.outranks(last, cluster)) {
-				last = w
-			}
-		}
+		last := latestAt(writes, cluster, offset)
 		if last == nil { // a transaction marker
 			list = append(list, Record{Offset: offset, Related: -1})
 		} else {
@@ -94,10 +88,25 @@ func (a *Audit) lastWritten(cluster int, tp api.TP, from, n int64) (list []Recor
 	return list
 }
 
-// outranks prefers the write of a given cluster and, within one cluster, that of the later epoch.
-func (w *Write) outranks(other *Write, cluster int) bool {
-	if w.Cluster == other.Cluster {
-		return w.Epoch > other.Epoch
+// latestAt finds the write that has an offset, or nil. It prefers that of a given cluster and,
+// within one cluster, that of the latest epoch.
+func latestAt(writes []*Write, cluster int, offset int64) (last *Write) {
+	for _, w := range writes {
+		switch {
+		case offset < w.From || offset >= w.To:
+		case last == nil, w.Cluster == last.Cluster && w.Epoch > last.Epoch,
+			w.Cluster != last.Cluster && w.Cluster == cluster:
+			last = w
+		}
 	}
-	return w.Cluster == cluster
+	return last
+}
+
+// writeAt is the write of the latest epoch that has an offset in a cluster, or nil.
+func (a *Audit) writeAt(cluster int, tp api.TP, offset int64) *Write {
+	w := latestAt(a.writesIn(tp, offset, offset+1), cluster, offset)
+	if w == nil || w.Cluster != cluster {
+		return nil
+	}
+	return w
 }

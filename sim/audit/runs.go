@@ -18,6 +18,8 @@ type Run struct {
 	Count int64
 	// Broker is the replica that has resurrected records, and 0 for other damage.
 	Broker api.NodeID
+	// Fetcher is the consumer that has fetched skipped records and ended, or empty.
+	Fetcher string
 	// Records are set for lost records, which a log may no longer have. They must not be changed.
 	Records []Record
 	// Origin is the cluster that had the lost records. After a failover, Cluster never got them.
@@ -40,6 +42,10 @@ func (a *Audit) addRun(d *Damage, epoch int32, records func(room int64) []Record
 		}
 	case Resurrected:
 		run.Broker = d.Cause.Broker
+	case Skipped:
+		if d.Cause.Reason == Crashed || d.Cause.Reason == earlyCommit {
+			run.Fetcher = d.Cause.Client
+		}
 	}
 	if last := a.latestRun; last != nil && run.continues(last) {
 		run.From = last.From
@@ -51,7 +57,7 @@ func (a *Audit) addRun(d *Damage, epoch int32, records func(room int64) []Record
 
 func (r *Run) continues(last *Run) bool {
 	sameLog := r.Cluster == last.Cluster && r.TP == last.TP && r.Broker == last.Broker
-	isAlike := r.Kind == last.Kind && r.Epoch == last.Epoch
+	isAlike := r.Kind == last.Kind && r.Epoch == last.Epoch && r.Fetcher == last.Fetcher
 	return sameLog && isAlike && r.Kind != Lost && r.From == last.To
 }
 

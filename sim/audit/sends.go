@@ -94,10 +94,8 @@ func (a *Audit) judge(w *Write, logOf LogOf) {
 	for offset := w.From; offset < w.To && others != nil; offset++ {
 		own := stored{Write: w, offset: offset}
 		if i := slices.IndexFunc(others, own.isCopyOf); i >= 0 {
-			a.Duplicated++
 			a.reportWrite(Duplicated, own, others[i])
 		} else if ahead := own.overtakerAmong(others); ahead.Write != nil {
-			a.Reordered++
 			a.reportWrite(Reordered, own, ahead)
 		}
 	}
@@ -139,6 +137,9 @@ func (a *Audit) reportWrite(kind Kind, own, earlier stored) {
 		records := own.records(own.offset, 1)
 		if earlier.TP == own.TP {
 			records[0].Related = earlier.offset
+		} else {
+			records[0].other = &position{Place: Place{Cluster: earlier.Cluster, TP: earlier.TP},
+				Offset: earlier.offset}
 		}
 		if again != nil {
 			records[0].Error = again.code

@@ -39,12 +39,9 @@ func (h *history) serve(r Range) {
 // wasServed reports whether the deleted record at a write's offset was that write. If that is no
 // longer known, it was, unless its leader had been deposed.
 func (a *Audit) wasServed(w *Write) bool {
-	for i := range a.histories {
-		h := &a.histories[i]
-		for _, r := range h.served {
-			if h.cluster == w.Cluster && r.TP == w.TP && r.From <= w.From && w.From < r.To {
-				return r.Epoch == w.Epoch
-			}
+	for _, r := range a.pastOf(w.Cluster, w.TP).served {
+		if r.From <= w.From && w.From < r.To {
+			return r.Epoch == w.Epoch
 		}
 	}
 	return !w.Deposed

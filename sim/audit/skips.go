@@ -210,7 +210,7 @@ func (a *Audit) openBelow(p *progress, to int64) []interval {
 func (a *Audit) skipDeleted(now api.Time, p *progress, to int64, cause Cause) {
 	cause.Group = p.group
 	for _, gap := range a.openBelow(p, to) {
-		a.Skipped += p.offsets.add(gap.from, gap.to)
+		p.offsets.add(gap.from, gap.to)
 		a.report(Damage{Kind: Skipped, Cluster: p.cluster, TP: p.tp, Cause: cause, At: now,
 			Count: gap.to - gap.from, From: gap.from, To: gap.to}, log.UndefinedEpoch,
 			func(n int64) []Record { return a.lastWritten(p.cluster, p.tp, gap.from, n) })
@@ -222,7 +222,5 @@ func (a *Audit) skipDeleted(now api.Time, p *progress, to int64, cause Cause) {
 
 func (a *Audit) skipRecord(now api.Time, p *progress, r Record, cause Cause) {
 	cause.Group = p.group
-	a.Skipped++
-	a.report(Damage{Kind: Skipped, Cluster: p.cluster, TP: p.tp, Cause: cause, At: now, Count: 1,
-		From: r.Offset, To: r.Offset + 1}, r.Epoch, func(int64) []Record { return []Record{r} })
+	a.reportRecord(Skipped, p.place(), now, cause, r)
 }

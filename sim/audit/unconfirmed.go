@@ -53,15 +53,17 @@ func (a *Audit) DiedInBuffer(producer api.NodeID, tp api.TP, batch api.BatchID, 
 	}
 }
 
-// DeletedUnread counts the offsets below a log's start that a group has not processed, and that do
+// DeletedUnread lists the offsets below a log's start that a group has not processed, and that do
 // not count as skipped yet, because no member has come back to find them gone.
-func (a *Audit) DeletedUnread(cluster int, group string, tp api.TP, logStart int64) (n int64) {
+func (a *Audit) DeletedUnread(cluster int, group string, tp api.TP,
+	logStart int64) (list []Damage) {
 	p := a.progressOf(groupPartition{cluster, group, tp})
 	if p == nil || p.cluster != cluster || logStart <= p.origin {
-		return 0
+		return nil
 	}
 	for _, gap := range a.openBelow(p, logStart) {
-		n += gap.to - gap.from
+		list = append(list, Damage{Kind: Skipped, Cluster: cluster, TP: tp, From: gap.from,
+			To: gap.to, Count: gap.to - gap.from, Cause: Cause{Group: group}})
 	}
-	return n
+	return list
 }

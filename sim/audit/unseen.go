@@ -64,17 +64,15 @@ func (h *history) noteCompacted(offset int64) {
 // withRecords leaves out of some deleted offsets those at which a group would have got nothing.
 func (a *Audit) withRecords(cluster int, tp api.TP, gaps []interval,
 	readCommitted bool) (rest []interval) {
+	if len(gaps) == 0 {
+		return nil
+	}
 	var without []interval
-	for i := 0; i < len(a.histories) && len(gaps) > 0; i++ {
-		h := &a.histories[i]
-		if h.cluster != cluster || h.tp != tp {
-			continue
-		}
-		for _, u := range []*unseen{h.markers, h.compacted} {
-			for ; u != nil; u = u.previous {
-				if u.to > gaps[0].from && (readCommitted || !u.aborted) {
-					without = append(without, u.interval)
-				}
+	h := a.pastOf(cluster, tp)
+	for _, u := range []*unseen{h.markers, h.compacted} {
+		for ; u != nil; u = u.previous {
+			if u.to > gaps[0].from && (readCommitted || !u.aborted) {
+				without = append(without, u.interval)
 			}
 		}
 	}

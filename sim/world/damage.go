@@ -51,6 +51,17 @@ func (w *World) Damage() []Damage {
 	return list
 }
 
+// Records reads a log as a consumer does, from an offset or else from the log's start.
+func Records(l *log.Log, readCommitted bool, from int64) audit.Reader {
+	return func(take func(*record.Record, int32)) {
+		Poll(l, readCommitted, max(from, l.LogStart), func(r *record.Record) bool {
+			epoch, _ := l.Epochs.EpochAt(r.Offset)
+			take(r, epoch)
+			return true
+		})
+	}
+}
+
 // blocked returns the records from a partition's last stable offset up to its high watermark.
 func (w *World) blocked(cluster int, tp api.TP) (d Damage, ok bool) {
 	r := w.Clusters[cluster].LeaderReplica(tp.Topic, tp.Partition)

@@ -41,6 +41,11 @@ func (o Origins) At(cluster int, tp api.TP, offset int64) SendCall {
 		audit.Origin{Offset: offset, Epoch: log.UndefinedEpoch})
 }
 
+// Related names the record that explains one of some damage, such as its original or its tombstone.
+func (o Origins) Related(d *Damage, r DamagedRecord) (c SendCall, exists bool) {
+	return o.index.Related(d, r)
+}
+
 // FirstCall is the call that an application has repeated with another, or else that call itself.
 func (o Origins) FirstCall(c SendCall) SendCall { return o.index.FirstCall(c) }
 

@@ -142,14 +142,24 @@ func (w *World) addUnconfirmed(o *Outcome) {
 		return nil
 	}
 	o.Dropped, o.FailedYetWritten = a.Dropped, a.FailedYetWritten(logOf)
+	for _, d := range w.Unread() {
+		o.Unread += d.Count
+	}
+}
+
+// Unread lists the records that were deleted before a group had read them, without their Records.
+// Once the group returns, they are in Damage and Counters instead.
+func (w *World) Unread() (list []Damage) {
 	for i := range w.Groups {
 		g := &w.Groups[i]
-		for _, offset := range g.Offsets {
-			if l := logOf(g.Cluster, offset.TP); l != nil && w.subscribes(g, offset.TP) {
-				o.Unread += a.DeletedUnread(g.Cluster, g.Name, offset.TP, l.LogStart)
+		for _, o := range g.Offsets {
+			if _, r := w.ActiveLeader(g.Cluster, o.TP); r != nil && w.subscribes(g, o.TP) {
+				list = append(list,
+					w.observed.audit.DeletedUnread(g.Cluster, g.Name, o.TP, r.Log.LogStart)...)
 			}
 		}
 	}
+	return list
 }
 
 // addRisks finds what would not survive the next failure.
@@ -210,6 +220,17 @@ func (w *World) addMirroring(o *Outcome) {
 			}
 		}
 	}
+}
+
+// Stranded returns a source's log, and the offsets of the records that are StrandedInSource.
+func (w *World) Stranded(p *MirroredPartition) (source *log.Log, offsets []int64) {
+	if p.StrandedInSource == 0 {
+		return nil, nil
+	}
+	side := func(at audit.Place) audit.Side {
+		return audit.Side{Place: at, Log: w.Clusters[at.Cluster].BestLog(at.TP)}
+	}
+	return side(p.Source).Log, w.observed.audit.Stranded(side(p.Source), side(p.Target))
 }
 
 // ageFrom is the age of a log's first batch from an offset on, or 0 if there is none.

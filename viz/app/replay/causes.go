@@ -115,6 +115,8 @@ var causes = []struct {
 	{topicDeleted, []cure{restrictAdmin}},
 	{bufferDropped, []cure{closeProducer}},
 	{"missed-tombstone", []cure{longTombstones, rebuildReplica, coordinated}},
+	{"expired-uncopied", []cure{longTombstones}},
+	{"deleted-uncopied", []cure{longRetention}},
 
 	// Duplicated and reordered records.
 	{"retry late-request new-epoch no-producer-state", []cure{idempotence, deduplicate}},

@@ -207,6 +207,8 @@ func (w Words) reading(s *fate.Section, r *fate.Reader, row *fate.Row) fateview.
 		return fateview.Cell{Text: "?", Tone: fateview.Gone}
 	case times == 0:
 		return fateview.Cell{Text: "–", Note: w.miss(s.Missed(r, row)), Tone: fateview.Gone}
+	case times == 1 && r.HasLeft(row):
+		c.Text, c.Tone = w.say("fate.unprocessed"), fateview.Bad
 	case times > 1:
 		c.Text, c.Tone = w.say("fate.read-times", "n", times), fateview.Warn
 	}

@@ -1,7 +1,6 @@
 package fates
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -42,8 +41,7 @@ func (w Words) Findings(harms [][]world.Damage, sections []fate.Section) (notes 
 	for i := range sections {
 		for _, c := range sections[i].Conflicts() {
 			notes = append(notes, fateview.Note{Text: w.conflict(c), Tone: fateview.Bad,
-				Detail: cmp.Or(w.removalOfUncopied(c.Loss.Removal, c.Loss.Obstacle),
-					w.dirtyCopier(c))})
+				Detail: w.dirtyCopier(c)})
 		}
 	}
 	notes = slices.Concat(notes, w.staleTables(), w.abortedInputs(), w.abandoned(sections))
@@ -333,14 +331,6 @@ func StaleTables(texts *i18n.Texts, lang i18n.Lang, w *world.World) (sentences [
 
 func (w Words) conflict(c fate.Conflict) string {
 	records := w.named(c.Rows)
-	if c.Loss != (fate.Loss{}) {
-		key := "fate.conflict-deleted"
-		if c.Loss.ByCleaner {
-			key = "fate.conflict-cleaned"
-		}
-		return events.Capital(w.say(key, "records", records, "log", w.LogName(c.Giving),
-			"n", w.Number(c.Giving), "part", w.place(c.Loss.Source)))
-	}
 	if c.Aborting == nil {
 		return events.Capital(w.say("fate.conflict-missed", "records", records,
 			"log", w.LogName(c.Giving), "n", w.Number(c.Giving)))

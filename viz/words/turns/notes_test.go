@@ -314,8 +314,8 @@ var tables = []struct{ rule, commands, says, never string }{
 			"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; " +
 			"mirrormaker m from=1 on=2 topics=(t); produce p t records=(a=1); wait 1m; close m; " +
 			"produce p t records=(a, b=1, c=1) every=2m; wait 2m; restart m; wait 1m",
-		says: "still has a=1|the cleaner removed it from t-0 in cluster A|" +
-			"after delete.retention.ms|MirrorMaker 2 was not running",
+		says: "1 deleted key of A.t-0 in cluster B came back|delete.retention.ms=60000|" +
+			"before it was copied to cluster B",
 		never: "has not come"},
 	{rule: "MirrorMaker 2 says why it has exited",
 		commands: "cluster; cluster; topic t; producer p; produce p t records=(a=1); " +
