@@ -1,6 +1,7 @@
 package fate
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/sim/world"
@@ -34,8 +35,17 @@ func (r *Row) mark(harm string) bool {
 		return false
 	}
 	r.Harms = append(r.Harms, harm)
+	if harm == duplicatedHarm {
+		r.firstCall().hasDuplicate = true
+	}
 	return true
 }
+
+// firstCall is the row of the call that an outbox repeats with this one, or else this one.
+func (r *Row) firstCall() *Row { return cmp.Or(r.first, r) }
+
+// HasDuplicate reports whether its send was written twice, by this call or by another.
+func (r *Row) HasDuplicate() bool { return r.firstCall().hasDuplicate }
 
 // markRuns gives each row the kinds of damage that the audit has counted for it.
 func (l *Ledger) markRuns(end *world.World, runs []world.DamagedRun) {

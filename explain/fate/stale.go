@@ -1,7 +1,6 @@
 package fate
 
 import (
-	"cmp"
 	"slices"
 
 	"highwater/core/why"
@@ -33,9 +32,6 @@ func (l *Ledger) findStaleValues(end *world.World) {
 	}
 }
 
-// rank orders rows by their sends. One that an outbox has repeated keeps its place.
-func (r *Row) rank() int { return cmp.Or(r.first, r).number }
-
 func (r *replica) staleValues() (list []StaleValue) {
 	newest, last := map[string]*Row{}, map[string]*write{}
 	for _, w := range r.byOffset {
@@ -44,7 +40,8 @@ func (r *replica) staleValues() (list []StaleValue) {
 			continue
 		}
 		last[w.row.Key] = w
-		if known := newest[w.row.Key]; known == nil || known.rank() < w.row.rank() {
+		known := newest[w.row.Key]
+		if known == nil || known.firstCall().number < w.row.firstCall().number {
 			newest[w.row.Key] = w.row
 		}
 	}

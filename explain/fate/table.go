@@ -79,6 +79,8 @@ type Row struct {
 	// requeued is why its producer has last put it back in the queue.
 	requeued Retry
 	first    *Row // the call that an outbox repeats with this one, or nil
+	// hasDuplicate is set on the first call of a send, whichever call has made the duplicate.
+	hasDuplicate bool
 }
 
 // Answer is what an application was told. Only Failed has a Code and a Why.

@@ -243,7 +243,7 @@ func (w Words) recognisedRetries(sections []fate.Section) []fateview.Note {
 	var rows []*fate.Row
 	for _, s := range sections {
 		for _, row := range slices.Concat(s.Lines...) {
-			if row.Journey.WasRecognised && row.Journey.Appends == 1 {
+			if row.Journey.WasRecognised && row.Journey.Appends == 1 && !row.HasDuplicate() {
 				rows = append(rows, row)
 			}
 		}

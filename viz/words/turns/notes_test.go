@@ -423,6 +423,11 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: outbox + "wait 100ms; cut p b1; wait 5s; heal p b1; wait 30s",
 		says: "t-0 has 1 duplicate|got an error. Its outbox called send again|" +
 			"resent by the outbox, as a new send; duplicated"},
+	{rule: "a recognised retry is not called the only write if an outbox has made another",
+		commands: "cluster brokers=2; topic t replicas=2; producer p keep=outbox " +
+			"request.timeout.ms=2000 delivery.timeout.ms=9000; slow b2 by=12s; " +
+			"send p t records=(a=1); wait 1m",
+		says: "Its outbox called send again", never: "written only once"},
 	{rule: "but not one that was never written",
 		commands: outbox + "cut p b1; wait 5s; heal p b1; wait 30s",
 		says:     "resent by the outbox", never: "duplicate"},
