@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/producer"
 	"highwater/core/why"
 	"highwater/sim/network"
@@ -203,6 +204,7 @@ func (s *step) outcome(id api.NodeID, o *producer.Outcome) {
 	e := plain(event.SendDone, id)
 	e.Topic, e.Part, e.From = o.TP.Topic, max(o.TP.Partition, 0), int64(o.Batch)
 	e.A, e.B, e.Code, e.Why = int64(o.Send), o.Offset, o.Code, o.Why
+	eventview.NoRoomFields{Bytes: o.Bytes, LimitBytes: o.Limit}.Put(&e)
 	s.emit(e)
 	s.makerWrote(id, o)
 }

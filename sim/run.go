@@ -38,7 +38,7 @@ type Run struct {
 // Wait is the wait that is going on.
 type Wait struct {
 	Kind world.WaitKind
-	// From is when it began, moved on by each step; Until is its end or limit.
+	// From is when it began, and Until its end or limit.
 	From, Until api.Time
 	// Line is the command.
 	Line string

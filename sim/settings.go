@@ -115,7 +115,8 @@ func (s *step) checkMakerSettings(source, target string, list []mirrormaker.Prop
 	for _, key := range unread {
 		prefix, owner, name := settings.InMirrorMaker(key, source, target)
 		switch {
-		case slices.Contains(read, target+"."+key), slices.Contains(read, source+".consumer."+key):
+		case slices.Contains(read, target+"."+key), slices.Contains(read, source+".consumer."+key),
+			slices.Contains(read, source+"->"+target+"."+key):
 			s.unmodelled.needAlias = append(s.unmodelled.needAlias, key)
 		case owner.Has(name) && name == "group.id":
 			s.unmodelled.noGroup = append(s.unmodelled.noGroup, key)

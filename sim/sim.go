@@ -244,9 +244,6 @@ func (r *Run) finish(s *step, cause event.Cause) event.Step {
 	made.Hash = made.Link(r.Chain)
 	r.Chain = made.Hash
 	r.Work += s.work + int64(2+len(s.events)/4)
-	if r.Wait.Kind != world.WaitNone {
-		r.Wait.From = r.W.Now
-	}
 	return made
 }
 

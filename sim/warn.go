@@ -25,7 +25,7 @@ var warningTexts = map[why.Why]string{
 	why.ConfigTooNew:      "Kafka would reject it: this feature needs version 4.0.",
 	why.ConfigLibrdkafka:  "Only librdkafka has it; the simulated Java client ignores it.",
 	why.ConfigNeedsAlias: "MirrorMaker 2 ignores it here: it needs a prefix with a cluster's " +
-		"alias, such as B. or A.consumer.",
+		"alias, such as B., A.consumer. or A->B.",
 	why.ConfigNoGroup: "MirrorMaker 2 keeps its own position, in no consumer group.",
 	why.ConfigNeedsBrokers: "The cluster has fewer brokers, so Kafka cannot create that internal " +
 		"topic, and the client finds no coordinator.",

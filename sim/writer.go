@@ -168,8 +168,9 @@ func (s *step) makerWrote(id api.NodeID, o *producer.Outcome) {
 	e.Offsets[i] = o.Offset
 	if !o.Ok() {
 		e.Offsets[i] = mirrormaker.NotWritten
-		s.failTask(m, e, i, event.Event{Topic: o.TP.Topic, Part: o.TP.Partition, Code: o.Code,
-			Why: o.Why})
+		refusal := event.Event{Topic: o.TP.Topic, Part: o.TP.Partition, Code: o.Code, Why: o.Why}
+		eventview.NoRoomFields{Bytes: o.Bytes}.Put(&refusal)
+		s.failTask(m, e, i, refusal)
 	}
 	s.answerIfSettled(m, e)
 }

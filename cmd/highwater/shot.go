@@ -376,7 +376,7 @@ func (o *shotFlags) frameFigure(s *app.Session) error {
 		keys = keys.WithOptional("to", o.to).WithOptional("at", o.at)
 	}
 	framed := shown.Merge(keys).String()
-	if err := s.OpenLink(framed); err != nil || s.History().Displaced == nil {
+	if err := s.OpenKeys(framed); err != nil || s.History().Displaced == nil {
 		return err
 	}
 	return findClash(s, framed)

@@ -302,12 +302,7 @@ func (b *Broker) rolled(r *Replica, rolls []log.Roll, e *effect.Effects) {
 	for _, roll := range rolls {
 		x := about(event.Rolled, b.ID, r)
 		x.From, x.To, x.Why = roll.Base, roll.Closed, roll.Why
-		x.A, x.B, x.C = roll.A, roll.B, roll.C
-		for i := range r.Log.Segments {
-			if s := &r.Log.Segments[i]; s.BaseOffset == roll.Closed {
-				x.D = int64(s.Size)
-			}
-		}
+		x.A, x.B, x.C, x.D = roll.A, roll.B, roll.C, roll.ClosedSize
 		e.Tell(x)
 	}
 }

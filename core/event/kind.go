@@ -28,7 +28,7 @@ const (
 	BrokerDown
 	// BrokerUp: A is 1 if the last stop was orderly, 0 if the logs had to be recovered.
 	BrokerUp
-	// Waited: From..To on the clock, microseconds. The rest of a wait in which nothing else came.
+	// Waited: From..To on the clock, microseconds. A whole wait, at its end.
 	Waited
 
 	// Appended: a batch got offsets From..To. A size, B position in its segment, C base of that
@@ -166,7 +166,8 @@ const (
 	ClientTimeout
 	// ClientMetadata: the client knows the leaders anew. A leaders changed.
 	ClientMetadata
-	// SendDone: the future of send A resolved: offset B, or Code and Why.
+	// SendDone: the future of send A resolved: offset B, or Code and Why. A record that has found
+	// no room needs D bytes, and C is the limit.
 	SendDone
 
 	// LeaderChanged: From the old leader, To the new one, A leader epoch. B is 1 if the partition
@@ -359,7 +360,7 @@ const (
 	// TaskFailed: a task of MirrorMaker Node has got Code for the reason Why, and has stopped. The
 	// refused record was for a partition, and has the offset From in the source. Topic and From
 	// are -1 for a refused transaction. A is 1 for the checkpoint task, and B if the topic lacks
-	// the configs of its source, the topic C.
+	// the configs of its source, the topic C. D is as in SendDone.
 	TaskFailed
 
 	kindEnd

@@ -50,6 +50,27 @@ func SendDone(e *event.Event) SendDoneFields {
 	}
 }
 
+// NoRoomFields are those of a SendDone or TaskFailed event whose reason is a record's size or a
+// full buffer.
+type NoRoomFields struct {
+	LimitBytes int64 // not in a TaskFailed event
+	Bytes      int64 // that the record needs, before compression
+}
+
+// NoRoom reads the fields of e.
+func NoRoom(e *event.Event) NoRoomFields {
+	return NoRoomFields{
+		LimitBytes: e.C,
+		Bytes:      e.D,
+	}
+}
+
+// Put stores the fields in e, and leaves its others as they are.
+func (f NoRoomFields) Put(e *event.Event) {
+	e.C = f.LimitBytes
+	e.D = f.Bytes
+}
+
 // ClientAckedFields are those of a ClientAcked event.
 type ClientAckedFields struct {
 	BaseOffset int64 // negative if the response has none

@@ -25,7 +25,7 @@ func TestSixHundredRecordsRollTwice(t *testing.T) {
 	require.Equal(t, []int32{1_044_420, 1_044_420, 953_160}, sizes(l))
 	require.Len(t, rolls, 2)
 	require.Equal(t, Roll{Base: 206, Closed: 0, Why: why.SegmentFull, A: 1_044_420, B: 5070,
-		C: 1 << 20}, rolls[0])
+		C: 1 << 20, ClosedSize: 1_044_420}, rolls[0])
 	require.EqualValues(t, 600, l.EndOffset)
 }
 

@@ -35,6 +35,7 @@ type AppendInput struct {
 type Roll struct {
 	// Base is the new segment's base offset, Closed that of the segment it follows.
 	Base, Closed int64
+	ClosedSize   int64
 	Why          why.Why
 	// A, B, C are the numbers of the moment, by reason:
 	//   SegmentFull        A size, B bytes to come, C segment.bytes

@@ -31,7 +31,8 @@ func TestRetentionByTimeTakesTheActiveSegmentToo(t *testing.T) {
 
 	r = l.DeleteOldSegments(t0 + 9000)
 	require.Len(t, r.Removed, 2)
-	require.Equal(t, []Roll{{Base: 5, Closed: 4, Why: why.RolledByRetention, A: 2}}, r.Rolls)
+	require.Equal(t, []Roll{{Base: 5, Closed: 4, Why: why.RolledByRetention, A: 2,
+		ClosedSize: 70}}, r.Rolls)
 	require.Equal(t, []int64{5}, bases(l))
 	require.Equal(t, []int64{5, 5, 5}, []int64{l.LogStart, l.HW, l.EndOffset})
 	require.Equal(t, []EpochEntry{{0, 5}}, l.Epochs.Entries)

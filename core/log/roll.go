@@ -92,7 +92,7 @@ func (l *Log) Roll(now int64) (Roll, bool) {
 // copies a compacted log can so begin a segment beyond its end (KAFKA-6530).
 func (l *Log) roll(expected, now int64, r Roll) (Roll, bool) {
 	active := l.active()
-	r.Closed = active.BaseOffset
+	r.Closed, r.ClosedSize = active.BaseOffset, int64(active.Size)
 	r.Base = max(expected, l.EndOffset)
 	switch {
 	case r.Base == active.BaseOffset && active.Size == 0:

@@ -17,7 +17,7 @@ func TestRollBySizeCountsTheIncomingBytes(t *testing.T) {
 	l := small(t, "140")
 	put(t, l, batch(kv("a", "1", t0)), t0)
 	require.Empty(t, put(t, l, batch(kv("a", "1", t0)), t0).Rolls, "140 bytes fit into 140")
-	require.Equal(t, []Roll{{Base: 2, Why: why.SegmentFull, A: 140, B: 70, C: 140}},
+	require.Equal(t, []Roll{{Base: 2, Why: why.SegmentFull, A: 140, B: 70, C: 140, ClosedSize: 140}},
 		put(t, l, batch(kv("a", "1", t0)), t0).Rolls)
 }
 
@@ -26,7 +26,8 @@ func TestRollByTimeComparesRecordsNotClocks(t *testing.T) {
 	put(t, l, batch(kv("a", "1", t0)), t0)
 	require.Empty(t, put(t, l, batch(kv("a", "1", t0+100)), t0+5000).Rolls)
 	res := put(t, l, batch(kv("a", "1", t0+101)), t0+5000)
-	require.Equal(t, []Roll{{Base: 2, Why: why.SegmentOld, A: 101, B: 100}}, res.Rolls)
+	require.Equal(t, []Roll{{Base: 2, Why: why.SegmentOld, A: 101, B: 100, ClosedSize: 140}},
+		res.Rolls)
 }
 
 func TestRollByClockWithoutTimestamps(t *testing.T) {

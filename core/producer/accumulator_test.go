@@ -127,7 +127,7 @@ func TestSendBlocksForMemory(t *testing.T) {
 	require.Equal(
 		t,
 		[]Outcome{{Send: 4, TP: p0, Offset: api.NoOffset, Code: errcode.RequestTimedOut,
-			Why: why.MaxBlockMemory}},
+			Why: why.MaxBlockMemory, Bytes: 1000, Limit: 2500}},
 		r.outcomes[len(r.outcomes)-1:],
 	)
 	require.Equal(t, int64(2000), r.c.BufferUsed)

@@ -14,6 +14,8 @@ type Outcome struct {
 	Offset int64 // NoOffset with acks=0, on a duplicate without offset, and on errors
 	Code   errcode.Code
 	Why    why.Why
+	// Bytes is what a record needs, if it fails for want of room, and Limit what there is in all.
+	Bytes, Limit int64
 }
 
 // Ok tells whether the send succeeded.

@@ -55,8 +55,10 @@ func (c *Client) runCalls(now api.Time, e *Effects) {
 
 // runCall is KafkaProducer.doSend from where it stands; the answer is what it blocks for.
 func (c *Client) runCall(now api.Time, call *Call, e *Effects) why.Why {
+	var size, limit int64
 	fail := func(code errcode.Code, reason why.Why) why.Why {
-		e.fail(Outcome{Send: call.Send, TP: call.TP, Code: code, Why: reason})
+		e.fail(Outcome{Send: call.Send, TP: call.TP, Code: code, Why: reason,
+			Bytes: size, Limit: limit})
 		// doSend catches an ApiException: the transaction lacks a record.
 		c.txnSendFailed(code, e)
 		return why.None
@@ -69,11 +71,12 @@ func (c *Client) runCall(now api.Time, call *Call, e *Effects) why.Why {
 	if call.Record.Timestamp < 0 {
 		call.Record.Timestamp = now.MS()
 	}
-	size := int64(sizeUpperBound(&call.Record))
-	if size > int64(c.Config.MaxRequestSize) {
+	size, limit = int64(sizeUpperBound(&call.Record)), int64(c.Config.MaxRequestSize)
+	if size > limit {
 		return fail(errcode.MessageTooLarge, why.RecordOverRequestSize)
 	}
-	if max(size, c.batchSize()) > c.Config.BufferMemory {
+	size, limit = max(size, c.batchSize()), c.Config.BufferMemory
+	if size > limit {
 		return fail(errcode.MessageTooLarge, why.RecordOverBuffer)
 	}
 	if c.append(now, call, e) {

@@ -186,10 +186,7 @@ func (r *reader) locate(t *Turn, after *world.World) {
 	case event.LogStartMoved:
 		t.Records = r.inLog(r.kept, node, tp, min(e.From, e.To), max(e.From, e.To)-1)
 	case event.SendDone:
-		id := r.Walker.InProducer(after, node, eventview.SendDone(e).Send)
-		if row := r.ledger.Row(id); row != nil {
-			t.Records = only(row.Record)
-		}
+		r.addSend(t, e, after)
 		return
 	case event.TaskFailed:
 		r.locateRefused(t, after)
@@ -220,6 +217,14 @@ func (r *reader) locate(t *Turn, after *world.World) {
 	}
 }
 
+// addSend gives a turn the record of a SendDone event.
+func (r *reader) addSend(t *Turn, done *event.Event, w *world.World) {
+	id := r.Walker.InProducer(w, done.Node, eventview.SendDone(done).Send)
+	if row := r.ledger.Row(id); row != nil {
+		r.collect(&t.Records)(row.Record)
+	}
+}
+
 // nameAppend renames a write of a marker, of a transaction's records or of a single tombstone.
 func (t *Turn) nameAppend() {
 	switch record := t.Records.Named[0]; {
@@ -243,6 +248,15 @@ func (r *reader) qualify(t *Turn, h *trace.Happening, w *world.World) {
 	switch t.Name {
 	case Retry, Fail, Renumber, BumpWanted, Timeout:
 		r.noteAttempt(t)
+		if t.Name == Fail && t.Records.Count == 0 { // it has never left its producer
+			for i := range h.Events {
+				if done := &h.Events[i]; done.Kind == event.SendDone && batchOf(done) == batchOf(e) {
+					r.addSend(t, done, w)
+				}
+			}
+		}
+	case MemberLeft:
+		r.qualifyExpiry(t, h.At)
 	case Up, Down:
 		t.partOf = r.command // one of many that a command starts or stops
 	case Clean, Map:

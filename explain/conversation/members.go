@@ -9,6 +9,7 @@ import (
 	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/eventview"
+	"highwater/core/group"
 	"highwater/core/why"
 	"highwater/explain/protocol"
 	"highwater/sim/trace"
@@ -50,6 +51,22 @@ func (t *Turn) IsExpulsion() bool {
 	reason := t.Event.Why
 	return t.Name == MemberLeft && (reason == why.MemberTimedOut ||
 		reason == why.ClassicTimedOut || reason == why.RebalanceTimedOut)
+}
+
+// qualifyExpiry says why a member's heartbeats have stopped, where the reason alone would mislead.
+// A session cannot expire sooner after the start of its process than its timeout.
+func (r *reader) qualifyExpiry(t *Turn, now api.Time) {
+	if t.Event.Why != why.MemberTimedOut && t.Event.Why != why.ClassicTimedOut {
+		return
+	}
+	left := eventview.MemberLeft(&t.Event)
+	timeout := cmp.Or(api.Span(left.SessionTimeoutMS)*api.Millisecond, group.SessionTimeout)
+	if start, isKnown := r.started[t.Event.Node]; isKnown && now < start.Add(timeout) {
+		t.Case = earlierProcess
+		t.note(sessionTimeout, timeout.MS())
+	} else if left.WasJoining {
+		t.Case = whileJoining
+	}
 }
 
 // noteStrikes remembers the messages that a command drops or delays.
@@ -234,6 +251,7 @@ func (r *reader) linkMembers(h *trace.Happening, turns []*Turn) {
 	for i := range h.Events {
 		if h.Events[i].Kind == event.ClientMade {
 			delete(r.membership, h.Events[i].Node)
+			r.started[h.Events[i].Node] = h.At
 		}
 	}
 	for _, t := range turns {

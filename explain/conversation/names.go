@@ -282,6 +282,12 @@ const (
 	PendingCommit  Case = "pending-commit"
 )
 
+// The cases of a session that expires.
+const (
+	earlierProcess Case = "earlier-process" // the consumer has been restarted since
+	whileJoining   Case = "while-joining"   // it has not read its JoinGroup response
+)
+
 // The cases of a send that waits.
 const (
 	droppedMetadata Case = "dropped-metadata" // its producer has had it, until a rebootstrap

@@ -25,6 +25,7 @@ const (
 	recordEpoch      Quantity = "epoch"
 	requestsInFlight Quantity = "flying"
 	scanStart        Quantity = "start"
+	sessionTimeout   Quantity = "timeout"
 	stableOffset     Quantity = "stable"
 	timeLeft         Quantity = "left"
 	timestampAge     Quantity = "age"

@@ -65,7 +65,8 @@ func (c *Conversation) replay(q *Question, goOn func(api.Time) bool) *reader {
 		leaders: map[route]api.NodeID{}, waits: map[route]*Turn{}, seen: map[pattern]int{},
 		reads: map[route]Records{}, turnOf: map[chain.Ref]*Turn{}, typed: map[fate.ID]bool{},
 		dated: map[fate.ID]bool{}, ledger: fate.NewLedger(q.Walker, c.Start),
-		membership: map[api.NodeID]*Turn{}, struck: map[int64]api.Span{}}
+		membership: map[api.NodeID]*Turn{}, struck: map[int64]api.Span{},
+		started: map[api.NodeID]api.Time{}}
 	tl.Observe(c.First, c.Last, r.before, r.after)
 	if !r.isAbandoned {
 		r.turns = append(r.turns, r.repeats...)
@@ -138,6 +139,7 @@ type reader struct {
 	// group. struck has the delay that a command has given a message, or 0 if it has dropped it.
 	membership map[api.NodeID]*Turn
 	struck     map[int64]api.Span
+	started    map[api.NodeID]api.Time // of each client's latest process
 	// typed has the sends of commands, and dated those that have their own timestamps.
 	typed, dated map[fate.ID]bool
 	hasTraffic   bool

@@ -18,7 +18,7 @@ type Error struct {
 	Event event.Event
 	Count int
 	// Cause is the leader's rejection that the first failed send reports, or zero. Varies says that
-	// a later one had other numbers.
+	// a later one had other numbers, or was in another lost request.
 	Cause  event.Event
 	Varies bool
 	// LastAttempt is the error of the last attempt of a send that has timed out, if it got one.
@@ -115,7 +115,10 @@ func (e Error) addTo(list *[]Error) {
 	}
 	old := &(*list)[i]
 	old.Count, old.Rows = old.Count+1, append(old.Rows, e.Rows...)
-	old.Varies = old.Varies || eventview.Refused(&old.Cause) != eventview.Refused(&e.Cause)
+	isOtherLoss := e.Cause.Kind == event.Lost && e.Cause.Msg != old.Cause.Msg
+	old.Varies = old.Varies || isOtherLoss ||
+		eventview.Refused(&old.Cause) != eventview.Refused(&e.Cause) ||
+		e.Event.Kind == event.SendDone && eventview.NoRoom(&old.Event) != eventview.NoRoom(&e.Event)
 }
 
 // findUnheard gives each unwritten send with acks=0 the rejection or the loss of its request.

@@ -169,8 +169,9 @@ produce app {topic=t} size={size=1200}`,
 			"batch size in the append to {tp} is {size} bytes*value of {limit}",
 			"larger than the max message size the server will accept",
 		},
-		Causes: []string{"limits-differ", "batch-shared", "big-records", "compression-off"},
-		Look:   lookSettings,
+		Causes: []string{"limits-differ", "batch-shared", "big-records", "compression-off",
+			"compression-later"},
+		Look: lookSettings,
 		Scene: `cluster
 topic {topic=t} max.message.bytes={limit=1000}
 producer app batch.size=0

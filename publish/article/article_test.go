@@ -98,7 +98,7 @@ lesson: deleted-comes-back
 id: one
 to: deleted
 form: setting ! unknown key "form"
-from: start ! : invalid value: ` + "`from=start`" + `. Valid values: setting
+from: start ! : Invalid value: ` + "`from=start`" + `. Valid values: setting
 hide: tabel ! table
 control: nothing ! nothing
 rename: nobody=K ! no topic, key or client "nobody"

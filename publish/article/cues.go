@@ -142,6 +142,9 @@ func (d *Document) findFiguresOfCues() {
 		case c.Figure >= 0:
 		case id != "":
 			c.refuse("no figure has the id %.40q", id)
+		case slices.ContainsFunc(d.Figures, func(f *Figure) bool { return f.line < c.line }):
+			c.refuse("the nearest figure above it is folded or outside its aside; " +
+				"give that figure an id, and add &figure=ID to the cue")
 		default:
 			c.refuse("there is no figure above it")
 		}

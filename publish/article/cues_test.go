@@ -58,6 +58,9 @@ func TestACueThatNamesNothingIsAnErrorWithItsLine(t *testing.T) {
 	}
 	_, err := checked(t, "[](#cue=sent)Too early.\n\n"+choosable, "")
 	assert.ErrorContains(t, err, `post.md:1: cue "#cue=sent": there is no figure above it`)
+	folded := strings.Replace(choosable, "id: orders", "fold: Why?", 1)
+	_, err = checked(t, folded+"[](#cue=sent)Under a fold.\n\n"+choosable, "")
+	assert.ErrorContains(t, err, "the nearest figure above it is folded")
 }
 
 func TestAStillCanShowAnotherValueThanTheFigureOpensWith(t *testing.T) {

@@ -385,7 +385,7 @@ func endsInQuantity(pair string) bool {
 func (f *Figure) check(s *app.Session) link.Link {
 	valid, parts := link.Link{}.With("ui", "bare").With("lesson", f.Lesson), f.linkParts()
 	open := func(l link.Link) error {
-		err := s.OpenLink(l.With("lang", "en").String()) // the language of the messages
+		err := s.OpenKeys(l.With("lang", "en").String()) // the language of the messages
 		if err == nil {
 			figure := s.FigureReport()
 			f.stops, f.Still = append([]string{}, figure.StopIDs()...), figure.Still
@@ -428,5 +428,5 @@ func explain(l *lesson.Lesson, f *Figure, p linkPart, err error) string {
 		v, _ := l.Variant(f.value("variant"))
 		_, own = l.Settings(v.ID, []lesson.Setting{{Name: name, Value: p.value}})
 	}
-	return strings.TrimPrefix(cmp.Or(own, err).Error(), "The link has an ")
+	return cmp.Or(own, err).Error()
 }

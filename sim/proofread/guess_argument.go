@@ -44,8 +44,10 @@ func (g *guesser) guessArgument() {
 	case line.ErrManyBytes:
 		g.guessScale()
 	case line.ErrRange:
+		// One large record is meant to be too large, and for most producers the largest one is.
+		isMany := g.words.index("count") > 0 && g.words.value("count") != "1"
 		if key, _, ok := strings.Cut(g.words.at(i), "="); key == "size" && sends(g.words[0]) &&
-			g.words.index("count") > 0 { // one large record is meant to be too large
+			(isMany || g.takesLargeRecords()) {
 			g.guessScale()
 		} else if ok && g.err.Form == line.FormNumber {
 			n, _ := strconv.ParseInt(g.err.Got, 10, 64)
@@ -204,7 +206,7 @@ func (g *guesser) guessKey(i int) {
 		g.instead(w[:w.places()].plus(value).plus(w.replace(i)[w.places():]...))
 	case w[0] == "consume" && isSetting:
 		g.instead(w.replace(0, "consumer"), words{"wait", joinTime}).Text = say(
-			"The offer starts a member of a group, which polls while time passes.",
+			"The suggested line starts a member of a group, which polls while time passes.",
 			"В предложенном варианте это член группы. Он опрашивает брокер, пока идёт время.")
 		g.amend(g.ownTopic(), key, value, moved)
 	case sends(w[0]) && isSetting:
@@ -236,6 +238,6 @@ func withRecords(w words) words {
 func (g *guesser) leaveOut(i int) {
 	p := g.instead(g.words.replace(i))
 	p.Cost = lastResort
-	p.Text = say("The offer leaves out %s.", "В предложенном варианте нет %s.",
+	p.Text = say("The suggested line leaves out %s.", "В предложенном варианте нет %s.",
 		quoted(secret.Quote(g.words[i])))
 }

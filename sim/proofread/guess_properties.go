@@ -111,7 +111,8 @@ func leftOut(n int) Text {
 	if n == 0 {
 		return Text{}
 	}
-	return say("The offer leaves out %d of them, such as addresses, security and unknown names.",
+	return say(
+		"The suggestion leaves out %d of them, such as addresses, security and unknown names.",
 		"Часть из них пропущена, например адреса, безопасность и незнакомые имена: всего %d.", n)
 }
 

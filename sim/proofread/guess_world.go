@@ -175,8 +175,12 @@ func (g *guesser) guessRepeated() {
 	}
 }
 
-// guessScale makes a write that is too large for the simulator smaller, and with it the sizes that
-// its topic is configured with.
+// sizeKeys are the arguments and settings that a smaller scale divides.
+var sizeKeys = []string{"size", "segment.bytes", "retention.bytes", "log.segment.bytes",
+	"log.retention.bytes", "max.message.bytes", "message.max.bytes", "max.request.size"}
+
+// guessScale makes a write that is too large for the simulator smaller, and with it every size and
+// limit of the history, so that what was too large for Kafka stays so.
 func (g *guesser) guessScale() {
 	const recordMax = 1_000_000 // with its headers, it stays within Kafka's max.request.size
 	size, _ := strconv.ParseInt(g.words.value("size"), 10, 64)
@@ -185,17 +189,46 @@ func (g *guesser) guessScale() {
 			continue
 		}
 		var changes []Change
-		for _, at := range g.earlier("topic", g.words.at(2)) {
-			topic := split(g.Commands[at])
-			for _, key := range []string{"segment.bytes", "retention.bytes"} {
-				if n, err := strconv.ParseInt(topic.value(key), 10, 64); err == nil && n > 0 {
-					topic = topic.set(key, strconv.FormatInt(n/factor, 10))
-				}
+		for at, command := range g.Commands {
+			w := split(command)
+			if w[0] == "topic" && w.at(1) == g.words.at(2) && g.takesLargeRecords() &&
+				w.index("max.message.bytes") < 0 {
+				w = g.withMessageLimit(w, size)
 			}
-			changes = append(changes, change(at, topic))
+			if smaller := w.dividedBy(factor); !slices.Equal(smaller, split(command)) {
+				changes = append(changes, change(at, smaller))
+			}
 		}
-		smaller := change(g.At, g.words.set("size", strconv.FormatInt(size/factor, 10)))
-		g.propose(append(changes, smaller)...).Text = say("The offer makes the sizes smaller.",
-			"В предложенном варианте размеры уменьшены.")
+		g.propose(changes...).Text = say(
+			"That is more than the simulator holds, so divide the sizes and their limits by %d.",
+			"Симулятор столько не вместит, поэтому разделите размеры и их лимиты на %d.", factor)
 	}
+}
+
+// takesLargeRecords reports whether the sender accepts the largest record that can be simulated.
+func (g *guesser) takesLargeRecords() bool {
+	p := g.World.Producer(g.words.at(1))
+	return p != nil && p.Client.Config.MaxRequestSize > line.ValueBytesMax
+}
+
+// withMessageLimit spells out a topic's default limit, if a record of a size exceeds it.
+func (g *guesser) withMessageLimit(topic words, size int64) words {
+	if i := g.World.TopicIndex(topic.at(1)); i >= 0 {
+		if limit := int64(g.World.Topics()[i].Config.MaxMessageBytes); limit < size {
+			return topic.set("max.message.bytes", strconv.FormatInt(limit, 10))
+		}
+	}
+	return topic
+}
+
+// dividedBy also knows the keys behind MirrorMaker's prefixes.
+func (w words) dividedBy(factor int64) words {
+	for i, word := range w {
+		key, value, _ := strings.Cut(word, "=")
+		isSize := slices.Contains(sizeKeys, key) || strings.HasSuffix(key, ".max.request.size")
+		if n, err := strconv.ParseInt(value, 10, 64); isSize && err == nil && n > 0 {
+			w = w.replace(i, key+"="+strconv.FormatInt(max(n/factor, 1), 10))
+		}
+	}
+	return w
 }

@@ -21,7 +21,7 @@ type Mistake struct {
 
 // Proposal is a guess at what a Mistake meant. It may not work, or reveal the next mistake.
 type Proposal struct {
-	// Changes are in the order of the commands. Only properties change one after the mistake.
+	// Changes are in the order of the commands. Only properties and scales change later ones.
 	Changes []Change
 	// Text explains the proposal, where the changes alone would not be clear.
 	Text Text

@@ -22,6 +22,7 @@ func Markdown(text string) string {
 		}
 	}
 	for _, piece := range Pieces(strings.Join(strings.Fields(text), " ")) {
+		piece.Code = piece.Code || strings.Trim(piece.Text, "`") == "" // see Code
 		for i, word := range strings.Split(piece.Text, " ") {
 			if i > 0 && piece.Code {
 				code.WriteByte(' ')

@@ -27,6 +27,17 @@ func Plain(text string) string {
 // Escape marks up a plain text so that it is drawn as it is.
 func Escape(text string) string { return strings.NewReplacer("`", "\\`", "*", `\*`).Replace(text) }
 
+// Code marks up a plain text as code. A backtick, which no span can hold, stands between two.
+func Code(text string) string {
+	spans := strings.Split(text, "`")
+	for i, span := range spans {
+		if span != "" {
+			spans[i] = "`" + span + "`"
+		}
+	}
+	return strings.Join(spans, "\\`")
+}
+
 // Pieces splits a text at its signs. A sign without a partner, or after a backslash, is text.
 func Pieces(text string) []Piece { return appendPieces(nil, text, false) }
 

@@ -45,6 +45,13 @@ func TestPieces(t *testing.T) {
 	}
 }
 
+func TestCodeKeepsEveryCharacter(t *testing.T) {
+	for _, text := range []string{"a", "a`b", "`a", "a`", "``", `a\` + "`*b*"} {
+		assert.Equal(t, text, Plain(Code(text)))
+	}
+	assert.Equal(t, "`` a`b ``", Markdown(Code("a`b")))
+}
+
 func TestBuiltInEmphasisFollowsTheRule(t *testing.T) {
 	text := assets.Texts
 	for _, name := range assets.LessonNames() {

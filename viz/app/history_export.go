@@ -83,12 +83,14 @@ func (s *Session) share() *sharedHistory {
 	h.Verdict, h.Scope = h.still.verdictOnPaper(s.steps == nil), s.scope(h.still)
 	if s.steps == nil {
 		h.told = new(*h.lines)
-		if h.Scope != "" { // the lines lead to another moment
+		// While the clock runs, the lines end on a whole second.
+		if h.Scope != "" || h.lines.playhead.World().Now != h.still.playhead.World().Now {
 			h.told = new(*h.still)
 		}
 		h.told.steps = stepper.NewTable(s.texts, h.told.playhead, nil)
 	}
 	h.Table = h.told.steps.Fates().View(s.lang)
+	_, h.Notices = h.told.steps.Fates().Notes(s.lang)
 	if !h.hasOpenSteps {
 		h.told.steps = h.told.steps.Following("")
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -107,6 +108,47 @@ clock 1m`)
 
 	do(t, s, "steps next")
 	assert.Contains(t, sentWords(s)["image"], "appends")
+}
+
+func TestAnImagesTableKeepsWhatTheAnswerIsAbout(t *testing.T) {
+	const stoppedMirror = `cluster brokers=1
+topic docs max.message.bytes=5000000
+producer app max.request.size=5000000
+produce app docs records=(a=1, b=2, c=3, d=4)
+produce app docs key=big count=1 size=1048576
+produce app docs records=(e=5, f=6, g=7, h=8)
+cluster brokers=1
+mirrormaker mm from=1 on=2 topics=(docs) producer.override.max.request.size=5000000
+wait 2m`
+	words := sentWords(withHistory(t, stoppedMirror))["image"]
+	assert.Regexp(t, `a=1 OK.*big=\S+ OK.*Rows of the table left out`, words)
+	assert.Contains(t, words, "it needs a prefix")
+	assert.Contains(t, words, "B.producer.max.request.size=1048576", "no notice pushes it out")
+
+	const skipped = `cluster brokers=1
+topic jobs
+producer app
+consumer worker jobs group.id=workers auto.offset.reset=earliest processing=2s commit=first
+produce app jobs count=10 key=job%d value=todo
+wait 8s
+crash worker
+restart worker
+wait 2m`
+	assert.Regexp(t, `job0=todo OK.*job2=todo skipped`, sentWords(withHistory(t, skipped))["image"])
+}
+
+func TestWhatIsSentWhileTheClockRunsIsOfOneMoment(t *testing.T) {
+	s := open(t, Options{Chrome: Canvas, Sandbox: true})
+	require.NoError(t, s.OpenLesson(Source{Name: "history.txt", Text: "cluster brokers=1\n" +
+		"topic t\nproducer p\ntraffic p t every=300ms\nclock 1s"}))
+	do(t, s, "play")
+	for range 20 {
+		s.Tick(100 * time.Millisecond)
+		require.True(t, s.playhead.Ticking())
+		h := s.share()
+		assert.Equal(t, h.still.playhead.World().Now, h.told.steps.Fates().World.Now)
+		h.close()
+	}
 }
 
 func TestAHistorysImageIsLegible(t *testing.T) {

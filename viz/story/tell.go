@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/errcode"
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/why"
@@ -126,6 +127,10 @@ func Args(w *world.World, e event.Event) []any {
 		e.A, e.B = e.A-api.Start.MS(), e.B-api.Start.MS() // since the beginning
 	case why.TombstoneGetsHorizon, why.MarkerGetsHorizon, why.BatchGetsHorizon:
 		e.A -= api.Start.MS()
+	case why.RecordOverRequestSize:
+		if e.Kind == event.TaskFailed { // it has no field left for the limit
+			e.C = int64(w.MakerOf(e.Node).Worker.Config.MaxRequestSize)
+		}
 	}
 	was, is := world.States(e)
 	return []any{
@@ -136,7 +141,17 @@ func Args(w *world.World, e event.Event) []any {
 		"node", w.Name(e.Node), "peer", w.Name(e.Peer),
 		"code", e.Code.String(), "why", e.Why.Key(), "msg", e.Msg,
 		"setting", setting(w, e), "group", e.Group, "exception", exception(e),
+		"error", eventview.ErrorName(e.Code, e.Why), "earlier", earlierError(e.Code),
 	}
+}
+
+// earlierError names one of which a producer has kept only the code. For its own errors it borrows
+// two codes, which no broker need have sent.
+func earlierError(c errcode.Code) string {
+	if c == errcode.RequestTimedOut || c == errcode.MessageTooLarge {
+		return c.Exception()
+	}
+	return c.String()
 }
 
 func exception(e event.Event) string {

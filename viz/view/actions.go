@@ -169,7 +169,8 @@ func actionOf(e *event.Event) (a Action, ok bool) {
 	case event.Refused:
 		a.Kind, a.Detail = Rejected, e.Code.String()
 	case event.ClientFailed, event.TxnCallDone:
-		a.Kind, a.Detail, ok = Failed, e.Code.String(), ok && e.Code != errcode.None
+		a.Kind, a.Detail = Failed, eventview.ErrorName(e.Code, e.Why)
+		ok = ok && e.Code != errcode.None
 	case event.OffsetCommitted:
 		a.Kind = CommittedOffset
 	case event.GroupOffset:

@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/core/why"
@@ -72,7 +73,7 @@ type Batch struct {
 	Ended       int // the step after which it is final, 0 if there is none
 	Fate        batchFate
 	Offset      int64 // the client's belief, when it was acknowledged
-	Code        errcode.Code
+	Error       string
 	Seq         int64 // the first sequence at the end, -1 without
 	Records     []SentRecord
 	Turns       []Return        // how it came back into the queue
@@ -257,7 +258,7 @@ func (t *Deliveries) read(n int, e *event.Event, at func() *world.World) {
 		}
 	case event.ClientFailed, event.ClientSplit:
 		if b := t.batch(e.Node, api.BatchID(e.From)); b != nil {
-			b.Ended, b.Fate, b.Code = n, FateFailed, e.Code
+			b.Ended, b.Fate, b.Error = n, FateFailed, eventview.ErrorName(e.Code, e.Why)
 			if e.Kind == event.ClientSplit {
 				b.Fate = FateSplit
 			}

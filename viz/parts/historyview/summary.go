@@ -23,6 +23,8 @@ type Summary struct {
 	// Remarks say how a command was read, or what it has printed.
 	Remarks []Remark
 	Table   *fateview.Table
+	// Notices are those of its notes that say how the simulator differs from Kafka.
+	Notices []fateview.Note
 	// Scope says how the rest differs from the end of the commands: it may be an earlier moment, a
 	// comparison or a "What if". It is empty if it does not.
 	Scope string
@@ -111,8 +113,33 @@ func Choose(count, most int, weight func(index int) int) []int {
 	return indexes
 }
 
-// shortTable keeps the first notes, and up to a number of rows: the followed row, and then those
-// that show a harm or a warning. It returns a sentence on the other rows, if there are any.
+// rowWeights puts the followed row first. Next comes the first row of each fate, at which something
+// has begun, such as a mirror's standstill. Within both, a harm counts more than a warning.
+func rowWeights(rows []fateview.Row, followed int) (weights []int) {
+	const warning, harm, firstOfFate, isFollowed = 1, 2, 4, 8
+	seen := map[string]bool{}
+	for i, row := range rows {
+		weight, fate := 0, ""
+		for _, c := range row.Cells {
+			fate += string(c.Tone) + "|"
+			if c.Tone == fateview.Bad { // its note names the harm or the error
+				weight, fate = harm, fate+c.Note
+			} else if c.Tone == fateview.Warn {
+				weight = max(weight, warning)
+			}
+		}
+		if i == followed {
+			weight += isFollowed
+		} else if !seen[fate] {
+			weight += firstOfFate
+		}
+		weights, seen[fate] = append(weights, weight), true
+	}
+	return weights
+}
+
+// shortTable keeps the first notes, and up to a number of rows by their weights. It returns a
+// sentence on the other rows, if there are any.
 func (s *Summary) shortTable(notesMax, rowsMax int) (short *fateview.Table, rest string) {
 	var rows []fateview.Row
 	var sectionOf []int
@@ -121,16 +148,8 @@ func (s *Summary) shortTable(notesMax, rowsMax int) (short *fateview.Table, rest
 			rows, sectionOf = append(rows, row), append(sectionOf, i)
 		}
 	}
-	weights := map[fateview.Tone]int{fateview.Warn: 1, fateview.Bad: 2}
-	chosen := Choose(len(rows), rowsMax, func(i int) (weight int) {
-		if i+1 == s.FollowedRow {
-			return weights[fateview.Bad] + 1
-		}
-		for _, c := range rows[i].Cells {
-			weight = max(weight, weights[c.Tone])
-		}
-		return weight
-	})
+	weights := rowWeights(rows, s.FollowedRow-1)
+	chosen := Choose(len(rows), rowsMax, func(i int) int { return weights[i] })
 	short = &fateview.Table{Title: s.Table.Title, Moment: s.Table.Moment}
 	for n, i := range chosen {
 		if n == 0 || sectionOf[i] != sectionOf[chosen[n-1]] {
@@ -141,10 +160,12 @@ func (s *Summary) shortTable(notesMax, rowsMax int) (short *fateview.Table, rest
 		last.Rows = append(last.Rows, fateview.Row{Cells: rows[i].Cells})
 	}
 	notes := slices.DeleteFunc(slices.Clone(s.Table.Notes), s.verdictRepeats)
-	// What makes the simulator differ from Kafka stands first, and so is kept.
-	for i := range min(len(notes), notesMax) {
-		short.Notes = append(short.Notes,
-			fateview.Note{Text: notes[i].Text, Detail: notes[i].Detail, Tone: notes[i].Tone})
+	taken := map[bool]int{} // a notice must not push out the answer, nor the answer a notice
+	for _, note := range notes {
+		if isNotice := slices.Contains(s.Notices, note); taken[isNotice] < notesMax {
+			taken[isNotice]++
+			short.Notes = append(short.Notes, note)
+		}
 	}
 	if n := len(notes) - len(short.Notes); n > 0 {
 		short.Notes = append(short.Notes, fateview.Note{Text: s.Say("summary.more-notes", "n", n)})

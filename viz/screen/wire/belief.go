@@ -29,7 +29,7 @@ func (s *scene) belief(r *row) string {
 		}
 		return s.in.Say("net.done", "n", r.offset)
 	case rowFailed:
-		return s.in.Say("net.failed", "code", r.code.String())
+		return s.in.Say("net.failed", "code", r.failure)
 	}
 	return s.in.Say("net.crashed")
 }

@@ -5,7 +5,6 @@ import (
 	"sort"
 
 	"highwater/core/api"
-	"highwater/core/errcode"
 	"highwater/core/producer"
 	"highwater/core/record"
 	"highwater/core/why"
@@ -38,7 +37,7 @@ type row struct {
 	epoch       int16
 	recs        []view.SentRecord
 	attempts    int32
-	code        errcode.Code  // why it came back, or failed
+	failure     string        // what the application got
 	turn        why.Why       // the same as a reason
 	hold        producer.Hold // what is in its way, if it is the head of the queue
 	place       int           // in the queue, from 1; 0 if it is not there
@@ -121,7 +120,7 @@ func rowOf(b *view.Batch, step int) row {
 	}
 	for _, t := range b.Turns {
 		if t.Step <= step {
-			r.code, r.turn = t.Code, t.Why
+			r.turn = t.Why
 		}
 	}
 	if b.Ended == 0 || b.Ended > step {
@@ -131,7 +130,7 @@ func rowOf(b *view.Batch, step int) row {
 	case view.FateAcked:
 		r.state, r.offset = rowDone, b.Offset
 	case view.FateFailed:
-		r.state, r.code = rowFailed, b.Code
+		r.state, r.failure = rowFailed, b.Error
 	case view.FateCrashed:
 		r.state = rowCrashed
 	}

@@ -49,16 +49,14 @@ func (w Words) taskFacts(e *event.Event) string {
 // unheard words the failures that acks=0 has hidden.
 func (w Words) unheard() (notes []fateview.Note) {
 	for _, failed := range w.Unheard {
-		note, records := fateview.Note{Tone: fateview.Warn}, w.named(failed.Rows)
-		if failed.Cause.Kind == event.Lost {
-			note.Text = w.say("fate.unarrived", "records", records)
-			note.Detail = w.why(failed.Cause)
-		} else {
-			note.Text = w.say("fate.unheard", "records", records,
-				"error", failed.Event.Code.String())
-			note.Detail = w.rejection(failed)
+		key := "fate.unheard"
+		if failed.Cause.Kind == event.Lost && failed.Varies {
+			key = "fate.unarrived-several"
+		} else if failed.Cause.Kind == event.Lost {
+			key = "fate.unarrived"
 		}
-		notes = append(notes, note)
+		notes = append(notes, fateview.Note{Tone: fateview.Warn, Detail: w.rejection(failed),
+			Text: w.say(key, "records", w.named(failed.Rows), "error", failed.Event.Code.String())})
 	}
 	return notes
 }
@@ -67,8 +65,7 @@ func (w Words) failure(failed fate.Error) (text string) {
 	e := failed.Event
 	key := "fate.error-" + e.Kind.String()
 	if w.Texts.Has(key) && (e.Kind != event.Refused || e.Node.IsClient()) {
-		args := append([]any{"error", fate.ErrorName(e.Code, e.Why), "n", failed.Count},
-			story.LocalArgs(w.Texts, w.Lang, w.World, e)...)
+		args := append(story.LocalArgs(w.Texts, w.Lang, w.World, e), "n", failed.Count)
 		text = events.Capital(w.say(key, args...))
 	} else {
 		text = story.Sentence(w.Texts, w.Lang, w.World, e)
@@ -106,13 +103,15 @@ func (w Words) causeOf(failed fate.Error) string {
 		return w.rejection(failed)
 	case failed.AfterRebootstrap:
 		return w.why(e) + " " + w.say("fate.error-rebootstrap")
+	case failed.Varies:
+		return w.say("fate.error-first", "cause", w.why(e))
 	case e.Why != why.None:
 		return w.why(e)
 	}
 	return ""
 }
 
-// rejection is empty unless a leader has rejected a send.
+// rejection is empty unless a leader has rejected a send, or its request was lost.
 func (w Words) rejection(failed fate.Error) string {
 	switch {
 	case failed.Cause.Why == why.None:

@@ -11,6 +11,7 @@ import (
 	"highwater/core/api"
 	"highwater/explain/fate"
 	"highwater/text/i18n"
+	"highwater/text/markup"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/fateview"
 	"highwater/viz/words/events"
@@ -67,7 +68,7 @@ func coarse(span api.Span) int64 {
 	return span.MS()
 }
 
-func code(text string) string { return "`" + text + "`" }
+func code(text string) string { return markup.Code(text) }
 
 func joined(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), "; ")
@@ -173,7 +174,7 @@ func (w Words) Number(l *fate.Log) int {
 	return min(len(l.Brokers), 2)
 }
 
-// Label shortens a key or a value, and escapes what could not stand in code.
+// Label shortens a key or a value, and escapes what cannot be printed. It is no markup yet.
 func Label(text string) string {
 	const lengthMax, head, tail, runeMax = 24, 12, 8, 4
 	if len(text) > 2*runeMax*lengthMax {
@@ -188,7 +189,7 @@ func Label(text string) string {
 		switch {
 		case r == unicode.ReplacementChar:
 			b.WriteByte('?')
-		case r == '`' || !strconv.IsPrint(r):
+		case !strconv.IsPrint(r):
 			fmt.Fprintf(&b, `\x%02x`, r)
 		default:
 			b.WriteRune(r)

@@ -88,7 +88,8 @@ func splitWords(text string) []word {
 				continues: strings.Trim(text[previous:start], " -\u00a0") == ""})
 			start, previous = -1, i
 		}
-		inCode = inCode != (r == '`')
+		isEscaped := !inCode && strings.HasSuffix(text[:i], `\`)
+		inCode = inCode != (r == '`' && !isEscaped)
 	}
 	return words
 }

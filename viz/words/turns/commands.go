@@ -22,7 +22,16 @@ func (c *Told) command(t *conversation.Turn) (headline, explanation string) {
 	headline, hint := narrator.Sentence(step.N)
 	verb, arguments, _ := strings.Cut(step.Cause.Line, " ")
 	sender, name := cluster.Producer(t.World, t.From), t.World.Name(t.From)
+	failure := slices.IndexFunc(step.Events, func(e event.Event) bool {
+		return e.Kind == event.TxnCallDone && e.Node == t.From && e.Code != errcode.None
+	})
 	switch {
+	// The step of a blocking call lasts until it returns. A later turn tells how it has ended.
+	case verb == "produce" && sender != nil && t.Records.Count > 0:
+		return c.say("turn.sends", "name", name, "records", c.records(t, t.Records)), ""
+	case verb == "txn" && failure >= 0 && step.At > t.At:
+		return c.say("acted.txn-called", "actor", c.name(t, t.From, ""),
+			"call", world.Call(step.Events[failure])), ""
 	case slices.ContainsFunc(step.Events, isRefusal):
 		return headline, hint
 	case verb == "send" && sender != nil && t.Records.Count > 0:

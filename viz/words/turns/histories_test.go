@@ -40,6 +40,41 @@ const (
 var longKey = strings.Repeat("k", 70)
 
 var sentences = []struct{ rule, commands, follow, says, never string }{
+	{rule: "a send has not failed while it blocks", never: "failed to write",
+		commands: oneBroker + "kill b1; produce p t records=(a=1)",
+		says:     "The application hands a=1 to producer p"},
+	{rule: "nor has a transactional call", never: "failed in",
+		commands: "cluster; producer p transactional.id=x; kill b1; txn p init",
+		says:     "gets TimeoutException from initTransactions"},
+	{rule: "an earlier error keeps the application's name for it", never: "MESSAGE_TOO_LARGE",
+		commands: inTransaction + "produce p t size=1048576; txn p commit",
+		says:     "RecordTooLargeException"},
+	{rule: "a batch that never left is named", says: "gives up on b=2",
+		commands: inTransaction + "txn p commit; stop b1; txn p begin; produce p t records=(b=2)"},
+	{rule: "two lost requests are not one", says: "Several requests never reached a broker",
+		commands: "cluster; topic t; producer p acks=0; drop-request p; produce p t key=a; " +
+			"wait 1m; restart p; drop-request p; produce p t key=b; wait 1m"},
+	{rule: "a key keeps its backtick", commands: oneBroker + "produce p t key=a`b value=v",
+		says: "appends a`b=v at", never: "x60"},
+	{rule: "the client measures a record before compression",
+		commands: "cluster; topic t; producer p compression.type=gzip max.request.size=800; " +
+			"produce p t size=900",
+		says: "takes 986 B before compression, and max.request.size is 800 B"},
+	{rule: "the numbers of one rejection do not stand for another",
+		commands: "cluster; topic t; producer p buffer.memory=800 batch.size=0; " +
+			"produce p t size=900; produce p t size=1900",
+		says: "The first time: The producer rejected the record: its batch needs 986 B, " +
+			"and the whole buffer.memory is 800 B"},
+	{rule: "MirrorMaker's rejection has its own limit",
+		commands: "cluster; cluster; topic t; producer p; produce p t size=900; " +
+			"mirrormaker m from=1 on=2 topics=(t) B.producer.max.request.size=800; wait 1m",
+		says: "before compression, and max.request.size of its own producer is 800 B"},
+	{rule: "the session that expires after a restart is the earlier process's",
+		commands: oneBroker + "consumer c t group=g; wait 8s; crash c; restart c; wait 2m",
+		says:     "removes the earlier process of consumer c", never: "no longer in group"},
+	{rule: "without a restart, there is no earlier process",
+		commands: oneBroker + "consumer c t group=g; wait 8s; crash c; wait 2m",
+		says:     "no longer in group", never: "earlier process"},
 	{rule: "a rejection names the unfinished commit", commands: halfCommitted, follow: "a",
 		says: "previous transaction is unfinished"},
 	{rule: "a blocked send names the rebootstrap", says: "has dropped its metadata",

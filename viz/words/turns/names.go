@@ -11,6 +11,7 @@ import (
 	"highwater/explain/conversation"
 	"highwater/sim/world"
 	"highwater/text/i18n"
+	"highwater/text/markup"
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
 	"highwater/viz/words/events"
@@ -192,20 +193,20 @@ func fetchesBatches(t *conversation.Turn) bool {
 
 // record is empty for one that has no key, or that stands for many.
 func (c *Told) record(t *conversation.Turn, r conversation.Record) string {
-	key := "turn.record"
+	key := markup.Code(fates.Label(r.Key))
 	switch {
 	case r.Marker != "" && r.ProducerID < 0:
-		key = "turn.record-control"
+		return c.say("turn.record-control")
 	case r.Marker != "":
-		key, r.Key = "turn.record-marker", r.Marker
+		return c.say("turn.record-marker", "key", r.Marker)
 	case r.Key == "" || c.scale(t) > 1:
 		return ""
 	case r.Tombstone:
-		key = "turn.record-tombstone"
+		return c.say("turn.record-tombstone", "key", key)
 	case !readable(r.Value):
-		key = "turn.record-key"
+		return c.say("turn.record-key", "key", key)
 	}
-	return c.say(key, "key", fates.Label(r.Key), "value", r.Value)
+	return fates.Name(&r)
 }
 
 // Offsets lists those of the records in a Fetch response, as 3–4, 7. It is empty for other turns.

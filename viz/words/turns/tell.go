@@ -10,6 +10,7 @@ import (
 	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/text/i18n"
+	"highwater/text/markup"
 	"highwater/viz/app/player"
 	"highwater/viz/words/damage"
 	"highwater/viz/words/fates"
@@ -141,9 +142,9 @@ func Name(r conversation.Record) string {
 		return ""
 	case r.Tombstone || readable(r.Value):
 		r.Key = fates.Label(r.Key)
-		return "`" + r.Text() + "`"
+		return markup.Code(r.Text())
 	}
-	return "`" + fates.Label(r.Key) + "`"
+	return markup.Code(fates.Label(r.Key))
 }
 
 // Heading is the question about a record, or empty if the conversation tells more than that.

@@ -11,7 +11,6 @@ import (
 	"highwater/core/event"
 	"highwater/core/why"
 	"highwater/explain/conversation"
-	"highwater/explain/fate"
 	"highwater/explain/protocol"
 	"highwater/sim/world"
 	"highwater/text/markup"
@@ -246,7 +245,7 @@ func conditionsOf(t *conversation.Turn) (list []string) {
 func (c *Told) args(t *conversation.Turn) []any {
 	args := []any{"records", c.records(t, t.Records), "others", c.records(t, t.Others),
 		"span", rounded(t.Span), "value", t.Test.Value, "limit", t.Test.Limit, "added",
-		t.Test.Added, "error", fate.ErrorName(t.Event.Code, t.Event.Why)}
+		t.Test.Added}
 	for _, n := range t.Numbers {
 		args = append(args, n.Name, n.Value)
 	}

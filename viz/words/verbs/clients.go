@@ -54,7 +54,7 @@ func send(a *action) string {
 		sentence = "acted.send-key"
 	}
 	if len(failures) > 0 {
-		a.subject.Code = failures[0].Code
+		a.subject.Code, a.subject.Why = failures[0].Code, failures[0].Why
 	}
 	return a.format(sentence, "n", count, "key", key, "target", target, "failed", len(failures))
 }

@@ -9,6 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/errcode"
 	"highwater/core/event"
+	"highwater/core/eventview"
 	"highwater/core/metadata"
 	"highwater/core/why"
 	"highwater/sim/line"
@@ -246,7 +247,7 @@ func (a *action) rejection() string {
 		if e.Kind == event.OffsetCommitted {
 			a.subject.Part = e.Part
 		}
-		return a.format(key, "code", e.Code.String(), "how", a.command.How)
+		return a.format(key, "code", eventview.ErrorName(e.Code, e.Why), "how", a.command.How)
 	}
 	return ""
 }
