@@ -91,12 +91,16 @@ func (a *Audit) judge(w *Write, logOf LogOf) {
 		return l != nil && a.sameLog(w.Topic, old.Cluster, w.Cluster) && a.keptIn(old, l) &&
 			!abortedIn(l).at(old.From)
 	})
-	for offset := w.From; offset < w.To && others != nil; offset++ {
+	isShuffled := !slices.IsSorted(w.firsts) // an outbox has put an old record behind a new one
+	for offset := w.From; offset < w.To && (others != nil || isShuffled); offset++ {
 		own := stored{Write: w, offset: offset}
 		if i := slices.IndexFunc(others, own.isCopyOf); i >= 0 {
 			a.reportWrite(Duplicated, own, others[i])
 		} else if ahead := own.overtakerAmong(others); ahead.Write != nil {
 			a.reportWrite(Reordered, own, ahead)
+		}
+		if isShuffled {
+			others = append(others, own)
 		}
 	}
 }
