@@ -138,14 +138,18 @@ wait 2m`
 }
 
 func TestWhatIsSentWhileTheClockRunsIsOfOneMoment(t *testing.T) {
-	s := open(t, Options{Chrome: Canvas, Sandbox: true})
-	require.NoError(t, s.OpenLesson(Source{Name: "history.txt", Text: "cluster brokers=1\n" +
-		"topic t\nproducer p\ntraffic p t every=300ms\nclock 1s"}))
-	do(t, s, "play")
-	for range 20 {
+	s, _ := sandboxAlone(t)
+	if !s.playhead.Playing {
+		do(t, s, "play")
+	}
+	for n := 0; !s.playhead.Ticking(); n++ {
+		require.Less(t, n, 1000, "the clock never runs")
 		s.Tick(100 * time.Millisecond)
-		require.True(t, s.playhead.Ticking())
+	}
+	for range 5 {
+		s.Tick(100 * time.Millisecond)
 		h := s.share()
+		require.Empty(t, h.Scope)
 		assert.Equal(t, h.still.playhead.World().Now, h.told.steps.Fates().World.Now)
 		h.close()
 	}

@@ -142,10 +142,7 @@ func (p *page) table() {
 	}
 	notes, rows := imageNotesMax, min(max(imageCellsMax/columns, 1), imageRowsMax)
 	if p.hasHeadline() { // it has the answer, and the table only bears it out
-		notes /= 2
-		if p.Table.Count() > rows {
-			rows = (rows + 1) / 2
-		}
+		notes, rows = notes/2, (rows+1)/2
 	}
 	table, rest := p.shortTable(notes, rows)
 	p.rest.Y += fateview.DrawWhole(table, p.Kit, p.rest) + padding

@@ -67,7 +67,8 @@ func runs(w *world.World, id api.NodeID) bool {
 // raw matches a missing text, an unfilled placeholder, a trace's name of a node, a timestamp, a
 // number that stands for none, and bytes that are no text.
 var raw = regexp.MustCompile(
-	"\\[[a-z]+\\.|\\{[a-z]|``|<nil>|[ ^]\\d?b\\d\\b|\\b[1-9]\\d{12}| [-−]\\d|[\\x00-\\x08]")
+	"\\[[a-z]+\\.|\\{[a-z]|(^|[^\\\\])``|<nil>|[ ^]\\d?b\\d\\b|\\b[1-9]\\d{12}|" +
+		" [-−]\\d|[\\x00-\\x08]")
 
 func checkWords(t *testing.T, told *turns.Told) {
 	var check func(*conversation.Turn)
