@@ -70,6 +70,7 @@ func (l Line) String() string {
 type lexer struct {
 	text string
 	pos  int
+	verb string
 }
 
 func (x *lexer) col() int { return utf8.RuneCountInString(x.text[:x.pos]) + 1 }
@@ -101,7 +102,8 @@ func lex(text string) (Line, error) {
 	}
 	x := lexer{text: text}
 	x.spaces()
-	l := Line{Verb: x.until(" ")}
+	x.verb = x.until(" ")
+	l := Line{Verb: x.verb}
 	if l.Verb == "" {
 		return Line{}, &Error{Key: ErrEmpty, Col: 1, Form: FormVerb}
 	}
@@ -152,7 +154,12 @@ func (x *lexer) arg() (Arg, error) {
 		return a, nil
 	}
 	a.List = true
-	open := x.pos
+	open, last := x.pos, strings.LastIndexByte(x.text, ')')
+	// This one holds whatever a reader has typed, so only the line's last parenthesis closes it.
+	if x.verb == "again" && a.Key == "do" && last > open {
+		a.Vals, x.pos = []string{strings.Trim(x.text[open+1:last], " ")}, last+1
+		return a, nil
+	}
 	var err error
 	if a.Vals, err = x.list(); err != nil {
 		return a, err
@@ -189,4 +196,23 @@ func (x *lexer) list() ([]string, error) {
 		}
 	}
 	return nil, &Error{Key: ErrUnclosed, Col: open, Got: "(", Want: ")"}
+}
+
+// Split cuts commands apart at each semicolon that is neither in a list nor in a literal.
+func Split(text string) (commands []string) {
+	spaced := strings.ReplaceAll(text, ";", " ") // a literal may end at one
+	depth, start := 0, 0
+	for i := 0; i < len(text); i++ {
+		switch c := text[i]; {
+		case c == '(' && (depth > 0 || strings.HasSuffix(text[:i], "=")):
+			depth++
+		case c == ')' && depth > 0:
+			depth--
+		case c == ';' && depth == 0:
+			commands, start = append(commands, strings.TrimSpace(text[start:i])), i+1
+		default:
+			i += max(literal.At(spaced, i)-1, 0)
+		}
+	}
+	return append(commands, strings.TrimSpace(text[start:]))
 }

@@ -140,6 +140,10 @@ func (s *Session) tryInFigure(l line.Line) error {
 	if do, isGiven := l.Get("do"); isGiven {
 		text = do.Typed()
 	}
+	inner, err := line.Parse("again " + text)
+	if err == nil && len(inner.Args) == 1 && inner.Args[0].List { // such as linger.ms=(1 s)
+		text = inner.Args[0].Key + "=" + inner.Args[0].Typed()
+	}
 	changes := slices.DeleteFunc(slices.Clone(l.Args),
 		func(a line.Arg) bool { return a.Key == "at" })
 	_, stops := l.Get("stop")
