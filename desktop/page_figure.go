@@ -23,6 +23,8 @@ const (
 	leastScale, mostNarrowScale = 0.85, 1.25
 	// leastSteppedScale keeps a step's picture, words and buttons in a low window together.
 	leastSteppedScale = 0.78
+	// leastTriedScale does the same for a try's picture and its result.
+	leastTriedScale = 0.7
 	// lowScale keeps its labels at 12 points in a low window, as in web/css/chapter.css.
 	lowScale      = 0.925
 	awaitedHeight = 440
@@ -95,6 +97,7 @@ func (c pageColumn) figureAsking(index int, asking pageColumn) {
 	f.share = f.box.Meet(c.view).H / min(f.box.H, c.view.H)
 	v.drawPicture()
 	v.ringStandIn(index)
+	v.followTry(f)
 	v.followSteps(f)
 	v.drawUnderPicture()
 	if v.Quiz != nil {
@@ -114,7 +117,7 @@ func (v figureView) drawUnderPicture() {
 	if v.tryRowHeight() > 0 {
 		v.drawTryButton(v.row(v.tryRowHeight()))
 	}
-	if v.Panel() != nil && !v.page.figures[v.index].pin.isBeside {
+	if v.page.figures[v.index].hasPanelBelow() {
 		v.drawPanel()
 	}
 	v.drawTaught()
@@ -141,6 +144,8 @@ func (v figureView) placePicture(f *pageFigure, under float32) draw.Box {
 	switch {
 	case v.ShowsSteps():
 		least = leastSteppedScale
+	case v.HasTry() && f.hasPanelBelow():
+		least, under = leastTriedScale, under+f.tryCard.answer
 	case f.pin.isBeside:
 		least = leastScale
 	}

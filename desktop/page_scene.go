@@ -205,22 +205,28 @@ func (p *page) onScenePage(l link.Link) link.Link {
 
 // drawScene gives the figure the window's width, of which it takes as much as fits the height.
 func (a *App) drawScene(p *page, area draw.Box) {
-	const widthMost = 2 * wideFigure
-	width := min(area.W-2*pageMargin, widthMost)
+	const widthMost, panelWidth = 2 * wideFigure, 400
 	f, way := &p.figures[0], a.wayOn(p.scene)
 	if way.run != nil {
 		var foot draw.Box
 		foot, area = area.CutBottom(buttonHeight+controlsGap, 0)
 		defer a.drawWayOn(p, way, foot)
 	}
-	height := f.height
+	f.tryCard.isAside = f.player != nil && f.player.Panel() != nil &&
+		area.W >= panelWidth+wideFigure+3*pageMargin
+	if f.tryCard.isAside {
+		var side draw.Box
+		side, area = area.CutLeft(panelWidth+pageMargin, 0)
+		defer a.drawTryCards(p, draw.B(side.X+pageMargin, side.Y, panelWidth, side.H))
+	}
+	width, height := min(area.W-2*pageMargin, widthMost), f.height
 	if f.player != nil && !f.box.Empty() && width > wideFigure {
 		aspect := f.player.Frame.W / f.player.Frame.H
 		rows := height - f.box.W/aspect
 		width = min(width, max((area.H-rows-3*controlsGap)*aspect, wideFigure))
 	}
 	a.scroll("page", &p.scroller, area, func(c *column) {
-		c.x, c.width = float32(int(area.W-width)/2), float32(int(width))
+		c.x, c.width = area.X+float32(int(area.W-width)/2), float32(int(width))
 		c.y += max(float32(int(area.H-height)/2), controlsGap)
 		pageColumn{column: c, page: p, px: smallProseSize}.figure(0)
 	})

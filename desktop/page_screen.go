@@ -73,7 +73,7 @@ func (a *App) drawPage(area draw.Box) {
 	listed := p.section()
 	p.place.follow(tops, &p.scroller, offset)
 	a.dirty = a.dirty || p.scroller.Stale() || p.section() != listed
-	a.drawTryCards(p, area, spread)
+	a.drawTryCards(p, draw.B(spread.left, area.Y, spread.textWidth, area.H))
 	a.drawFinder(p, area)
 }
 

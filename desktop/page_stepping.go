@@ -88,10 +88,19 @@ func (v figureView) followSteps(f *pageFigure) {
 		return
 	}
 	v.page.hand.focus = pageStop{id: v.id("next-step")}
-	distance := max(f.box.Bottom()-v.view.Bottom(), min(f.box.Y-v.view.Y, 0))
-	if v.screen == startScreen {
+	v.bringIntoView(f.box)
+}
+
+// bringIntoView scrolls as little as it can. Of a box that is too high, it shows the end.
+func (v figureView) bringIntoView(b draw.Box) {
+	distance := max(b.Bottom()-v.view.Bottom(), min(b.Y-v.view.Y, 0))
+	v.dirty = true
+	switch {
+	case v.screen == startScreen:
 		v.catalog.scroller.By(distance)
-	} else {
+	case v.page.scene != nil:
+		v.page.scroller.By(distance)
+	default:
 		v.page.place.nudge = distance
 	}
 }

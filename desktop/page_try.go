@@ -1,8 +1,12 @@
 package desktop
 
 import (
+	"cmp"
+	"strings"
+
 	"highwater/book/link"
 	"highwater/text/markup"
+	"highwater/viz/app"
 	"highwater/viz/app/try"
 	"highwater/viz/bare"
 	"highwater/viz/draw"
@@ -10,13 +14,53 @@ import (
 	"highwater/viz/theme"
 )
 
-// The panel "Try it yourself" stands under its figure. Beside a text, the picture keeps its size,
-// so the panel lies over the lower part of the text's column instead.
+// The panel "Try it yourself" has its offers or a result. It stands beside its picture where there
+// is room, in the place of any text, and otherwise under it.
 
-// tryCard is how such a panel was laid out in the last frame.
+// tryCard is how a panel was laid out in the last frame.
 type tryCard struct {
 	scroller scroll.Area
-	height   float32
+	// isAside is set if the panel of a scene's own page has a column to itself.
+	isAside bool
+	// height is that of a panel beside the picture, and answer that of a result without its notes.
+	height, answer float32
+	// shown names its contents, and is empty while it is closed.
+	shown string
+	// used is the id of the offer that was last pressed, to which the focus returns.
+	used string
+	// wantsView is set from a change of contents until they have been brought into view.
+	wantsView bool
+}
+
+// hasPanelBelow reports whether its panel is open, and stands under the picture.
+func (f *pageFigure) hasPanelBelow() bool {
+	return f.player.Panel() != nil && !f.pin.isBeside && !f.tryCard.isAside
+}
+
+func (v figureView) card() *tryCard { return &v.page.figures[v.index].tryCard }
+
+// followTry passes on the focus of a control that has gone with the offers, the result or the
+// whole panel. It brings a new result into view with the picture, once their sizes are known.
+func (v figureView) followTry(f *pageFigure) {
+	card, focus := &f.tryCard, &v.page.hand.focus
+	shown, heir := "", v.id("try")
+	if v.Panel() != nil && v.HasTry() {
+		shown, heir = v.Panel().Result.Line, v.id("try-more/"+v.say("embed.try-more"))
+	} else if v.Panel() != nil {
+		shown, heir = app.TryOffersLine, cmp.Or(card.used, heir)
+	}
+	switch {
+	case shown != card.shown:
+		if strings.HasPrefix(focus.id, v.id("try")) {
+			*focus = pageStop{id: heir}
+		}
+		card.shown, card.wantsView, v.dirty = shown, v.HasTry(), true
+	case card.wantsView && f.hasPanelBelow():
+		whole := f.box
+		whole.H += card.answer
+		card.wantsView = false
+		v.bringIntoView(whole)
+	}
 }
 
 func (v figureView) tryLabel() string {
@@ -51,25 +95,25 @@ func (v figureView) drawTryButton(row draw.Box) draw.Box {
 	return rest
 }
 
-// drawTryCards draws the open panels of the scenes that stand beside their text.
-func (a *App) drawTryCards(p *page, area draw.Box, spread spread) {
+// drawTryCards draws the open panels that stand beside their pictures, within a column.
+func (a *App) drawTryCards(p *page, area draw.Box) {
 	const margin = 8
 	for i := range p.figures {
 		f := &p.figures[i]
-		if f.player == nil || !f.pin.isBeside || f.share <= 0 || f.player.Panel() == nil {
+		if f.player == nil || f.share <= 0 || f.player.Panel() == nil || f.hasPanelBelow() {
 			continue
 		}
-		height := min(f.tryCard.height+2*margin, area.H-2*margin)
-		bottom := min(area.Bottom()-margin, max(f.box.Bottom(), area.Y+height+margin))
-		card := draw.B(spread.left-margin, bottom-height, spread.textWidth+2*margin, height)
+		height := min(max(f.tryCard.height+2*margin, f.box.H), area.H-2*margin)
+		top := max(min(f.box.Y, area.Bottom()-margin-height), area.Y+margin)
+		card := draw.B(area.X-margin, top, area.W+2*margin, height)
 		v := figureView{Player: f.player, index: i}
 		a.register(card, "page/"+v.id("try-card"), "", control{})
 		a.kit.Rect(card, draw.Fill(a.kit.T.Paper).Edged(a.kit.T.Mute, 1).Round(cardRadius))
-		needed := a.scroll(v.id("try-card"), &f.tryCard.scroller, card.Pad(0, margin),
-			func(c *column) {
-				v.pageColumn = pageColumn{column: c, page: p, px: theme.Body}
-				v.drawPanel()
-			})
+		inner := card.Pad(0, max(float32(int(height-f.tryCard.height-1)/2), margin))
+		needed := a.scroll(v.id("try-card"), &f.tryCard.scroller, inner, func(c *column) {
+			v.pageColumn = pageColumn{column: c, page: p, px: theme.Body}
+			v.drawPanel()
+		})
 		a.dirty = a.dirty || needed != f.tryCard.height
 		f.tryCard.height = needed
 	}
@@ -77,11 +121,19 @@ func (a *App) drawTryCards(p *page, area draw.Box, spread spread) {
 
 func (v figureView) drawPanel() {
 	panel := v.Panel()
-	v.titleBar(v.row(buttonHeight), "page/"+v.id("try-panel"), v.say("embed.try-title"),
-		v.TogglePanel)
 	if panel.Result != nil {
 		v.drawResult(panel.Result)
+	} else {
+		v.drawOffers(panel)
 	}
+	if v.Refusal != "" {
+		v.rich(v.Refusal, v.kit.T.Words(theme.Body).In(v.kit.T.Gone.Edge))
+	}
+}
+
+func (v figureView) drawOffers(panel *bare.Try) {
+	v.titleBar(v.row(buttonHeight), "page/"+v.id("try-panel"), v.say("embed.try-title"),
+		v.TogglePanel)
 	for _, suggestion := range panel.Suggestions {
 		v.offerChanges("", suggestion)
 	}
@@ -91,14 +143,7 @@ func (v figureView) drawPanel() {
 	if len(panel.Faults) > 0 {
 		v.offerChanges(v.say("embed.try-faults"), panel.Faults...)
 	}
-	more := []action{{label: v.otherLabel(), run: v.showOtherSetting}}
-	if panel.Result != nil {
-		more = append(more, action{label: v.say("embed.try-told"), run: v.CloseTry})
-	}
-	v.offerNamed("try-more/", more...)
-	if v.Refusal != "" {
-		v.rich(v.Refusal, v.kit.T.Words(theme.Body).In(v.kit.T.Gone.Edge))
-	}
+	v.offerNamed("try/", action{label: v.otherLabel(), run: v.showOtherSetting})
 }
 
 // offerChanges draws their buttons after a label, which may be empty.
@@ -109,9 +154,10 @@ func (v figureView) offerChanges(label string, changes ...bare.Change) {
 	}
 	var actions []action
 	for _, change := range changes {
-		actions = append(actions, action{label: markup.Plain(change.Label),
-			on:  v.HasTry() && v.Report.Try.Result.Line == change.Line,
-			run: func() { v.Try(change.Line) }})
+		actions = append(actions, action{label: markup.Plain(change.Label), run: func() {
+			v.card().used = v.page.hand.focus.id
+			v.Try(change.Line)
+		}})
 	}
 	v.offerNamed("try/"+markup.Plain(label), actions...)
 }
@@ -125,17 +171,22 @@ func (v figureView) offerNamed(prefix string, actions ...action) {
 }
 
 func (v figureView) drawResult(r *bare.TryResult) {
-	v.rich(r.Verdict, v.kit.T.Words(theme.Body).Bold())
+	top := v.y
 	v.drawEndings(r.Cards)
-	var actions []action
+	v.rich(r.Verdict, v.kit.T.Words(theme.Body).Bold())
+	actions := []action{{label: v.say("embed.try-more"), run: v.CloseTry}}
 	if r.Parting.Line != "" {
 		v.paragraph(r.Parting.Label)
 		actions = append(actions, action{label: v.say("embed.try-step"),
 			run: func() { v.Move(bare.Move{Line: r.Parting.Line}) }})
 	}
+	v.offerNamed("try-more/", append(actions,
+		action{label: v.say("ui.close"), run: v.TogglePanel})...)
+	v.card().answer = v.y - top
 	for _, note := range r.Notes {
 		v.hint(note)
 	}
+	actions = nil
 	if r.Sandbox != "" {
 		actions = append(actions, action{label: v.say("embed.try-lines"),
 			run: func() { v.reportOpenError(v.goTo(link.MustParse(r.Sandbox))) }})
@@ -152,13 +203,13 @@ func (v figureView) drawResult(r *bare.TryResult) {
 func (v figureView) drawEndings(cards [2]bare.TryCard) {
 	const padding, radius = 8, 10
 	t, width := v.kit.T, (v.width-controlsGap)/2
-	words, leading := t.Words(theme.Body), theme.Leading(theme.Body)
+	heading, words := t.Words(theme.Body), t.Words(theme.Lead).Bold()
 	heightOf := func(text string, w draw.Words) float32 {
-		return draw.RichHeight(text, w, width-2*padding, leading)
+		return draw.RichHeight(text, w, width-2*padding, theme.Leading(w.Px))
 	}
 	var height float32
 	for _, card := range cards {
-		needed := heightOf(card.Heading, words.Bold())
+		needed := heightOf(card.Heading, heading)
 		for _, sentence := range card.Sentences {
 			needed += heightOf(sentence, words)
 		}
@@ -179,9 +230,9 @@ func (v figureView) drawEndings(cards [2]bare.TryCard) {
 		write := func(text string, w draw.Words) {
 			var line draw.Box
 			line, rest = rest.CutTop(heightOf(text, w), 0)
-			v.kit.Rich(line, text, w, leading, draw.RGBA{})
+			v.kit.Rich(line, text, w, theme.Leading(w.Px), draw.RGBA{})
 		}
-		write(card.Heading, words.Bold())
+		write(card.Heading, heading)
 		for _, sentence := range card.Sentences {
 			write(sentence, words)
 		}
@@ -191,6 +242,7 @@ func (v figureView) drawEndings(cards [2]bare.TryCard) {
 func (v figureView) otherLabel() string { return markup.Plain(v.say("embed.try-other")) }
 
 func (v figureView) showOtherSetting() {
+	v.card().used = v.page.hand.focus.id
 	v.askFor(v.otherLabel(), "acks=1",
 		func(text string) bool { return v.Try(try.Line(text)) })
 }

@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -14,6 +15,7 @@ const (
 	hasTry     = `f.hasAttribute("data-try")`
 	tryCards   = `[...f.shadowRoot.querySelectorAll(".card")].map((card) => card.textContent)`
 	firstValue = `.changes button[aria-label]`
+	hasOffers  = `part("f", ".offers").checkVisibility()`
 )
 
 func TestReadingOnLeavesATryAndOnePressReturnsToIt(t *testing.T) {
@@ -59,6 +61,11 @@ func TestAPhoneTriesAFaultAndATypedSettingAndComesBack(t *testing.T) {
 	p.do("part('f', '" + fault + "').click()")
 	p.await("the fault", hasTry+" && "+tryCards+`[1]?.includes("Switch off broker")`)
 
+	offersAgain := func() {
+		p.do(`part("f", ".another").click()`)
+		p.await("the offers", hasOffers)
+	}
+	offersAgain()
 	p.do(`part("f", 'button[value*="whatif="]').click()`)
 	p.await("the written branch", tryCards+`[1]?.includes("What if broker 3")`)
 
@@ -66,6 +73,7 @@ func TestAPhoneTriesAFaultAndATypedSettingAndComesBack(t *testing.T) {
 		p.do(`part("f", ".try-panel input").value = "` + text + `"`)
 		p.do(`part("f", ".try-panel form").requestSubmit()`)
 	}
+	offersAgain()
 	submit("acks=<b>7")
 	p.await("the refusal", `part("f", ".try-refusal").textContent.includes("<b>7")`)
 	submit("linger.ms = 1s")
@@ -75,4 +83,70 @@ func TestAPhoneTriesAFaultAndATypedSettingAndComesBack(t *testing.T) {
 	p.await("the figure", "!"+hasTry+" && !"+hasPanel)
 	assertValue(p, true, `f.shadowRoot.activeElement.matches("button.try")`)
 	p.await("its moment", figureState+` + lastMoment("f").link === `+"`"+before+"`")
+}
+
+// openOffers opens the panel of a chapter's figure, as a reader who has just come to its button.
+func openOffers(t *testing.T, s setup, chapter, scene string) *tab {
+	p := openPassage(t, s, chapter, scene)
+	p.do(`f.closest(".passage").scrollIntoView({ behavior: "instant" })`)
+	p.await("the figure", "f.ready")
+	p.do(`part("f", "button.try").scrollIntoView({ block: "nearest", behavior: "instant" })`)
+	p.pressPart("button.try")
+	p.await("the offers", `!!part("f", "`+firstValue+`")`)
+	return p
+}
+
+func TestAResultIsInViewWithItsPictureAndTheOffersStepBack(t *testing.T) {
+	const inView = `[".live", ".result", ".another"].every((name) => isWhole(part("f", name)))`
+	for _, scene := range [][2]string{{"producer", "number"}, {"compaction-bug", "key-returns"}} {
+		p := openOffers(t, laptop(), scene[0], scene[1])
+		for _, s := range []setup{{w: 1440, h: 900}, laptop(), phone()} {
+			size := fmt.Sprintf("%s-%dx%d", scene[1], s.w, s.h)
+			p.resize(s)
+			p.do(`part("f", "` + firstValue + `").scrollIntoView({ block: "nearest",
+				behavior: "instant" })`)
+			p.look("offers-" + size)
+			p.pressPart(firstValue)
+			p.await("the picture and the result at "+size, hasTry+" && "+inView)
+			p.afterFrames(3)
+			p.look("result-" + size)
+			assertValue(p, true, inView, size)
+			assertValue(p, false, hasOffers, size)
+			assertValue(p, true, `part("f", ".live").offsetWidth >= 250`, "it stays legible")
+
+			top := eval[float64](p, "scrollY")
+			p.do(`scrollBy({ top: 60, behavior: "instant" })`)
+			p.afterFrames(3)
+			assertValue(p, top+60, "scrollY", "the page is its reader's again")
+
+			p.do(`part("f", ".another").click()`)
+			p.await("the offers", hasOffers+" && !"+hasTry)
+		}
+	}
+}
+
+func TestTheFocusFollowsATryAndEscapeReturnsItToTheButton(t *testing.T) {
+	p := openOffers(t, laptop(), "producer", "number")
+	awaitFocus := func(selector string) {
+		t.Helper()
+		p.await("the focus on "+selector, `f.shadowRoot.activeElement?.matches("`+selector+`")`)
+	}
+	p.press(kb.Escape)
+	awaitFocus("button.try")
+
+	p.press(kb.Enter)
+	p.do(`part("f", "` + firstValue + `").focus()`)
+	p.press(kb.Enter)
+	awaitFocus(".another")
+	p.press(kb.Enter)
+	awaitFocus(firstValue)
+
+	const typed = "produce shop orders records=(a=1, b=f(2))"
+	p.do(`part("f", ".try-panel input").focus()`)
+	p.press(typed + kb.Enter)
+	p.await("the typed command", hasTry+" && "+tryCards+`[1].includes("`+typed+`")`)
+	awaitFocus(".another")
+	p.press(kb.Escape)
+	awaitFocus("button.try")
+	p.await("the scene as told", "!"+hasTry+" && !"+hasPanel)
 }

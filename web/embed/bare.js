@@ -54,7 +54,7 @@ export class Bare extends View {
   /** It has asked for the takes of its presses. */ #prefetched = false;
   /** @type {string[]} the values of its cues and stills, until it has asked for their takes */ #cuedChoices = this.#waking.choices;
   /** @type {import("./engine.js").Try | undefined} the panel's last contents, which outlast an engine */ #offers;
-  /** Names the try whose result was last brought into view. */ #revealedTry = "";
+  /** Names what the panel had when it was last brought into view. */ #revealedTry = "";
   /** The page has given it a command, which may name any lesson or language. */ #commanded = false;
   /** The reader has made a move in its machine, which brought all of that into view. */ #hasMoved = false;
   /** The last moment that the page was told of. */ #emitted = { link: "", stop: "" };
@@ -335,10 +335,9 @@ export class Bare extends View {
     if (engine instanceof Recorded && engine.options.url.href !== this.#recording?.href) this.stop();
 
     const look = lookOf(this, this.probes);
-    const isSteps = this.#rules.isCovered;
     if (this.#level && still.own) look.height = 0;
-    const ownHeight = (isSteps || !look.height) && this.#status?.height || 0;
-    if (still.own) shapeStill(still.own, { width: look.width, height: ownHeight, isSteps });
+    const ownHeight = (this.#rules.isCovered || !look.height) && this.#status?.height || 0;
+    if (still.own) shapeStill(still.own, { width: look.width, height: ownHeight }, this.#fit);
     const wanted = JSON.stringify(look);
     if (this.#engine && look.width && this.#look.sent !== wanted) {
       this.#look.sent = wanted;
@@ -358,6 +357,15 @@ export class Bare extends View {
     if (this.failure) this.#waking.giveUp(this.failure);
     this.#waking.follow();
     this.#followWay();
+  }
+
+  /** How steps or a try share the screen with their buttons or their result, and with a page's own bar. */
+  get #fit() {
+    if (!this.#rules.isCovered) return null;
+    if (this.#rules.showsSteps) return { leastScale: 0.82, others: 84 };
+    const { element, isBeside } = this.controls.panel.essential, margins = 60;
+    const { bottom } = (isBeside ? this.controls.element : element).getBoundingClientRect();
+    return { leastScale: 0.7, others: Math.round(bottom - this.box.getBoundingClientRect().bottom) + margins };
   }
 
   /**
@@ -487,7 +495,7 @@ export class Bare extends View {
       parameter: status?.control, typed: element.hasAttribute("typed"),
       refusal: this.exercise instanceof Task ? "" : this.#refusal,
       loaded: awaitsSimulator && this.#loaded < 1 ? this.#loaded : null, awaitsRecording: this.#awaitsRecording });
-    this.#revealTry(trying.result?.line ?? "");
+    this.#revealTry(trying);
     // A verdict that opened under a cue would push the paragraph that is being read.
     this.exercise?.show(this.#rules.isCued ? null : this.#rules.figureStatus, this.failure || this.#refusal, language);
     setAttributes(this.live, { "aria-label": [label, machine?.game && machine.line, facts, picture].filter(Boolean).join(" ") });
@@ -551,7 +559,7 @@ export class Bare extends View {
 
   /** That of the try in the panel, which the picture may still be waiting for. */
   get #tryAddress() {
-    const awaited = this.#offers?.results?.[this.#rules.awaitedTry]?.line.match(/^again (do|whatif)=\(?([^)]*)/);
+    const awaited = this.#offers?.results?.[this.#rules.awaitedTry]?.line.match(/^again (do|whatif)=\(?(.*?)\)?$/);
     const key = awaited?.[1] === "do" ? "again" : "whatif";
     return awaited ? String(new Link(this.#href).with({ [key]: awaited[2] })) : this.#href;
   }
@@ -568,24 +576,25 @@ export class Bare extends View {
     this.#inPanel(() => this.#rules.togglePanel());
     const { isPanelOpen } = this.#rules;
     if (isPanelOpen && this.#engine instanceof Recorded) this.#standby.start();
-    this.controls.focusPanel(isPanelOpen);
-    if (isPanelOpen) this.#revealPanel();
+    this.controls.panel.focus(isPanelOpen);
   }
 
-  #revealPanel() {
-    this.controls.panel.scrollIntoView({ block: "nearest", behavior: this.#reduced ? "instant" : "smooth" });
-  }
-
-  /** A new result's cards come into view, and as much of the picture as fits above them. */
-  #revealTry(/** @type {string} */ line) {
-    const { panel } = this.controls, cards = panel.querySelector(".cards");
-    const shown = line && `${line} ${this.#rules.hasTry}`; // the try's own picture has another height
-    const isNew = shown && shown !== this.#revealedTry && this.#rules.isPanelOpen && this.share > 0 && !this.#way;
+  /**
+   * New offers or a new result come into view, and as much of the picture as fits with them.
+   * @param {import("./try-panel.js").TryState} trying
+   */
+  #revealTry({ isOffered, isOpen, offers, result }) {
+    const { box } = this;
+    // A try's own picture comes later than its result, and has another height.
+    const shown = isOffered && isOpen ? [!!offers, result?.line, result && box.offsetHeight].join() : "";
+    const isNew = shown && shown !== this.#revealedTry && this.share > 0 && !this.#way;
     this.#revealedTry = shown;
-    if (!isNew || !cards) return;
-    panel.scrollTop = 0;
-    const { top, bottom } = this.element.getBoundingClientRect();
-    if (top < 0 || bottom > innerHeight) cards.scrollIntoView({ block: "end", behavior: this.#reduced ? "instant" : "smooth" });
+    if (!isNew) return;
+    const { element, isBeside } = this.controls.panel.essential;
+    const [picture, { bottom }] = [box.getBoundingClientRect(), element.getBoundingClientRect()];
+    if (isBeside && picture.top >= 0 && bottom <= innerHeight) return; // scrolling would not move a pinned figure
+    box.style.scrollMarginBottom = `${bottom - picture.bottom}px`;
+    box.scrollIntoView({ block: bottom > innerHeight ? "end" : "nearest", behavior: this.#reduced ? "instant" : "smooth" });
   }
 
   askStepsAgain() { this.#rules.toggleSteps(); }
@@ -673,7 +682,13 @@ export class Bare extends View {
     this.stop();
   }
 
-  escape() { return this.#cancelWait() || this.#rules.escape(); }
+  escape() {
+    const { isPanelOpen, offersTry, awaitedTry } = this.#rules;
+    if (!awaitedTry && this.#cancelWait()) return true;
+    if (!isPanelOpen || !offersTry) return this.#rules.escape();
+    this.#togglePanel();
+    return true;
+  }
 
   /** @param {Link} keys of a game that somebody has shared */
   playGame(keys) {
@@ -846,10 +861,10 @@ export class Bare extends View {
     this.#hasLeftSteps = false;
     if (!this.#rules.hear(status)) return;
     const first = !this.ready;
-    const hasNewOffers = this.#rules.isPanelOpen && !this.#offers && !!status.try;
     if (status.try && !status.try.result) this.#offers = status.try;
     if (first && this.#rules.isPanelOpen && !status.try) this.#engine?.offerTries();
-    const settled = before?.height !== status.height || !status.playing || this.#look.drawn !== this.#look.sent;
+    const settled = before?.height !== status.height || !status.playing || this.#look.drawn !== this.#look.sent ||
+      before?.try?.result?.line !== status.try?.result?.line;
     const { lesson, stop, step, caption, link, own = false } = status;
     this.#look.drawn = this.#look.sent;
     this.ready = true;
@@ -860,7 +875,6 @@ export class Bare extends View {
     else if (settled) refreshOne(this);
     this.#showControls();
     if (hadSteps !== this.#rules.hasOpenedSteps) this.#followSteps();
-    if (hasNewOffers) this.#revealPanel();
     if (first) this.emit({ type: "ready", stops: this.stops });
     if (first || this.#emitted.link !== link || this.#emitted.stop !== stop) {
       this.#emitted = { link, stop };

@@ -137,10 +137,7 @@ export class Controls {
     (areOpen && !next.hidden ? next : opener).focus({ preventScroll: true });
   }
 
-  /** @param {boolean} isOpen */
-  focusPanel(isOpen) { this.#try.focus(isOpen); }
-
-  get panel() { return this.#try.element; }
+  get panel() { return this.#try; }
 
   /** @param {State} state */
   #placeTry({ isNarrow }) {

@@ -23,16 +23,16 @@ export function lookOf({ theme, element, still, box }, probes) {
 
 /**
  * Gives the still's box the shape of a picture that decides its own height, or else its own shape.
- * Steps shrink a little, if they and their buttons then fit the screen.
+ * Steps and a try shrink, within a limit, so that they fit the screen with what stands under them.
  * @param {HTMLElement} still
- * @param {{width: number, height: number, isSteps: boolean}} picture its height is 0 if it is the still's
+ * @param {{width: number, height: number}} picture its height is 0 if it is the still's
+ * @param {{leastScale: number, others: number} | null} fit others is the height that they leave free
  */
-export function shapeStill({ style }, { width, height, isSteps }) {
-  const [leastScale, barsHeight] = [0.82, 84]; // the buttons, and a page's own bar
-  const fitting = `max(${leastScale * width}px, (100svh - ${barsHeight}px) * ${width / height})`;
+export function shapeStill({ style }, { width, height }, fit) {
+  const fitting = fit && `max(${fit.leastScale * width}px, (100svh - ${fit.others}px) * ${width / height})`;
   Object.assign(style, { aspectRatio: height ? `${width} / ${height}` : "", objectFit: height ? "contain" : "",
-    maxWidth: isSteps ? `min(100%, ${fitting})` : "100%" });
-  style.setProperty("margin-inline", isSteps ? "auto" : "", "important");
+    maxWidth: fit ? `min(100%, ${fitting})` : "100%" });
+  style.setProperty("margin-inline", fit ? "auto" : "", "important");
 }
 
 /**

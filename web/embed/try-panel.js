@@ -1,4 +1,4 @@
-// The panel "Try it yourself" under a scene: what the reader can change, and what has come of it.
+// The panel "Try it yourself" under a scene: what the reader can change, or else what has come of it.
 // All its words come with the figure's report; viz/bare describes them.
 import { pieces } from "../js/markup.js";
 import { create, setAttributes, setText, word } from "./basics.js";
@@ -57,36 +57,49 @@ class Part {
 export class TryPanel {
   opener = create("button", { type: "button", className: "try" });
   element = create("section", { className: "try-panel", hidden: true });
+  /** The cards, and why they end so. */ #answer = new Part();
+  #header = create("header");
   #title = create("b");
+  #more = create("button", { type: "button", className: "another" });
   #closer = create("button", { type: "button", className: "close" });
-  #result = new Part();
+  #notes = new Part();
+  #offers = create("div", { className: "offers" });
   #settings = new Part();
   #faults = new Part();
   #field = create("input", { type: "text", maxLength: 200, enterKeyHint: "go", spellcheck: false,
     autocapitalize: "off", autocomplete: "off" });
   #submit = create("button", { type: "submit" });
   #refusal = create("p", { className: "try-refusal", role: "alert" });
+  /** @type {HTMLElement | undefined} the offer that was last used, to which the focus returns */ #used;
   #actions;
 
   /** @param {TryActions} actions */
   constructor(actions) {
     this.#actions = actions;
     this.opener.onclick = this.#closer.onclick = actions.togglePanel;
+    this.#more.onclick = actions.closeTry;
     this.element.part.add("try");
-    this.#result.element.className = "result";
-    this.#result.element.ariaLive = "polite";
-    const [header, form] = [create("header"), create("form")];
-    header.append(this.#title, this.#closer);
+    Object.assign(this.#answer.element, { className: "result", ariaLive: "polite" });
+    this.#notes.element.className = "notes";
+    const form = create("form");
+    this.#header.append(this.#title, this.#more, this.#closer);
     form.append(this.#field, this.#submit);
     form.onsubmit = (event) => {
       event.preventDefault();
-      const text = this.#field.value.replace(/[()]/g, " ").trim();
+      const text = this.#field.value.trim();
+      this.#used = this.#field;
       if (text) actions.tryChange(`again do=(${text})`);
     };
     // A key that edits the text must not turn a slide.
     this.#field.onkeydown = (event) => /^(Escape|Page)/.test(event.key) || event.stopPropagation();
-    this.element.append(header, this.#result.element, this.#settings.element, this.#faults.element,
-      form, this.#refusal);
+    this.#offers.append(this.#settings.element, this.#faults.element, form);
+    this.element.append(this.#answer.element, this.#header, this.#offers, this.#refusal, this.#notes.element);
+  }
+
+  /** The last part that must be in view with the picture. The notes under a result need not. */
+  get essential() {
+    const isBeside = getComputedStyle(this.element).position === "absolute";
+    return { element: this.#offers.hidden && !isBeside ? this.#header : this.element, isBeside };
   }
 
   /** @param {boolean} isOpen */
@@ -101,7 +114,11 @@ export class TryPanel {
     setText(this.opener, say(canReturn ? "try-return" : "try"));
     setAttributes(this.opener, { "aria-expanded": String(isOpen), "data-returns": canReturn ? "" : null });
     if (this.element.hidden) return;
+    const focused = this.element.querySelector(":focus");
+    this.#title.hidden = this.#offers.hidden = !!result;
+    this.#more.hidden = !result;
     setText(this.#title, say("try-title"));
+    setText(this.#more, say("try-more"));
     setText(this.#submit, say("try-submit"));
     setAttributes(this.element, { "aria-label": say("try") });
     setAttributes(this.#closer, { "aria-label": say("close-steps") });
@@ -109,18 +126,22 @@ export class TryPanel {
     setAttributes(this.#field, { placeholder: hint, "aria-label": hint });
     this.#showRefusal(refusal);
     const { suggestions = [], settings = [], faults = [] } = offers ?? {};
-    this.#result.show([language, result, trying.sandbox], () => result ? this.#resultOf(result, trying, language) : []);
+    this.#answer.show([language, result?.cards, result?.verdict, result?.parting],
+      () => result ? this.#answerOf(result, language) : []);
+    this.#notes.show([language, result?.notes, trying.sandbox],
+      () => [...(result?.notes ?? []).map((note) => marked("p", note)), ...this.#linksOf(trying.sandbox, language)]);
     this.#settings.show([suggestions, settings], () => [
       ...suggestions.map((change) => this.#row([], [change])),
       ...settings.map(({ name, present, values }) => this.#row(
         [create("code", { textContent: name }), create("span", { textContent: `${present} →` })], values, name))]);
-    this.#faults.show([language, faults, !!result], () => {
-      if (result) return [this.#row([], [{ label: say("try-told"), line: "" }])];
-      return faults.length ? [this.#row([create("span", { textContent: say("try-faults") })], faults)] : [];
-    });
-    for (const button of this.#settings.element.querySelectorAll("button")) {
-      setAttributes(button, { "aria-pressed": String(button.value === line) });
+    this.#faults.show([language, faults],
+      () => faults.length ? [this.#row([create("span", { textContent: say("try-faults") })], faults)] : []);
+    for (const button of this.#offers.querySelectorAll(".changes button")) {
+      setAttributes(button, { "aria-pressed": String(button.getAttribute("value") === line) });
     }
+    const isGone = (/** @type {Element} */ part) => !part.isConnected || !!part.closest("[hidden]");
+    const heir = [this.#more, this.#used, this.#closer].find((part) => part && !isGone(part));
+    if (focused && isGone(focused)) heir?.focus({ preventScroll: true });
   }
 
   /** @param {string} text */
@@ -133,7 +154,7 @@ export class TryPanel {
 
   /**
    * @param {HTMLElement[]} labels
-   * @param {Change[]} changes one without a command brings the scene back
+   * @param {Change[]} changes
    * @param {string} [name] of their setting
    */
   #row(labels, changes, name) {
@@ -142,9 +163,8 @@ export class TryPanel {
       const button = Object.assign(marked("button", label), { type: "button", value: line });
       if (name) button.ariaLabel = `${name}: ${label}`;
       button.onclick = () => {
-        if (!this.#settings.element.contains(button)) this.focus(true); // it is about to go
-        if (line) this.#actions.tryChange(line);
-        else this.#actions.closeTry();
+        this.#used = button;
+        this.#actions.tryChange(line);
       };
       return button;
     }));
@@ -153,10 +173,9 @@ export class TryPanel {
 
   /**
    * @param {TryResult} result
-   * @param {TryState} trying
    * @param {string} language
    */
-  #resultOf({ cards, verdict, parting, notes = [] }, { sandbox }, language) {
+  #answerOf({ cards, verdict, parting }, language) {
     const pair = create("div", { className: "cards" });
     pair.append(...cards.map(({ heading, sentences, tone = "" }) => {
       const card = create("div", { className: `card ${tone}` });
@@ -167,8 +186,7 @@ export class TryPanel {
     const opensStep = create("button", { type: "button", className: "link", textContent: word(language, "try-step") });
     opensStep.onclick = () => this.#actions.openParting(parting.line);
     step.append(opensStep);
-    return [marked("p", verdict, "verdict"), pair, ...parting.line ? [step] : [],
-      ...notes.map((note) => marked("p", note, "note")), this.#linksOf(sandbox, language)];
+    return [pair, marked("p", verdict, "verdict"), ...parting.line ? [step] : []];
   }
 
   /**
@@ -176,14 +194,14 @@ export class TryPanel {
    * @param {string} language
    */
   #linksOf(sandbox, language) {
+    if (!sandbox) return [];
     const row = create("p", { className: "links" });
-    if (!sandbox) return row;
     const copier = create("button", { type: "button", className: "link", textContent: word(language, "try-copy") });
     copier.onclick = async () => setText(copier, word(language, await copyItem(this.#actions.tryAddress).choose() || ""));
     const lines = create("a", { href: sandbox, textContent: word(language, "try-lines") });
     if (window.parent !== window) lines.target = "_blank";
     lines.onclick = this.#actions.leave;
     row.append(lines, copier);
-    return row;
+    return [row];
   }
 }

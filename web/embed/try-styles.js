@@ -25,27 +25,32 @@ export const tryStyles = `
 .try-panel .close::before { content: "×"; content: "×" / ""; font-size: 22px; }
 .changes, .try-panel form { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 6px; padding: 3px 0; }
 .changes > span { opacity: .8; }
-.changes button, .try-panel form > * { min-width: 40px; min-height: 32px; padding: 3px 12px; border: 1px solid var(--edge);
+.changes button, .try-panel :is(form > *, .another) { min-width: 40px; min-height: 32px; padding: 3px 12px; border: 1px solid var(--edge);
   border-radius: 16px; background: var(--highwater-card, none); }
-.changes button, .try-panel form button { font-weight: 600; text-align: left; }
+.changes button, .try-panel :is(form button, .another) { font-weight: 600; text-align: left; }
 .changes > span + button:not(:last-child, [aria-label]), .changes button:not([aria-label]) { font-weight: 400; }
 .changes button[aria-label] { text-align: center; }
-.try-panel :is(.changes, form) button:hover { border-color: currentColor; }
+.offers button:hover, .try-panel .another:hover { border-color: currentColor; }
 .changes button[aria-pressed="true"] { border-color: #12706a; background: #12706a; color: #fff; }
 .try-panel form input { flex: 1 1 0; border-radius: 8px; font-size: 16px; }
 .try-panel input::placeholder { color: inherit; font-size: 14px; opacity: .7; }
 .try-refusal:not([data-text=""]) { padding-top: 4px; font-weight: 600; }
 
-.result:not(:empty) { container-type: inline-size; display: grid; gap: 6px; margin-bottom: 6px; padding-bottom: 2px; border-bottom: 1px solid var(--edge); }
+.result:not(:empty) { display: grid; gap: 6px; padding: 8px 0 4px; }
+.offers { display: grid; grid-template-columns: minmax(0, 1fr); gap: .3em; }
 .verdict { font-weight: 600; }
-.cards { display: grid; grid-template-columns: 1fr 1fr; gap: 6px; scroll-margin-bottom: 64px; }
-.card { display: grid; align-content: start; gap: 3px; min-width: 0; padding: 6px 9px; border: 1.5px solid var(--edge);
-  border-radius: 10px; background: var(--highwater-card, none); font-size: 13px; }
+.cards { display: grid; grid-template-columns: 1fr 1fr; gap: 6px; }
+.card { display: grid; align-content: start; gap: .15em; min-width: 0; padding: .4em .6em; border: 1.5px solid var(--edge);
+  border-radius: 10px; background: var(--highwater-card, none); font-size: 1.07em; font-weight: 600; line-height: 1.25; }
 .card.bad { border-color: #c8502a; background: #c8502a1f; }
 .card.warn { border-color: #dba02a; background: #dba02a1f; }
-.card .heading { font-weight: 600; }
-@container (max-width: 380px) { .cards { grid-template-columns: 1fr; } }
-.result .note { font-size: 13px; opacity: .8; }
-.result .links { display: flex; flex-wrap: wrap; align-items: center; column-gap: 16px; }
-.result :is(.link, a) { min-height: 24px; padding: 0; border: 0; background: none; color: inherit; line-height: 24px;
-  text-decoration: underline; text-underline-offset: 3px; }`;
+.card .heading { font-size: .8em; font-weight: 400; }
+.notes { display: grid; gap: 4px; font-size: 13px; opacity: .8; }
+.notes .links { display: flex; flex-wrap: wrap; align-items: center; column-gap: 16px; }
+.try-panel :is(.link, a) { padding: 0; border: 0; background: none; color: inherit;
+  text-decoration: underline; text-underline-offset: 3px; }
+.links > * { line-height: 24px; }
+
+/* A result keeps its width when the picture shrinks for it, and on a low phone takes the room of the line. */
+:host([data-try]:not([data-steps])) .controls { max-width: none !important; margin-left: 0 !important; }
+@media ${ownRowQuery} and (max-height: 760px) { :host([data-try]:not([data-steps])) .line { display: none; } }`;
