@@ -83,7 +83,6 @@ type clientResults struct {
 	succeeded, failed, received int64
 	// sentBefore counts the records of earlier processes, results the callbacks of this one.
 	sentBefore, results int64
-	starts              []int64
 }
 
 // recordAt is one write of a record.
@@ -152,7 +151,7 @@ func (r *recount) step(step event.Step) {
 		case event.ClientMade:
 			if p := r.w.Producer(r.w.Name(e.Node)); p != nil {
 				c := r.client(e.Node)
-				c.sentBefore, c.results, c.starts = p.Sent, 0, append(c.starts, p.Sent)
+				c.sentBefore, c.results = p.Sent, 0
 			}
 		case event.SendDone:
 			r.result(e, tp)
@@ -289,7 +288,7 @@ func (r *recount) appended(e event.Event, tp api.TP, l *decodedLog) {
 				earlier = append(earlier, id)
 			}
 		}
-		sentLater := func(y recordID) bool { return r.overtook(y, x.id) }
+		sentLater := func(y recordID) bool { return y.producer == x.id.producer && y.n > x.id.n }
 		if slices.Contains(earlier, x.id) {
 			r.Duplicated++
 			r.damage("duplicated", tp, x.offset, x.id)
@@ -298,13 +297,6 @@ func (r *recount) appended(e event.Event, tp api.TP, l *decodedLog) {
 			r.damage("reordered", tp, x.offset, x.id)
 		}
 	}
-}
-
-// overtook reports whether one record was sent after another by the same process.
-func (r *recount) overtook(first, second recordID) bool {
-	return first.producer == second.producer && first.n > second.n &&
-		!slices.ContainsFunc(r.client(r.w.Producer(first.producer).ID).starts,
-			func(start int64) bool { return second.n <= start && start < first.n })
 }
 
 // noteRemoval notes what retention or a cleaner has taken from a replica.

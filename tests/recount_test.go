@@ -2,7 +2,6 @@ package tests
 
 import (
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -50,25 +49,26 @@ func TestAllHarmsAgreeWithARecountOfTheLogsAndReads(t *testing.T) {
 // found, and "exact" if no copy was truncated: the final logs cannot tell what harm such a one did.
 func check(t *testing.T, timeline *trace.Timeline) (found []string) {
 	want, table := recountOf(t, timeline), fate.Read(timeline, 1, timeline.Len(), nil)
-	o, marked := table.World.Outcome(), map[string]map[string]int{}
+	o := table.World.Outcome()
 	totals := []int64{o.Lost, o.Duplicated, o.Reordered, o.Skipped, o.Reread}
 	for i, harm := range recountedHarms {
-		marked[harm] = map[string]int{}
+		marked := map[string]bool{}
 		for _, row := range table.Rows {
-			if slices.Contains(row.Harms, harm) {
-				marked[harm][row.Value]++
-			}
+			marked[row.Value] = marked[row.Value] || slices.Contains(row.Harms, harm)
 		}
 		isFinal := func(value string) bool {
-			return harm == "lost" || harm == "reread" || want.truncated[value] == 0
+			if harm == "lost" {
+				return !want.isRegained[value]
+			}
+			return harm == "reread" || want.truncated[value] == 0
 		}
 		var least int64
 		isExact := true
 		for value := range want.truncated {
-			n := want.harms[harm][value]
-			least, isExact = least+n, isExact && isFinal(value)
-			if n > 0 || isFinal(value) {
-				assert.Equal(t, n > 0, marked[harm][value] > 0, "whether %s is %s", value, harm)
+			isExact = isExact && isFinal(value)
+			if n := want.harms[harm][value]; isFinal(value) {
+				least += n
+				assert.Equal(t, n > 0, marked[value], "whether %s is %s", value, harm)
 			}
 		}
 		if isExact || totals[i] < least {
@@ -154,8 +154,10 @@ func copiesIn(t *testing.T, partition int32, l *log.Log) (copies []copyAt) {
 type witness struct {
 	values   map[int64]string // by the number of a call of the running producer
 	isOK     map[string]bool
-	appended map[string]int
-	fetched  map[api.NodeID]map[copyAt]int64
+	appended []copyAt
+	// wasLacked says that a later leader's log has ended before a copy.
+	wasLacked map[copyAt]bool
+	fetched   map[api.NodeID]map[copyAt]int64
 }
 
 func (v *witness) note(t *testing.T, h *trace.Happening, w *world.World) {
@@ -163,7 +165,7 @@ func (v *witness) note(t *testing.T, h *trace.Happening, w *world.World) {
 		e := &d.Event
 		if d.Verdict == decision.Sends {
 			v.values[eventview.Send(e).Number] = string(d.Record.Value)
-			v.appended[string(d.Record.Value)] += 0
+			v.isOK[string(d.Record.Value)] = false
 		} else if e.Kind == event.MemberFetched && d.Log != nil {
 			for _, c := range copiesIn(t, e.Part, d.Log) {
 				if slices.Contains(d.Offsets, c.offset) {
@@ -178,10 +180,15 @@ func (v *witness) note(t *testing.T, h *trace.Happening, w *world.World) {
 		} else if e.Kind == event.Appended && !w.Topics()[e.Topic].Internal() {
 			for _, c := range copiesIn(t, e.Part, w.Broker(e.Node).Replica(e.Topic, e.Part).Log) {
 				if e.From <= c.offset && c.offset <= e.To {
-					v.appended[c.value]++
+					v.appended = append(v.appended, c)
 				}
 			}
 		}
+	}
+	for _, c := range v.appended {
+		topic := w.Clusters[0].Image().TopicIndex("t")
+		_, leader := w.ActiveLeader(0, api.TP{Topic: topic, Partition: c.partition})
+		v.wasLacked[c] = v.wasLacked[c] || leader != nil && leader.Log.EndOffset <= c.offset
 	}
 }
 
@@ -189,12 +196,14 @@ func (v *witness) note(t *testing.T, h *trace.Happening, w *world.World) {
 type recount struct {
 	harms     map[string]map[string]int64
 	truncated map[string]int
+	// isRegained says that one leader lacked a value, which may count as lost, and the last has it.
+	isRegained map[string]bool
 }
 
 func recountOf(t *testing.T, timeline *trace.Timeline) recount {
 	end := timeline.World(timeline.Len())
-	v := witness{values: map[int64]string{}, isOK: map[string]bool{}, appended: map[string]int{},
-		fetched: map[api.NodeID]map[copyAt]int64{}}
+	v := witness{values: map[int64]string{}, isOK: map[string]bool{},
+		wasLacked: map[copyAt]bool{}, fetched: map[api.NodeID]map[copyAt]int64{}}
 	for _, m := range end.Members {
 		v.fetched[m.ID] = map[copyAt]int64{}
 	}
@@ -202,12 +211,22 @@ func recountOf(t *testing.T, timeline *trace.Timeline) recount {
 		v.note(t, &h, w)
 		return true
 	})
-	r := recount{harms: map[string]map[string]int64{}, truncated: maps.Clone(v.appended)}
+	r := recount{harms: map[string]map[string]int64{}, truncated: map[string]int{},
+		isRegained: map[string]bool{}}
+	for value := range v.isOK {
+		r.truncated[value] = 0
+	}
+	for _, c := range v.appended {
+		r.truncated[c.value]++
+	}
 	for _, harm := range recountedHarms {
 		r.harms[harm] = map[string]int64{}
 	}
 	final := finalCopies(t, end)
-	r.countWrites(final, v.isOK)
+	slices.SortFunc(final, func(a, b copyAt) int { // of two partitions, one had a value first
+		return slices.Index(v.appended, a) - slices.Index(v.appended, b)
+	})
+	r.countWrites(final, &v)
 	for i := range end.Members {
 		r.countReads(final, &end.Members[i], v.fetched[end.Members[i].ID])
 	}
@@ -224,10 +243,11 @@ func finalCopies(t *testing.T, end *world.World) (copies []copyAt) {
 	return copies
 }
 
-func (r recount) countWrites(final []copyAt, isOK map[string]bool) {
+func (r recount) countWrites(final []copyAt, v *witness) {
 	isThere := map[string]bool{}
 	for i, c := range final {
 		r.truncated[c.value]--
+		r.isRegained[c.value] = r.isRegained[c.value] || v.wasLacked[c]
 		isLater := func(x copyAt) bool { return x.partition == c.partition && x.value > c.value }
 		if isThere[c.value] {
 			r.harms["duplicated"][c.value]++
@@ -236,8 +256,8 @@ func (r recount) countWrites(final []copyAt, isOK map[string]bool) {
 		}
 		isThere[c.value] = true
 	}
-	for value := range isOK {
-		if !isThere[value] {
+	for value, isOK := range v.isOK {
+		if isOK && !isThere[value] {
 			r.harms["lost"][value]++
 		}
 	}

@@ -121,6 +121,7 @@ const (
 const (
 	retried          Reason = "retry"             // without idempotence
 	lateRequest      Reason = "late-request"      // it arrived over an abandoned connection
+	lateProcess      Reason = "late-process"      // the request has outlived its process
 	newProducerEpoch Reason = "new-epoch"         // the retry had another producer ID or epoch
 	noProducerState  Reason = "no-producer-state" // the leader could not check the sequence
 	resent           Reason = "resent"            // by the application, after a restart

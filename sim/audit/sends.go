@@ -107,13 +107,11 @@ func (a *Audit) judge(w *Write, logOf LogOf) {
 
 func (s stored) isCopyOf(other stored) bool { return s.first() == other.first() }
 
-// overtakerAmong finds the first later send in a record's partition. Kafka promises no order between
-// two processes, so another one counts only against a record that is sent again.
+// overtakerAmong finds the first later send in a record's partition.
 func (s stored) overtakerAmong(others []stored) (ahead stored) {
 	for _, other := range others {
-		isComparable := other.TP == s.TP && (other.process == s.process || s.call() != s.first())
 		isFirst := ahead.Write == nil || other.offset < ahead.offset
-		if isComparable && isFirst && other.first() > s.first() {
+		if other.TP == s.TP && isFirst && other.first() > s.first() {
 			ahead = other
 		}
 	}
@@ -125,6 +123,8 @@ func (a *Audit) reportWrite(kind Kind, own, earlier stored) {
 	again := a.stream(own.process, own.TP).retryOf(own.Batch)
 	cause := Cause{Reason: resent, Client: own.Producer, Acks: own.Acks}
 	switch {
+	case kind == Reordered && earlier.process.life > own.process.life:
+		cause.Reason, again = lateProcess, nil
 	case earlier.process != own.process:
 		again = nil
 	case earlier.call() < own.call():

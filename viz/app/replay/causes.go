@@ -113,7 +113,7 @@ var causes = []struct {
 	{"last-known-leader elected-after-loss", []cure{checkBeforeWipe, separatePower, flush}},
 	{"failover failback", []cure{drainMirror}},
 	{topicDeleted, []cure{restrictAdmin}},
-	{bufferDropped, []cure{closeProducer}},
+	{bufferDropped + " late-process", []cure{closeProducer}},
 	{"missed-tombstone", []cure{longTombstones, rebuildReplica, coordinated}},
 	{"expired-uncopied", []cure{longTombstones}},
 	{"deleted-uncopied", []cure{longRetention}},
