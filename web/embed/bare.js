@@ -38,6 +38,9 @@ import { postAddress } from "./way-back.js";
 
 const lettersPerSecond = 22;
 
+/** The height that a page's own bar and its margins may take from a try, in pixels. */
+const pageMargins = 60;
+
 export class Bare extends View {
   /** @type {Recorded | Simulated | null} while it runs */ #engine = null;
   #rules = this.#newRules(this.element.getAttribute("hold") ?? "");
@@ -363,9 +366,9 @@ export class Bare extends View {
   get #fit() {
     if (!this.#rules.isCovered) return null;
     if (this.#rules.showsSteps) return { leastScale: 0.82, others: 84 };
-    const { element, isBeside } = this.controls.panel.essential, margins = 60;
+    const { element, isBeside } = this.controls.panel.essential;
     const { bottom } = (isBeside ? this.controls.element : element).getBoundingClientRect();
-    return { leastScale: 0.7, others: Math.round(bottom - this.box.getBoundingClientRect().bottom) + margins };
+    return { leastScale: 0.6, others: Math.round(bottom - this.box.getBoundingClientRect().bottom) + pageMargins };
   }
 
   /**
@@ -590,10 +593,11 @@ export class Bare extends View {
     const isNew = shown && shown !== this.#revealedTry && this.share > 0 && !this.#way;
     this.#revealedTry = shown;
     if (!isNew) return;
-    const { element, isBeside } = this.controls.panel.essential;
+    const { element, isBeside, spare } = this.controls.panel.essential;
     const [picture, { bottom }] = [box.getBoundingClientRect(), element.getBoundingClientRect()];
     if (isBeside && picture.top >= 0 && bottom <= innerHeight) return; // scrolling would not move a pinned figure
-    box.style.scrollMarginBottom = `${bottom - picture.bottom}px`;
+    const excess = Math.max(bottom - picture.top + pageMargins - innerHeight, 0);
+    box.style.scrollMarginBottom = `${bottom - picture.bottom - Math.min(excess, spare)}px`;
     box.scrollIntoView({ block: bottom > innerHeight ? "end" : "nearest", behavior: this.#reduced ? "instant" : "smooth" });
   }
 

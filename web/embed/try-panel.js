@@ -96,10 +96,11 @@ export class TryPanel {
     this.element.append(this.#answer.element, this.#header, this.#offers, this.#refusal, this.#notes.element);
   }
 
-  /** The last part that must be in view with the picture. The notes under a result need not. */
+  /** The last part to show with the picture, and how much of its height may stay out. The notes may too. */
   get essential() {
     const isBeside = getComputedStyle(this.element).position === "absolute";
-    return { element: this.#offers.hidden && !isBeside ? this.#header : this.element, isBeside };
+    const element = this.#offers.hidden && !isBeside ? this.#header : this.element;
+    return { element, isBeside, spare: element === this.#header ? element.offsetHeight : 0 };
   }
 
   /** @param {boolean} isOpen */

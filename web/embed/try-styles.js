@@ -25,8 +25,8 @@ export const tryStyles = `
 .try-panel .close::before { content: "×"; content: "×" / ""; font-size: 22px; }
 .changes, .try-panel form { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 6px; padding: 3px 0; }
 .changes > span { opacity: .8; }
-.changes button, .try-panel :is(form > *, .another) { min-width: 40px; min-height: 32px; padding: 3px 12px; border: 1px solid var(--edge);
-  border-radius: 16px; background: var(--highwater-card, none); }
+.changes button, .try-panel :is(form > *, .another) { min-width: 40px; min-height: 32px; padding: 3px 12px;
+  border: 1px solid var(--edge); border-radius: 16px; background: var(--highwater-card, none); }
 .changes button, .try-panel :is(form button, .another) { font-weight: 600; text-align: left; }
 .changes > span + button:not(:last-child, [aria-label]), .changes button:not([aria-label]) { font-weight: 400; }
 .changes button[aria-label] { text-align: center; }
@@ -53,4 +53,8 @@ export const tryStyles = `
 
 /* A result keeps its width when the picture shrinks for it, and on a low phone takes the room of the line. */
 :host([data-try]:not([data-steps])) .controls { max-width: none !important; margin-left: 0 !important; }
-@media ${ownRowQuery} and (max-height: 760px) { :host([data-try]:not([data-steps])) .line { display: none; } }`;
+@media ${ownRowQuery} and (max-height: 760px) {
+  :host([data-try]:not([data-steps])) .line { display: none; }
+  .cards { gap: 4px; margin-inline: -8px; font-size: 13px; }
+  .result:not(:empty) { gap: 4px; padding-top: 2px; }
+}`;
