@@ -50,7 +50,8 @@ type Entry struct {
 func (a *Audit) OrderOf(broker api.NodeID, tp api.TP, l *log.Log, from int64, calls []Call) Order {
 	writes := slices.DeleteFunc(a.writesIn(tp, 0, math.MaxInt64),
 		func(w *Write) bool { return w.Cluster != broker.Cluster() || !a.keptIn(w, l) })
-	o := Order{Read: entriesOf(broker.Cluster(), l, from, writes), Presence: make([]Presence, len(calls))}
+	o := Order{Read: entriesOf(broker.Cluster(), l, from, writes),
+		Presence: make([]Presence, len(calls))}
 	readable, runs := map[int64]bool{}, a.Runs(tp)
 	for i := range o.Read {
 		e := &o.Read[i]

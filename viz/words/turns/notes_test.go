@@ -431,6 +431,10 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "but not one that was never written",
 		commands: outbox + "cut p b1; wait 5s; heal p b1; wait 30s",
 		says:     "resent by the outbox", never: "duplicate"},
+	{rule: "a record that a crash has left unprocessed is not called read",
+		commands: oneBroker + "consumer c t" + fromStart + " processing=2s commit=first; " +
+			"wait 6s; produce p t records=(a=1, b=2); wait 3s; crash c; restart c; wait 2m",
+		says: "skipped 1 record|a=1|read|b=2|fetched, not processed"},
 	{rule: "a split is the cause of a retry",
 		commands: "cluster; topic t max.message.bytes=1000; producer p linger.ms=100; " +
 			"produce p t count=4 key=k%d size=400",
