@@ -3,7 +3,6 @@ package desktop
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"net/url"
 	"regexp"
 	"strings"
@@ -14,6 +13,7 @@ import (
 	"highwater/book/link"
 	"highwater/book/migrate"
 	"highwater/ops/box"
+	"highwater/viz/app/links"
 	"highwater/viz/theme"
 )
 
@@ -61,7 +61,7 @@ func (a *App) openLink(address string) error {
 	l, err := link.Parse(address)
 	if bad, isBad := errors.AsType[*link.ValueError](err); isBad {
 		err = errors.New(a.say("link.value",
-			"name", fmt.Sprintf("%.24s", bad.Name), "value", fmt.Sprintf("%.24s", bad.Value)))
+			"name", links.Short(bad.Name), "value", links.Short(bad.Value)))
 	}
 	return errors.Join(a.goTo(l), err)
 }

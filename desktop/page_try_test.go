@@ -20,7 +20,7 @@ func TestAFigureIsTriedWithAnotherSettingAndComesBack(t *testing.T) {
 	require.True(t, p.Try(p.Panel().Settings[0].Values[0].Line))
 	u.dirty = true
 	assert.Contains(t, u.text(), "As told")
-	assert.Contains(t, u.text(), "duplicated")
+	assert.Contains(t, u.text(), "is written twice")
 	assert.Nil(t, p.Report.Control, "the cards of its control would be false")
 
 	u.click("@page/figure/0/try")

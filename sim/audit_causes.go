@@ -4,6 +4,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/assignor"
 	"highwater/core/broker"
+	"highwater/core/configs"
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/log"
@@ -88,17 +89,15 @@ func (s *step) noteCommit(e *event.Event, to int64) {
 
 // deletionCause is empty if a replica only followed another one.
 func deletionCause(reason why.Why, c *log.Config) audit.Cause {
-	switch reason {
-	case why.RetentionMs, why.TotalRetentionMs:
-		return audit.Cause{Reason: audit.Retention, Config: "retention.ms",
-			Value: itoa(c.RetentionMs)}
-	case why.RetentionBytes, why.TotalRetentionBytes:
-		return audit.Cause{Reason: audit.Retention, Config: "retention.bytes",
-			Value: itoa(c.RetentionBytes)}
-	case why.None:
+	switch setting := configs.Behind(reason.Key()); {
+	case reason == why.None:
 		return audit.Cause{Reason: audit.DeleteRecords}
+	case setting == nil || !setting.IsRetention:
+		return audit.Cause{}
+	default:
+		value, _ := c.Get(setting.Key)
+		return audit.Cause{Reason: audit.Retention, Config: setting.Key, Value: value}
 	}
-	return audit.Cause{}
 }
 
 // noteReaders tells the audit of the events after which a group may skip or re-read records.

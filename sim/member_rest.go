@@ -94,7 +94,8 @@ func (s *step) repeatsCommit(m *world.Member, coordinator *broker.Broker) bool {
 	g, isEmpty := s.groupOf(m), true
 	for i := range m.Owned {
 		p := &m.Owned[i]
-		if o := g.Offset(m.TP(p.Partition)); p.IsValid() {
+		if p.IsValid() {
+			o := g.Offset(m.TP(p.Partition))
 			if o == nil || o.Committed != p.Offset || o.Pending {
 				return false
 			}

@@ -171,7 +171,8 @@ func (r *recount) overhear(h observe.Happening, _ *world.World) {
 				got.records = append(got.records, x)
 			}
 		}
-		if key := (clientPartition{m.To, part.TP}); got.end > got.start {
+		if got.end > got.start {
+			key := clientPartition{m.To, part.TP}
 			r.served[key] = slices.Insert(r.served[key], 0, got)
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"highwater/sim/trace"
 	"highwater/sim/world"
 	"highwater/tests/support/suite"
+	"highwater/viz/words/damage"
 )
 
 // The recount knows a record only by its value, which is a serial number. It reads the final logs,
@@ -36,7 +37,7 @@ func TestAllHarmsAgreeWithARecountOfTheLogsAndReads(t *testing.T) {
 	found := map[string]int{}
 	for seed := range histories {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			for _, harm := range check(t, faultyHistory(t, seed)) {
+			for _, harm := range compareWithRecount(t, faultyHistory(t, seed)) {
 				found[harm]++
 			}
 		})
@@ -45,13 +46,22 @@ func TestAllHarmsAgreeWithARecountOfTheLogsAndReads(t *testing.T) {
 	assert.Len(t, found, len(recountedHarms)+1, "the histories must show every harm")
 }
 
-// check compares a history's outcome and table with the recount. It returns the harms that it has
+// compareWithRecount checks a history's outcome, table and answer. It returns the harms that it has
 // found, and "exact" if no copy was truncated: the final logs cannot tell what harm such a one did.
-func check(t *testing.T, timeline *trace.Timeline) (found []string) {
+func compareWithRecount(t *testing.T, timeline *trace.Timeline) (found []string) {
 	want, table := recountOf(t, timeline), fate.Read(timeline, 1, timeline.Len(), nil)
+	findings := answerOf(t, timeline, table)
+	checkNamedSettings(t, timeline, findings)
 	o := table.World.Outcome()
 	totals := []int64{o.Lost, o.Duplicated, o.Reordered, o.Skipped, o.Reread}
 	for i, harm := range recountedHarms {
+		var answered int64
+		for _, f := range findings {
+			if f.Harm == harm {
+				answered += damage.Count(f.Damage)
+			}
+		}
+		assert.Equal(t, totals[i], answered, "the answer's %s records", harm)
 		marked := map[string]bool{}
 		for _, row := range table.Rows {
 			marked[row.Value] = marked[row.Value] || slices.Contains(row.Harms, harm)
@@ -66,7 +76,8 @@ func check(t *testing.T, timeline *trace.Timeline) (found []string) {
 		isExact := true
 		for value := range want.truncated {
 			isExact = isExact && isFinal(value)
-			if n := want.harms[harm][value]; isFinal(value) {
+			if isFinal(value) {
+				n := want.harms[harm][value]
 				least += n
 				assert.Equal(t, n > 0, marked[value], "whether %s is %s", value, harm)
 			}

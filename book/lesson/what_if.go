@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"highwater/sim/line"
+	"highwater/sim/rerun"
 	"highwater/sim/trace"
 )
 
@@ -163,11 +164,9 @@ func (r *Run) WhatIfs(scene string) (list []WhatIf, err error) {
 // step, with the outcome that holds there as its only sentence.
 func (r *Run) Try(w *WhatIf) (tl *trace.Timeline, ending Stop, err error) {
 	left := &r.Stops[w.After]
-	p := trace.NewPlayer(r.Timeline, left.Step)
-	for _, command := range w.commands {
-		if err := p.Do(command, p.Len()+trace.StepsMax); err != nil {
-			return nil, Stop{}, fmt.Errorf("do=: %.40q: %w", command, err)
-		}
+	p, _, err := rerun.ScriptOf(r.Timeline, left.Step).Branch(left.Step, w.commands)
+	if err != nil {
+		return nil, Stop{}, fmt.Errorf("do=: %w", err)
 	}
 	tl, end := p.Timeline(), p.World()
 	climax := &r.Stops[Climax(r.Stops, left.Scene.Name)]

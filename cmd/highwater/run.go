@@ -290,6 +290,9 @@ func (o runOptions) print(out io.Writer, name string, r *lesson.Run, broken erro
 			return exitUsage, err
 		}
 		printLines(out, r, texts, i18n.Lang(o.lang))
+		if broken == nil && len(r.Timeline.World(r.Timeline.Len()).Clusters) > 0 {
+			printAnswer(out, r, texts, i18n.Lang(o.lang))
+		}
 	} else if err := printTrace(out, r, r.Timeline.Len(), o.until, o.lang); err != nil {
 		return exitUsage, cmp.Or(broken, err)
 	}

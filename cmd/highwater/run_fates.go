@@ -2,13 +2,18 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"slices"
 
 	"highwater/assets"
+	"highwater/book/lesson"
 	"highwater/explain/fate"
+	"highwater/ops/inspect"
 	"highwater/text/i18n"
+	"highwater/text/markup"
 	"highwater/viz/app"
+	"highwater/viz/parts/fateview"
 )
 
 // jsonFates is the table of fates for programs. It has a record for every call of send, with its
@@ -16,6 +21,7 @@ import (
 type jsonFates struct {
 	Schema      int        `json:"schema"`
 	TimeMS      int64      `json:"timeMs"`
+	Answer      []string   `json:"answer"`
 	Findings    []string   `json:"findings"`
 	Differences []string   `json:"differences"`
 	Records     []jsonFate `json:"records"`
@@ -81,12 +87,23 @@ func (o runOptions) printFates(out io.Writer, name string) (int, error) {
 	}
 	t := fateTable{fate.Read(r.Timeline, 1, r.Timeline.Len(), nil)}
 	report := jsonFates{Schema: 1, TimeMS: t.World.Now.Since().MS(), Records: []jsonFate{},
-		Warnings: []jsonLineWarning{}}
+		Warnings: []jsonLineWarning{}, Answer: []string{}, Findings: []string{},
+		Differences: []string{}}
 	for _, e := range authorWarnings(name, r) {
 		report.Warnings = append(report.Warnings,
 			jsonLineWarning{Line: e.Line, Text: e.Err.Error()})
 	}
-	report.Findings, report.Differences = app.FateNotes(texts, i18n.Lang(o.lang), r)
+	findings, differences := app.AnswerOf(texts, i18n.Lang(o.lang), r)
+	for _, f := range findings {
+		text := markup.Plain(f.Note().Sentences())
+		report.Answer = append(report.Answer, text)
+		if !f.IsRemark {
+			report.Findings = append(report.Findings, text)
+		}
+	}
+	for _, note := range differences {
+		report.Differences = append(report.Differences, markup.Plain(note.Sentences()))
+	}
 	for _, s := range t.Sections(nil) {
 		for _, row := range slices.Concat(s.Lines...) {
 			report.Records = append(report.Records, t.record(&s, row))
@@ -98,6 +115,22 @@ func (o runOptions) printFates(out io.Writer, name string) (int, error) {
 		return exitFailed, errors.Join(r.Failed...)
 	}
 	return exitOK, nil
+}
+
+// printAnswer ends the trace of a history.
+func printAnswer(out io.Writer, r *lesson.Run, texts *i18n.Texts, lang i18n.Lang) {
+	findings, differences := app.AnswerOf(texts, lang, r)
+	var notes []fateview.Note
+	for _, f := range findings {
+		notes = append(notes, f.Note())
+	}
+	if notes == nil {
+		notes = []fateview.Note{{Text: texts.Say(lang, "answer.nothing")}}
+	}
+	fmt.Fprintf(out, "\n%s:\n", texts.Say(lang, "answer.title"))
+	for _, note := range append(notes, differences...) {
+		fmt.Fprintln(out, "-", inspect.Visible(markup.Plain(note.Sentences())))
+	}
 }
 
 // fateTable turns a table's rows into JSON.

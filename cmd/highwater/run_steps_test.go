@@ -40,6 +40,7 @@ func TestRunGivesTheFatesAsData(t *testing.T) {
 		"Try `produce p t records=(=k)`"
 	const place = `"cluster": 1, "topic": "t", "partition": 0`
 	assert.JSONEq(t, `{"schema": 1, "timeMs": 6, "findings": [], "differences": [],
+		"answer": ["1 record was acknowledged, and none was lost, duplicated or skipped."],
 		"warnings": [{"line": 4, "text": `+strconv.Quote(tombstone)+`}], "records": [{
 		"id": "@p/1/1", "key": "k", "value": null, `+place+`, "told": "ok", "harms": [],
 		"logs": [{`+place+`, "brokers": [1], "state": "removed", "offset": 0,

@@ -94,7 +94,8 @@ func (b *Broker) HasNews(d *DelayedFetch) bool { return worth(b.reread(d, &effec
 
 // RestFetch lets a consumer's fetch stand for all that would follow it in vain, or ends that.
 func (b *Broker) RestFetch(now api.Time, client api.NodeID, rests bool) {
-	if d := b.WaitingFetch(client); rests {
+	d := b.WaitingFetch(client)
+	if rests {
 		d.Deadline = api.Never
 	} else {
 		b.stir(now, d)

@@ -214,7 +214,8 @@ func (t turn) onCommit(id api.RequestID, q *api.GroupRequest, code errcode.Code)
 // checkEarlierCommits runs the callback inside commitSync, which throws if a commit was fenced.
 func (t turn) checkEarlierCommits() {
 	t.runCommitCallback()
-	if c := &t.commits.sync; t.commits.isFenced {
+	if t.commits.isFenced {
+		c := &t.commits.sync
 		c.isDone, c.code, c.reason = true, errcode.FencedInstanceID, why.InstanceFenced
 	}
 }

@@ -179,7 +179,8 @@ func (m *Member) Act(now api.Time) Effects {
 	if m.isClosing && !m.Busy() && !m.InCall() {
 		m.isClosing = false
 		m.Close(m.clock(now))
-		if c := &m.commits; m.isHurried {
+		if m.isHurried {
+			c := &m.commits
 			c.closeBy, c.sync.deadline = m.clock(now), min(c.sync.deadline, m.clock(now))
 		}
 		return Effects{Events: []event.Event{m.event(event.PollChanged, why.ConsumerClosed)}}

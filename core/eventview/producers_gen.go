@@ -71,6 +71,18 @@ func (f NoRoomFields) Put(e *event.Event) {
 	e.D = f.Bytes
 }
 
+// ClientDrainedFields are those of a ClientDrained event.
+type ClientDrainedFields struct {
+	Attempts int64 // that the batch has failed before
+}
+
+// ClientDrained reads the fields of e.
+func ClientDrained(e *event.Event) ClientDrainedFields {
+	return ClientDrainedFields{
+		Attempts: e.C,
+	}
+}
+
 // ClientAckedFields are those of a ClientAcked event.
 type ClientAckedFields struct {
 	BaseOffset int64 // negative if the response has none

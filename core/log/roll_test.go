@@ -17,7 +17,8 @@ func TestRollBySizeCountsTheIncomingBytes(t *testing.T) {
 	l := small(t, "140")
 	put(t, l, batch(kv("a", "1", t0)), t0)
 	require.Empty(t, put(t, l, batch(kv("a", "1", t0)), t0).Rolls, "140 bytes fit into 140")
-	require.Equal(t, []Roll{{Base: 2, Why: why.SegmentFull, A: 140, B: 70, C: 140, ClosedSize: 140}},
+	require.Equal(t,
+		[]Roll{{Base: 2, Why: why.SegmentFull, A: 140, B: 70, C: 140, ClosedSize: 140}},
 		put(t, l, batch(kv("a", "1", t0)), t0).Rolls)
 }
 

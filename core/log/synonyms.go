@@ -4,48 +4,9 @@ import (
 	"math"
 	"slices"
 	"strconv"
-)
 
-// synonyms are brokers' names of topic settings (ServerTopicConfigSynonyms). Of several names for
-// one setting the first that is given counts.
-var synonyms = [...][2]string{
-	{"log.segment.bytes", "segment.bytes"},
-	{"log.roll.ms", "segment.ms"},
-	{"log.roll.hours", "segment.ms"},
-	{"log.roll.jitter.ms", "segment.jitter.ms"},
-	{"log.roll.jitter.hours", "segment.jitter.ms"},
-	{"log.index.size.max.bytes", "segment.index.bytes"},
-	{"log.index.interval.bytes", "index.interval.bytes"},
-	{"log.retention.ms", "retention.ms"},
-	{"log.retention.minutes", "retention.ms"},
-	{"log.retention.hours", "retention.ms"},
-	{"log.retention.bytes", "retention.bytes"},
-	{"log.local.retention.ms", keyLocalMs},
-	{"log.local.retention.bytes", keyLocalBytes},
-	{"log.cleanup.policy", "cleanup.policy"},
-	{"log.cleaner.delete.retention.ms", "delete.retention.ms"},
-	{"log.cleaner.min.compaction.lag.ms", "min.compaction.lag.ms"},
-	{"log.cleaner.max.compaction.lag.ms", "max.compaction.lag.ms"},
-	{"log.cleaner.min.cleanable.ratio", "min.cleanable.dirty.ratio"},
-	{"log.segment.delete.delay.ms", "file.delete.delay.ms"},
-	{"log.message.timestamp.type", "message.timestamp.type"},
-	{"log.message.timestamp.before.max.ms", "message.timestamp.before.max.ms"},
-	{"log.message.timestamp.after.max.ms", "message.timestamp.after.max.ms"},
-	{"message.max.bytes", "max.message.bytes"},
-	{keyMaxDecompressed, keyMaxDecompressed},
-	{"log.remote.copy.lag.ms", keyCopyLagMs},
-	{"log.remote.copy.lag.bytes", keyCopyLagBytes},
-	{"log.flush.interval.messages", "flush.messages"},
-	{"log.preallocate", "preallocate"},
-	{"compression.type", "compression.type"},
-	{"compression.gzip.level", "compression.gzip.level"},
-	{"compression.lz4.level", "compression.lz4.level"},
-	{"compression.zstd.level", "compression.zstd.level"},
-	{"min.insync.replicas", "min.insync.replicas"},
-	{"unclean.leader.election.enable", "unclean.leader.election.enable"},
-	// No topic has this one in Kafka; here it stands among the settings that a log works with.
-	{"transaction.partition.verification.enable", "transaction.partition.verification.enable"},
-}
+	"highwater/core/configs"
+)
 
 // unit is a synonym that does not count in milliseconds: how many one of its units is, and Kafka's
 // default where that stands under such a name.
@@ -64,10 +25,8 @@ var units = [...]unit{
 // TopicKey is the topic's name of a setting that brokers have under another name, or the same one,
 // "" if there is none: log.retention.ms is retention.ms.
 func TopicKey(broker string) string {
-	for _, s := range synonyms {
-		if s[0] == broker {
-			return s[1]
-		}
+	if c := configs.OfSynonym(configs.Topic, broker); c != nil {
+		return c.Key
 	}
 	return ""
 }
@@ -88,13 +47,10 @@ func TopicValue(broker, value string) (string, error) {
 
 // Synonyms are the names under which brokers have a setting of topics, the one that counts first.
 func Synonyms(topic string) []string {
-	var keys []string
-	for _, s := range synonyms {
-		if s[1] == topic {
-			keys = append(keys, s[0])
-		}
+	if c := configs.Of(configs.Topic, topic); c != nil && c.Synonyms != "" {
+		return c.Synonyms.Words()
 	}
-	return keys
+	return nil
 }
 
 // Beaten tells that a name of a broker's setting does not count, since another one is given that
@@ -124,10 +80,11 @@ func (c *Config) Under(broker string) string {
 }
 
 // BrokerKeys are the names under which brokers have settings of topics.
-func BrokerKeys() []string {
-	keys := make([]string, len(synonyms))
-	for i, s := range synonyms {
-		keys[i] = s[0]
+func BrokerKeys() (keys []string) {
+	for c := range configs.All() {
+		if c.Owner == configs.Topic {
+			keys = append(keys, c.Synonyms.Words()...)
+		}
 	}
 	return keys
 }

@@ -72,21 +72,25 @@ func told(list []chain.Link) string {
 
 const flightOfTwo = "send p t count=2 value=b%d every=1ms"
 
+var (
+	out = []string{"isr b2 out", "isr b3 out", flightOfTwo, "wait until=change", "isr b2 in",
+		"wait until=quiet"}
+	dropped = []string{"send p t value=b", "wait 17ms", "drop last", "wait until=quiet"}
+)
+
 // TestChainsEndAtACommandOrASetting tells whole chains.
 func TestChainsEndAtACommandOrASetting(t *testing.T) {
-	out := []string{"isr b2 out", "isr b3 out", flightOfTwo, "wait until=change", "isr b2 in",
-		"wait until=quiet"}
-	dropped := []string{"send p t value=b", "wait 17ms", "drop last", "wait until=quiet"}
 	for _, c := range []struct {
 		name, of string
 		lines    []string
 		want     []string
 	}{
 		{"a gap", "sequence-gap", append(three(""), out...), []string{
-			"sequence-gap", "too-few-in-sync min.insync.replicas=2 by topic",
+			"sequence-gap enable.idempotence=true",
+			"too-few-in-sync min.insync.replicas=2 by topic",
 			"out-of-isr-by-command <- isr b3 out"}},
 		{"a repeat that is recognised", "duplicate", append(three(""), dropped...), []string{
-			"sequence-duplicate", "retry-timeout retry.backoff.ms=100",
+			"sequence-duplicate enable.idempotence=true", "retry-timeout retry.backoff.ms=100",
 			"request-overdue request.timeout.ms=30000", "dropped-by-command",
 			"dropped-by-command <- drop last"}},
 		{"a repeat that is written", "no-producer", append(three("enable.idempotence=false"),
@@ -128,7 +132,8 @@ func TestChainsEndAtACommandOrASetting(t *testing.T) {
 			"producer p linger.ms=0 highwater.jitter=false", "produce p t value=a",
 			"produce p t value=b", "kill b1 losing=1", "start b1", "send p t value=c",
 			"wait until=quiet"}, []string{"epoch-raised", "bump-lost",
-			"retry-lost", "sequence-gap", "power-lost", "broker-killed <- kill b1 losing=1"}},
+			"retry-lost", "sequence-gap enable.idempotence=true", "power-lost",
+			"broker-killed <- kill b1 losing=1"}},
 		{"nobody left", "nobody-to-place-on", []string{"cluster", "topic t", "kill b1", "wait 20s",
 			"alter t partitions=2"}, []string{"nobody-to-place-on",
 			"session-expired broker.session.timeout.ms=9000", "broker-killed <- kill b1"}},
@@ -201,6 +206,7 @@ func TestASequenceGapLeadsBackToAnUncleanElection(t *testing.T) {
 		"wait 5s", "elect t unclean", "produce p t value=c")
 	step, at := last(t, tl, "sequence-gap")
 	require.Equal(t,
-		"sequence-gap\nelected-unclean unclean.leader.election.enable=false <- elect t unclean",
+		"sequence-gap enable.idempotence=true\n"+
+			"elected-unclean unclean.leader.election.enable=false <- elect t unclean",
 		told(chain.Of(tl, step, at)))
 }

@@ -250,7 +250,8 @@ func (r *reader) qualify(t *Turn, h *trace.Happening, w *world.World) {
 		r.noteAttempt(t)
 		if t.Name == Fail && t.Records.Count == 0 { // it has never left its producer
 			for i := range h.Events {
-				if done := &h.Events[i]; done.Kind == event.SendDone && batchOf(done) == batchOf(e) {
+				if done := &h.Events[i]; done.Kind == event.SendDone &&
+					batchOf(done) == batchOf(e) {
 					r.addSend(t, done, w)
 				}
 			}

@@ -187,7 +187,8 @@ func (r *reader) groupRequest(t *Turn, q *api.GroupRequest) {
 		t.Case = Releases
 	}
 	command := r.lastCommandOf(t.From)
-	switch known := r.membership[t.From]; {
+	known := r.membership[t.From]
+	switch {
 	case t.Case != Leaves && t.Case != Overdue:
 		t.follow(cmp.Or(known, command))
 	case command != nil && (command.Verb == "close" || command.Verb == "poll"):

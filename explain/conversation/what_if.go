@@ -4,13 +4,12 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
-	"highwater/sim/line"
 	"highwater/sim/network"
+	"highwater/sim/rerun"
 	"highwater/sim/trace"
 	"highwater/sim/world"
 )
@@ -82,11 +81,8 @@ func ComparableUntil(with, without *world.World) api.Time {
 	if len(with.Traffic) == 0 {
 		return max(with.Now, without.Now)
 	}
-	return min(with.Now, without.Now).Add(-aftermath)
+	return min(with.Now, without.Now).Add(-rerun.FaultTime)
 }
-
-// aftermath outlasts a broker's session and a request's timeout, so that a fault has its effect.
-const aftermath = 35 * api.Second
 
 // Try plays a timeline's commands up to step last again, with the fault. A broker that the fault
 // kills stays off to the end of these commands, unless one of them starts it.
@@ -98,52 +94,21 @@ func (f Fault) Try(tl *trace.Timeline, last int) (*Branch, error) {
 		added := split.Len() - tl.Len()
 		tl, f.Step, last = split, f.Step+added, last+added
 	}
-	b, rest := &Branch{Step: f.Step}, commandsBetween(tl, f.Step, last)
-	with, without := trace.NewPlayer(tl, f.Step), trace.NewPlayer(tl, last)
-	if err := with.Do(f.Command, trace.StepsMax); err != nil {
+	with, skipped, err := rerun.ScriptOf(tl, last).Branch(f.Step, []string{f.Command})
+	if err != nil {
 		return nil, err
 	}
-	for _, entry := range rest {
-		err := with.Again(entry, trace.StepsMax)
-		if refusal, ok := errors.AsType[*line.Error](err); ok && refusal.Key != line.ErrManySteps {
-			b.SkipsCommands = true
-		} else if err != nil {
-			return nil, err
-		}
-	}
+	b, without := &Branch{Step: f.Step, SkipsCommands: skipped != nil}, trace.NewPlayer(tl, last)
 	wait := func() error {
-		command := fmt.Sprint("wait ", aftermath, " brief")
+		command := fmt.Sprint("wait ", rerun.FaultTime, " brief")
 		return errors.Join(with.Do(command, trace.StepsMax), without.Do(command, trace.StepsMax))
 	}
-	err := wait()
+	err = wait()
 	if f.Node.IsBroker() && !isRunning(with.World(), f.Node) && isRunning(without.World(), f.Node) {
 		err = errors.Join(err, with.Do("start "+with.World().Name(f.Node), trace.StepsMax), wait())
 	}
 	b.Timeline, b.Original = with.Timeline(), without.Timeline()
 	return b, err
-}
-
-// commandsBetween lists what has led from one step to a later one. A wait that either of them
-// interrupts, or that waits for an event, becomes the time that it took between them.
-func commandsBetween(tl *trace.Timeline, from, to int) (list []trace.Entry) {
-	entries := tl.Journal().Lines
-	for i, entry := range entries {
-		end := tl.Len()
-		if i+1 < len(entries) {
-			end = entries[i+1].At
-		}
-		first, last := max(entry.At, from), min(end, to)
-		verb, _, _ := strings.Cut(entry.Text, " ")
-		switch {
-		case first >= last:
-		case entry.IsClock(), first == entry.At && !entry.RunOn && verb != "wait":
-			list = append(list, entry)
-		case tl.Step(last).At > tl.Step(first).At:
-			span := api.Span(tl.Step(last).At - tl.Step(first).At)
-			list = append(list, trace.Entry{Text: fmt.Sprint("wait ", span, " brief")})
-		}
-	}
-	return list
 }
 
 // DamageLike counts a world's damaged records of the same kind and partition as some damage.

@@ -5,7 +5,6 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
-	"highwater/core/log"
 	"highwater/text/sorting"
 )
 
@@ -239,18 +238,6 @@ func (t *Table) nameOf(at Place) placeName {
 	return name
 }
 
-// Counterpart finds the partition that stands for one of another run's table.
-func (t *Table) Counterpart(other *Table, at Place) (own Place, isThere bool) {
-	name, own := other.nameOf(at), at
-	for id, topic := range t.World.Topics() {
-		own.Topic = int32(id)
-		if t.nameOf(own) == name {
-			return own, int(own.Partition) < len(topic.Parts) || len(t.World.Clusters) > 1
-		}
-	}
-	return own, false
-}
-
 func one(isSo bool) int {
 	if isSo {
 		return 1
@@ -314,14 +301,4 @@ func (r placedRow) readBy(name string) (times int) {
 		}
 	}
 	return times
-}
-
-// LeaderLog is the log of a partition's running leader at the end, or nil.
-func (t *Table) LeaderLog(at Place) *log.Log {
-	leader, _ := t.World.ActiveLeader(at.Cluster, at.TP)
-	r := t.World.Clusters[at.Cluster].LeaderReplica(at.Topic, at.Partition)
-	if leader == 0 || r == nil {
-		return nil
-	}
-	return r.Log
 }

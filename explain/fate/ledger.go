@@ -34,6 +34,7 @@ type Ledger struct {
 	// abortedBy has the reason for each producer ID's latest abort, and abortOf each marker's.
 	abortedBy map[transactor]why.Why
 	abortOf   map[*Row]why.Why
+	rulings   map[rulingOf]*Ruling
 }
 
 // reader is what a consumer has got from one partition.
@@ -62,7 +63,8 @@ func NewLedger(walk *Walker, start *world.World) *Ledger {
 		copyRejections: map[Place]event.Event{},
 		latest:         map[sender]*Row{}, oustings: map[api.NodeID]Ousting{},
 		staged: map[transactor][]stagedOffset{}, abortedBy: map[transactor]why.Why{},
-		abortOf: map[*Row]why.Why{}, lost: map[int64]event.Event{}}
+		abortOf: map[*Row]why.Why{}, lost: map[int64]event.Event{},
+		rulings: map[rulingOf]*Ruling{}}
 	for b := range start.AllBrokers() {
 		for _, r := range b.Replicas {
 			l.written(start, replicaID{broker: b.ID, TP: r.TP()}, 0, math.MaxInt64, 0)
@@ -102,6 +104,7 @@ func (l *Ledger) Note(h *trace.Happening, w *world.World) {
 			l.noteRead(w, d)
 		}
 	}
+	l.noteRulings(h, w)
 	l.noteRetries(w, h.Events)
 	for i := range h.Sent {
 		l.noteRequest(w, &h.Sent[i])

@@ -50,6 +50,7 @@ type Table struct {
 	idle           map[memberAt]Idle
 	abortedCommits []abortedCommit
 	reprieves      []Reprieve
+	rulings        []*Ruling
 	// stoppedBehind has the obstacle of each copy when its mirror was last stopped.
 	stoppedBehind map[Place]string
 }

@@ -116,7 +116,7 @@ var foreignCauses = map[string]map[string]string{
 		"other-acl": "cluster-action", "client-details": "next-lines", "other-principal": "",
 		"app-stopping": "", "too-fast": "", "short-timeout": "", "short-deadline": "",
 		"key-forgotten": "", "rejected-write": "", "limits-differ": "", "batch-shared": "",
-		"partitioner": "", "hand-made-client": ""},
+		"partitioner": "", "hand-made-client": "", "compression-later": ""},
 	detailConsumer: {"too-fast": "", "slow-follower": "", "call-order": "", "partitioner": "",
 		"short-timeout": "", "fetcher-stopping": ""},
 	detailProducer: {"partition-not-assigned": "", "fetcher-stopping": ""},

@@ -98,7 +98,8 @@ func unaborted(l *log.Log) Reader {
 	return func(take func(*record.Record, int32)) {
 		txns := abortedIn(l)
 		for r := range dataIn(l, l.LogStart, l.EndOffset) {
-			if epoch, _ := l.Epochs.EpochAt(r.Offset); !txns.at(r.Offset) {
+			if !txns.at(r.Offset) {
+				epoch, _ := l.Epochs.EpochAt(r.Offset)
 				take(r, epoch)
 			}
 		}

@@ -3,6 +3,8 @@ package settings
 import (
 	"slices"
 	"strings"
+
+	"highwater/core/configs"
 )
 
 // Owner is a kind of object that has settings.
@@ -72,31 +74,11 @@ func InMirrorMaker(key, source, target string) (prefix string, owner Owner, name
 	return strings.TrimSuffix(key, name), owner, name
 }
 
-// javaNames pairs librdkafka's names with the Java client's for the same thing.
-var javaNames = [...][2]string{
-	{"auto.commit.enable", "enable.auto.commit"},
-	{"compression.codec", "compression.type"},
-	{"fetch.message.max.bytes", "max.partition.fetch.bytes"},
-	{"fetch.wait.max.ms", "fetch.max.wait.ms"},
-	{"max.in.flight", "max.in.flight.requests.per.connection"},
-	{"message.max.bytes", "max.request.size"},
-	{"message.send.max.retries", "retries"},
-	{"message.timeout.ms", "delivery.timeout.ms"},
-	{"metadata.broker.list", "bootstrap.servers"},
-	{"queue.buffering.max.kbytes", "buffer.memory"},
-	{"queue.buffering.max.ms", "linger.ms"},
-	{"request.required.acks", "acks"},
-	{"sasl.mechanisms", "sasl.mechanism"},
-	{"socket.receive.buffer.bytes", "receive.buffer.bytes"},
-	{"socket.send.buffer.bytes", "send.buffer.bytes"},
-	{"topic.metadata.refresh.interval.ms", "metadata.max.age.ms"},
-}
-
 // JavaName returns the owner's name for a setting of librdkafka, or "" if it has none.
 func (o Owner) JavaName(librdkafka string) string {
-	for _, pair := range javaNames {
-		if pair[0] == librdkafka && o.Has(pair[1]) {
-			return pair[1]
+	for _, client := range []configs.Owner{configs.Producer, configs.Consumer} {
+		if c := configs.OfSynonym(client, librdkafka); c != nil && o.Has(c.Key) {
+			return c.Key
 		}
 	}
 	return ""

@@ -4,12 +4,20 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"highwater/core/configs"
 )
 
 func TestJavaNamesPairRealSettings(t *testing.T) {
-	for _, pair := range javaNames {
-		require.True(t, LibrdkafkaProducer.Has(pair[0]) && Producer.Has(pair[1]) ||
-			LibrdkafkaConsumer.Has(pair[0]) && Consumer.Has(pair[1]), pair)
+	owners := map[configs.Owner][2]Owner{configs.Producer: {LibrdkafkaProducer, Producer},
+		configs.Consumer: {LibrdkafkaConsumer, Consumer}}
+	for c := range configs.All() {
+		if pair, isOfClient := owners[c.Owner]; isOfClient {
+			require.True(t, pair[1].Has(c.Key), c.Key)
+			for _, name := range c.Synonyms.Words() {
+				require.True(t, pair[0].Has(name), name)
+			}
+		}
 	}
 }
 

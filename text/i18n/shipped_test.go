@@ -93,7 +93,8 @@ func TestEveryTextIsUsed(t *testing.T) {
 		return err
 	}))
 	for _, key := range parse(t, shipped).Keys() {
-		found := used[key]
+		found := used[key] || used[strings.TrimSuffix(key, "-short")] ||
+			used[strings.TrimSuffix(key, "-without")] // the other forms of a finding
 		for i, r := range key {
 			found = found || (r == '.' || r == '-') && used[key[:i+1]]
 		}

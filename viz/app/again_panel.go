@@ -43,7 +43,7 @@ func (s *snapshot) againList(p *incident.Panel) *incident.Again {
 	if list.Working {
 		button("again.stop", "again stop")
 	}
-	list.Note = s.againNote(len(ranked)+len(p.Repairs), p.Outcome)
+	list.Note = s.againNote(len(ranked) + len(p.Repairs))
 	return list
 }
 
@@ -72,7 +72,7 @@ func foldSuggestions(repairs, changes []incident.Choice, ranked []replay.Advice)
 }
 
 // againNote says how far a list of so many changes can be relied on.
-func (s *snapshot) againNote(listed int, card *incident.Card) string {
+func (s *snapshot) againNote(listed int) string {
 	study := &s.incident.whatIf
 	done, all := study.Progress()
 	switch end := s.incidentWords().World.Now; {
@@ -84,7 +84,7 @@ func (s *snapshot) againNote(listed int, card *incident.Card) string {
 		return s.say("again.trying", "n", done, "all", all)
 	case done < all:
 		return s.say("again.stopped")
-	case listed == 0 && card.Harmless():
+	case listed == 0 && s.incident.answer.IsHarmless:
 		return s.say("again.no-advice")
 	case listed == 0:
 		return s.say("again.no-setting")
@@ -161,7 +161,7 @@ func (s *snapshot) priceOf(c replay.Change) string {
 	if c.Remedy != nil {
 		return c.Remedy.Explanation.In(string(s.lang))
 	}
-	for _, advice := range replay.Advise(s.incidentWords().World) {
+	for _, advice := range s.adviceFor(s.incidentWords().World) {
 		if advice.Change == c {
 			return s.incidentWords().Advice(&advice).Price
 		}

@@ -71,7 +71,7 @@ func TestStrandedRecordsAreExplainedBeforeFewerSkippedOnes(t *testing.T) {
 	card := panel.Outcome
 	assert.Regexp(t, "^[^;]* stranded; .* skipped$", card.Headline)
 	require.Equal(t, 1, card.AboveDamage)
-	assert.Contains(t, card.Causes[0], "only in A")
+	assert.Contains(t, card.Causes[0], "stranded in cluster A")
 	assert.Equal(t, []string{"do outage end on=1"}, unfoldedLines(panel.Repairs))
 	assert.Len(t, panel.Repairs, 1, "the drill's buttons replace the repairs of whole sites")
 	assert.Contains(t, s.IncidentReport(""), "they arrive after newer ones")

@@ -82,14 +82,13 @@ func TestFixThatPreventsWritesNamesThatPrice(t *testing.T) {
 	}
 }
 
-func TestFixWithoutAClientHasNoVerdict(t *testing.T) {
+func TestAFixThatKafkaRejectsIsRefusedInItsWords(t *testing.T) {
 	s := operate(t, "variant challenge-loss; "+loseWrites)
 	remedy := s.remedy()
 	defer func(declared lesson.Remedy) { *remedy = declared }(*remedy) // other tests share it
 	remedy.Producer = []lesson.Setting{{Name: "acks", Value: "2"}}     // Kafka rejects it
-	perform(t, s, "fix; end")
-	assert.Contains(t, s.caption(), s.say("again.impossible"))
-	assert.Contains(t, s.caption(), "`producer shop acks=1`")
+	assert.ErrorContains(t, s.Do("fix"), "Invalid value 2 for configuration acks")
+	assert.False(t, s.replaying())
 }
 
 func TestFixThatAbortsAGoodTransactionIsNoSuccess(t *testing.T) {

@@ -90,7 +90,7 @@ func (s *Session) share() *sharedHistory {
 		h.told.steps = stepper.NewTable(s.texts, h.told.playhead, nil)
 	}
 	h.Table = h.told.steps.Fates().View(s.lang)
-	_, h.Notices = h.told.steps.Fates().Notes(s.lang)
+	h.Notices = h.told.steps.Fates().Differences(s.lang)
 	if !h.hasOpenSteps {
 		h.told.steps = h.told.steps.Following("")
 	}

@@ -12,6 +12,7 @@ import (
 	"highwater/text/i18n"
 	"highwater/viz/app/player"
 	"highwater/viz/app/replay"
+	"highwater/viz/words/answer"
 	"highwater/viz/words/damage"
 	"highwater/viz/words/incident"
 )
@@ -24,6 +25,7 @@ type incidentState struct {
 	panel   *incident.Panel
 	outcome world.Outcome
 	damage  []world.Damage
+	answer  *answer.Summary
 	// headline is the caption, and news takes its place beside the card.
 	headline, news string
 	// rolled and kept are what a run without harm says of its logs, and routine what they wait for.
@@ -35,6 +37,8 @@ type incidentState struct {
 	rejected string
 	// drillSummary is the first news once a drill is over.
 	drillSummary string
+	// typed is the whole answer at the end of a typed history.
+	typed typedAnswer
 	// reasons are those of the entries that have been asked about, by their ID and text.
 	reasons map[string][]string
 }
@@ -80,6 +84,7 @@ func (s *snapshot) account() *incidentState {
 	w := r.World(at.told)
 	a.of, a.panel = at, s.incidentAt(at.told, w)
 	a.outcome, a.damage, a.drillSummary = w.Outcome(), w.Damage(), s.drillSummary(w)
+	a.answer = answer.OfWorld(s.texts, s.lang, w).Summary()
 	if s.board() == nil {
 		s.addOutcome(a.panel, w, &a.outcome)
 	}
@@ -92,20 +97,12 @@ func (s *snapshot) account() *incidentState {
 	if s.run().Live() && !s.run().Lesson.IsMachine() {
 		words := incident.Words{Texts: s.texts, Lang: s.lang, World: w}
 		a.rolled, a.kept = words.LogNews(r.Timeline, at.told)
-		if a.kept == "" && isReaders(r) && r.GoalLine() == "" { // a task is about something else
-			a.kept = cmp.Or(words.Keeping()...)
-		}
 		a.kept = strings.TrimSpace(words.HeldTombstone() + " " + a.kept)
 		a.jumpHint, a.rejected = a.JumpHint(h, at.told), s.rejectedConfig(r, at.told)
 		hint := s.say("incident.catch-up-steps")
 		a.headline, a.news = a.WithCatchUpHint(a.headline, hint), a.WithCatchUpHint(a.news, hint)
 	}
 	return a
-}
-
-// isReaders reports whether the reader has acted in a run, or typed its history.
-func isReaders(r *player.Run) bool {
-	return r.Before != nil || r.Lesson.History != nil && !isExample(r.Lesson.History.Text)
 }
 
 // newsBeside returns what replaces a caption that repeats the outcome's card, or else "".
@@ -115,7 +112,7 @@ func (s *snapshot) newsBeside(caption string) string {
 	}
 	a := s.account()
 	note, repeats := strings.CutPrefix(caption, a.headline)
-	if !repeats || len(a.damage) == 0 || a.panel.Outcome == nil {
+	if !repeats || len(a.panel.Damage) == 0 || a.panel.Outcome == nil {
 		return ""
 	}
 	return cmp.Or(a.news, s.openingCaption()) + note
@@ -135,19 +132,19 @@ func (s *snapshot) presentWords() incident.Words {
 
 // addOutcome gives a panel the outcome and the other settings, once something has happened.
 func (s *snapshot) addOutcome(p *incident.Panel, w *world.World, o *world.Outcome) {
-	card := incident.Words{Texts: s.texts, Lang: s.lang, World: w}.Card(o, s.incident.Actions)
+	summary := s.incident.answer
 	if s.replaying() {
 		p.Table = s.comparisonTable()
 	}
 	acted := slices.ContainsFunc(s.incident.Actions,
 		func(a incident.Action) bool { return a.At <= w.Now })
-	if acted || !card.Harmless() {
-		p.Outcome, p.Repairs = card, s.repairChoices(w, o)
+	if acted || !summary.IsHarmless {
+		p.Outcome, p.Repairs = summary.Card, s.repairChoices(w, o)
 		s.addDrillAdvice(p, w)
 		p.Again = s.againList(p)
 	}
 	if len(p.Damage) == 1 && len(p.Damage[0].Records) == 0 {
-		p.Damage[0].Folded = card.LeadsWith(p.Damage[0].Kind)
+		p.Damage[0].Folded = summary.Findings[0].Harm == p.Damage[0].Kind
 	}
 }
 

@@ -120,7 +120,7 @@ func TestBackgroundTrafficDoesNotFailSilently(t *testing.T) {
 		assert.True(t, item.Current || strings.Contains(item.Reason, "transactions"), item.ID)
 	}
 	perform(t, s, "menu; restart shop max.request.size=10; wait 5s")
-	assert.Contains(t, s.caption(), "MESSAGE_TOO_LARGE")
+	assert.Contains(t, s.caption(), "RecordTooLargeException")
 }
 
 func TestChangingTheRateKeepsKeysAndPartition(t *testing.T) {

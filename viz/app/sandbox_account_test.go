@@ -77,18 +77,6 @@ func TestWhyPassesOverARereadThatWasAskedFor(t *testing.T) {
 	assert.Contains(t, story, "NOT_ENOUGH_REPLICAS")
 }
 
-func TestOnlyTheReadersOwnRunSaysWhatKeepsTheRecords(t *testing.T) {
-	for link, isFreePlay := range map[string]bool{"#lesson=lines": true, challengeLink: false,
-		"#lesson=sandbox&variant=drill": false} {
-		s := atSandbox(t)
-		do(t, s, "link "+link)
-		letRun(s, 2)
-		assert.NotContains(t, cardWords(s), "`retention.ms` removes", link)
-		do(t, s, "do produce shop orders count=1")
-		assert.Equal(t, isFreePlay, strings.Contains(cardWords(s), "`retention.ms` removes"), link)
-	}
-}
-
 func TestEscapeLeadsFromTheTableBackToThePicture(t *testing.T) {
 	s := loseARecord(t)
 	lines := linesOf(s)

@@ -101,7 +101,7 @@ txn bank init
 txn bank begin
 send bank orders records=(a=1)
 clock 20s`))
-	assert.Contains(t, s.Status().Sandbox.Text, "producer `bank`")
+	assert.Contains(t, s.Status().Sandbox.Text, "Producer bank has an open transaction")
 	do(t, s, s.Status().Sandbox.Offers[0].Line)
 	steps := spaced(s.HistoryMarkdown(""))
 	assert.Contains(t, steps, "Consumer `billing` waits at offset 2, and gets nothing.")

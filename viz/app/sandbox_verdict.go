@@ -13,11 +13,11 @@ import (
 	"highwater/viz/app/repair"
 	"highwater/viz/app/replay"
 	"highwater/viz/app/stepper"
+	"highwater/viz/parts/fateview"
 	"highwater/viz/parts/incidentview"
 	"highwater/viz/parts/stepview"
 	"highwater/viz/view"
-	"highwater/viz/words/damage"
-	"highwater/viz/words/fates"
+	"highwater/viz/words/answer"
 )
 
 // Sandbox is what stands around the picture in free play, so that the site and the window show
@@ -73,9 +73,6 @@ func (s *snapshot) sandboxStatus() *Sandbox {
 // addCard gives the sandbox the words under its picture, and their offers.
 func (s *snapshot) addCard(sandbox *Sandbox) {
 	s.addVerdict(sandbox)
-	if sandbox.Verdict == "" {
-		s.addStaleTable(sandbox)
-	}
 	s.addAnswer(sandbox)
 	s.addTimeNews(sandbox)
 	s.addPremise(sandbox)
@@ -102,26 +99,17 @@ func (s *snapshot) addPremise(sandbox *Sandbox) {
 }
 
 // addTimeNews says what a jump has done with the traffic. If nothing is harmed, it also tells of a
-// roll, and without other news it says what keeps or removes the records.
+// roll, and without other news of what retention has removed.
 func (s *snapshot) addTimeNews(sandbox *Sandbox) {
 	a := s.account()
 	if s.closeControl() != nil || s.followsExample() {
 		return
 	}
-	if sandbox.Verdict == "" {
+	if sandbox.Verdict == "" && !s.addTypedAnswer(sandbox) {
 		sandbox.News = strings.TrimSpace(a.rolled + " " + cmp.Or(sandbox.News, a.kept))
 	}
 	if !strings.Contains(sandbox.Text+sandbox.News, a.jumpHint) {
 		sandbox.News = strings.TrimSpace(a.jumpHint + " " + sandbox.News)
-	}
-}
-
-// addStaleTable gives the verdict on a consumer whose own table keeps a deleted key. The audit
-// counts no harm for that, since no log has the value any more.
-func (s *snapshot) addStaleTable(sandbox *Sandbox) {
-	w := s.playhead.World()
-	if stale := fates.StaleTables(s.texts, s.lang, w); len(stale) > 0 {
-		sandbox.Verdict, sandbox.Tone, sandbox.News = stale[0], string(subject.Bad), ""
 	}
 }
 
@@ -157,21 +145,22 @@ func (s *snapshot) addVerdict(sandbox *Sandbox) {
 	}
 	own, beat := s.comparison.Own(&s.playhead)
 	w := own.World(own.Complete(beat))
-	switch {
-	case len(a.damage) > 0 && (card.AboveDamage == 0 || card.IsOver()):
-		sandbox.Verdict, sandbox.Text = damage.Worst(s.texts, s.lang, w, a.damage)
-		if tally := card.Tally(); tally != "" { // a new harm must not hide an earlier one
-			sandbox.Verdict, sandbox.Text = tally, sandbox.Verdict+" "+sandbox.Text
-		}
-	case !card.IsOver() && len(card.Causes) > 0:
-		sandbox.Verdict, sandbox.Text = cmp.Or(card.Tally(), card.Headline), card.Causes[0]
+	switch first, tally := a.answer.Gravest(), a.answer.Tally; {
+	case first == nil:
+	case tally == "" && (first.Damage != nil || first.Harm == ""):
+		sandbox.Verdict, sandbox.Text = first.Text, first.Cause
+	default: // a new harm must not hide an earlier one
+		sandbox.Verdict, sandbox.Text = cmp.Or(tally, card.Headline), first.Note().Sentences()
 	}
-	if sandbox.Verdict == "" && sandbox.News == "" && !card.Harmless() {
+	if sandbox.Verdict == "" && sandbox.News == "" && !a.answer.IsHarmless {
 		sandbox.News = card.Headline
 	}
 	if sandbox.Verdict != "" {
 		sandbox.Tone = card.Tone
-		sandbox.Offers = s.verdictOffers(w)
+		if a.answer.Gravest().Tone == fateview.Bad { // even one that no measure counts
+			sandbox.Tone = string(subject.Bad)
+		}
+		sandbox.Offers = s.verdictOffers()
 		if sandbox.News == "" && len(a.damage) > 0 {
 			sandbox.News = a.news
 		}
@@ -185,25 +174,25 @@ func (s *snapshot) addVerdict(sandbox *Sandbox) {
 			Line: challenges[0].Line}}
 	}
 	sandbox.Offers = slices.Concat(sandbox.Offers, []Control{records}, next)
-	if wantsMore || !card.Harmless() {
+	if wantsMore || !a.answer.IsHarmless {
 		sandbox.Offers = append(sandbox.Offers, more)
 	}
 }
 
 // verdictOffers are "Why?", and a replay with the setting that has done best so far.
-func (s *snapshot) verdictOffers(w *world.World) []Control {
+func (s *snapshot) verdictOffers() []Control {
 	offers := []Control{{ID: "why", Label: s.say("sandbox.why"), Line: stepper.HarmLine}}
 	study := &s.incident.whatIf
-	ranked := study.Ranked(study.advice)
-	cures := func(a replay.Advice) bool { return replay.CuresGravest(&a, w) }
+	ranked, causes := study.Ranked(study.advice), answer.Causes(s.account().answer.Findings)
+	cures := func(a replay.Advice) bool { return replay.CuresGravest(&a, causes) }
 	best := slices.IndexFunc(ranked, cures)
 	if best < 0 || s.guessing {
 		return offers
 	}
 	words, change := s.incidentWords(), ranked[best].Change
 	choice, setting := words.Advice(&ranked[best]), words.Change(change)
-	if change.Setting != nil && words.Value(change) != change.Value { // a time in milliseconds
-		setting += " (" + words.Value(change) + ")"
+	if said := words.Value(change.Setting.Key, change.Value); said != change.Value {
+		setting += " (" + said + ")"
 	}
 	return append(offers, Control{ID: "replay", Line: choice.Line,
 		Reason: strings.TrimSpace(choice.Text()),

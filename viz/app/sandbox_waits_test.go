@@ -150,22 +150,15 @@ func TestNoWaitIsOfferedBeyondTheLongestJump(t *testing.T) {
 	assert.ErrorContains(t, s.Do("skip retention"), s.say("error.nothing-due"))
 }
 
-func TestWithoutHarmEveryFormSaysWhatKeepsTheRecords(t *testing.T) {
+func TestWithoutHarmEveryFormSaysWhatTheSettingsHaveDecided(t *testing.T) {
 	s := atSandbox(t)
 	edit(t, s, readRecords)
-	const want = "removes the oldest segment of `stats-0`, read or not, in 4 d at the earliest"
-	assert.Contains(t, cardWords(s), want)
-	assert.Contains(t, spaced(s.HistoryMarkdown("")), want)
-	assert.Contains(t, strings.Join(drawnWords(s.HistoryImage(720)), " "), "retention.ms")
+	assert.NotContains(t, cardWords(s), "retention.ms", "a default that has decided nothing")
 	require.Error(t, s.Do("skip"), "a healthy log has nothing due")
 
-	for settings, want := range map[string]string{
-		"retention.ms=-1":                       "Nothing removes",
-		"retention.ms=-1 retention.bytes=10000": "`retention.bytes` removes",
-		"cleanup.policy=compact":                "The active one can roll in 4 d (`segment.ms`)",
-		"retention.ms=1000":                     "waits for the next retention check",
-	} {
-		edit(t, s, readRecords+"\nwait 40s\nalter stats "+settings)
-		assert.Contains(t, cardWords(s), want)
-	}
+	edit(t, s, readRecords+"\nalter stats retention.ms=1000\nwait 6m")
+	const want = "the records of `stats-0` before offset 3 were deleted"
+	assert.Contains(t, cardWords(s), want)
+	assert.Contains(t, spaced(s.HistoryMarkdown("")), want)
+	assert.Contains(t, strings.Join(drawnWords(s.HistoryImage(720)), " "), "were deleted")
 }

@@ -6,7 +6,9 @@ import (
 	"highwater/text/i18n"
 	"highwater/viz/app/player"
 	"highwater/viz/app/stepper"
+	"highwater/viz/parts/fateview"
 	"highwater/viz/parts/stepview"
+	"highwater/viz/words/answer"
 	"highwater/viz/words/turns"
 )
 
@@ -58,17 +60,10 @@ func (s *Session) followRow(n int) error {
 	return nil
 }
 
-// FateNotes words what stands above a whole run's table of fates: its harms and errors, and where
-// it would go otherwise in Kafka.
-func FateNotes(texts *i18n.Texts, lang i18n.Lang, played *lesson.Run) (found, differs []string) {
-	findings, differences := turns.ReadFates(texts, player.RunOf(played),
-		turns.Range{First: 1, Last: played.Timeline.Len(), IsWhole: true}, nil).Notes(lang)
-	found, differs = []string{}, []string{}
-	for _, note := range findings {
-		found = append(found, plain(note.Sentences()))
-	}
-	for _, note := range differences {
-		differs = append(differs, plain(note.Sentences()))
-	}
-	return found, differs
+// AnswerOf is that of a whole run, and differences say where it would go otherwise in Kafka.
+func AnswerOf(texts *i18n.Texts, lang i18n.Lang,
+	played *lesson.Run) (findings []answer.Finding, differences []fateview.Note) {
+	table := turns.ReadFates(texts, player.RunOf(played),
+		turns.Range{First: 1, Last: played.Timeline.Len(), IsWhole: true}, nil)
+	return table.Answer(lang), table.Differences(lang)
 }

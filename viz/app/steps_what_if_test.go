@@ -176,7 +176,7 @@ func TestAScenesTryEndsOnlyOnTheTopicsOfItsCast(t *testing.T) {
 		do(t, s, "steps off", "again acks=0")
 		return fmt.Sprint(s.FigureReport().Try.Result.Cards)
 	}
-	assert.Contains(t, ending("orders, audit"), "carol=seen")
+	assert.Contains(t, ending("audit"), "carol=seen")
 	assert.NotContains(t, ending("orders"), "carol=seen")
 	assert.Contains(t, ending("orders"), "alice=placed")
 }

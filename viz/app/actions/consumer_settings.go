@@ -6,25 +6,17 @@ import (
 	"strconv"
 
 	"highwater/core/api"
+	"highwater/core/configs"
 	"highwater/sim/world"
 )
 
 // downtime is how long a restart that is not instant takes.
 const downtime = 10 * api.Second
 
-var (
-	consumerConfigs = []string{
-		"auto.offset.reset earliest latest none",
-		"enable.auto.commit true false",
-		"auto.commit.interval.ms 1000 5000 60000",
-		"isolation.level read_uncommitted read_committed",
-		"max.poll.interval.ms 10000 300000",
-		"max.poll.records 1 5 500",
-	}
-	classicConfigs = []string{
-		"session.timeout.ms 10000 45000",
-		"metadata.max.age.ms 30000 300000",
-	}
+const (
+	consumerConfigs configs.List = "auto.offset.reset enable.auto.commit " +
+		"auto.commit.interval.ms isolation.level max.poll.interval.ms max.poll.records"
+	classicConfigs configs.List = "session.timeout.ms metadata.max.age.ms"
 )
 
 // members returns the consumers of a group that poll continuously, the running ones first.
@@ -62,7 +54,7 @@ func ConsumerValue(c *world.Member, key string) string {
 func (m *menu) consumerSettings(members []*world.Member, restart string) {
 	rows := consumerConfigs
 	if members[0].Config.Classic {
-		rows = slices.Concat(rows, classicConfigs)
+		rows += " " + classicConfigs
 	}
 	get := func(key string) (string, bool) {
 		value := ConsumerValue(members[0], key)
@@ -72,7 +64,7 @@ func (m *menu) consumerSettings(members []*world.Member, restart string) {
 		}
 		return value, true
 	}
-	m.settings(rows, get,
+	m.settings(configs.Consumer, rows, get,
 		func(key, value string) string { return restart + " " + key + "=" + value })
 }
 

@@ -7,46 +7,37 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/configs"
 	"highwater/core/producer"
 	"highwater/sim/quantity"
 	"highwater/sim/world"
 	"highwater/viz/cluster"
 )
 
-// Each row is a config, followed by the values that its submenu offers.
-var (
-	topicConfigs = []string{
-		"min.insync.replicas 1 2 3",
-		"unclean.leader.election.enable false true",
-		"cleanup.policy delete compact compact,delete",
-		"retention.ms 60000 3600000 86400000 604800000 -1",
-		"retention.bytes 1024 1048576 10485760 -1",
-		"segment.ms 10000 600000 3600000 604800000",
-		"segment.bytes 1048576 2097152 1073741824",
-		"delete.retention.ms 60000 3600000 86400000 604800000",
-		"min.cleanable.dirty.ratio 0.01 0.1 0.5",
-		"compression.type producer uncompressed lz4 zstd",
-	}
-	brokerConfigs = []string{
-		"log.retention.ms 60000 7200000 604800000",
-		"log.segment.bytes 1048576 1073741824",
-		"log.cleanup.policy delete compact",
-		"message.max.bytes 1024 1048588",
-	}
+// The configs that have a submenu.
+const (
+	topicConfigs configs.List = "min.insync.replicas unclean.leader.election.enable " +
+		"cleanup.policy retention.ms retention.bytes segment.ms segment.bytes " +
+		"delete.retention.ms min.cleanable.dirty.ratio compression.type"
+	brokerConfigs configs.List = "log.retention.ms log.segment.bytes log.cleanup.policy " +
+		"message.max.bytes"
 )
 
 // settings adds a submenu for each config, with the value in effect marked.
-func (m *menu) settings(rows []string, get func(key string) (string, bool),
+func (m *menu) settings(owner configs.Owner, keys configs.List, get func(key string) (string, bool),
 	set func(key, value string) string) {
-	for _, row := range rows {
-		fields := strings.Fields(row)
-		key, label := fields[0], fields[0]
+	for _, key := range keys.Words() {
+		config, label := cmp.Or(configs.Of(owner, key), configs.OfSynonym(owner, key)), key
+		values := config.Values.Words()
+		if config.IsRetention {
+			values = append(values, "-1")
+		}
 		current, known := get(key)
 		if known {
 			label += " = " + m.valueLabel(key, current)
 		}
 		m.submenuLabelled(key, label, func(m *menu) {
-			for _, value := range fields[1:] {
+			for _, value := range values {
 				a := m.addLabelled(value, m.valueLabel(key, value), set(key, value))
 				a.Current = value == current
 			}
@@ -70,7 +61,7 @@ func (m *menu) valueLabel(key, value string) string {
 
 func (m *menu) topicSettings(p partition) {
 	t := cluster.TopicIn(m.World, p.cluster, p.topic)
-	m.settings(topicConfigs, t.Config.Get, func(key, value string) string {
+	m.settings(configs.Topic, topicConfigs, t.Config.Get, func(key, value string) string {
 		return "alter " + t.Name + m.on(p.cluster) + " " + key + "=" + value
 	})
 }
@@ -82,7 +73,7 @@ func (m *menu) brokerSettings(id api.NodeID, command string) {
 		}
 		return "", false
 	}
-	m.settings(brokerConfigs, get, func(key, value string) string {
+	m.settings(configs.Topic, brokerConfigs, get, func(key, value string) string {
 		return command + " " + key + "=" + value
 	})
 }

@@ -3,6 +3,7 @@ package links
 import (
 	"strings"
 
+	"highwater/book/lesson"
 	"highwater/viz/app/player"
 )
 
@@ -36,8 +37,9 @@ var linkNames = [...]string{"lesson", "variant", "compare", "j", "at", "lang", "
 // ParamPrefix marks the link keys that set a lesson parameter: set.late=6.
 const ParamPrefix = "set."
 
-// Short cuts a value for a message.
+// Short cuts a value for a message, without a secret that it may hold.
 func Short(v string) string {
+	v = lesson.WithoutSecrets(v)
 	if len(v) > 24 {
 		return strings.ToValidUTF8(v[:24], "") + "…"
 	}

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"highwater/core/broker"
+	"highwater/core/configs"
 	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/text/sorting"
@@ -22,7 +22,7 @@ type Advice struct {
 	ID     string
 	Change Change
 	// Measure is what its cause has cost.
-	Measure *Measure
+	Measure *world.Measure
 	// Effect is nil until it has been measured.
 	Effect *Effect
 
@@ -36,100 +36,26 @@ func (a *Advice) Simulated() bool { return a.Change.Setting != nil }
 // Promising reports whether it can be run, keeps every guarantee, and has not proved useless.
 func (a *Advice) Promising() bool { return a.Simulated() && a.standing() <= partial }
 
-// cause is a reason, and the ID of the measure that it has raised.
-type cause struct {
-	reason  reason
-	measure string
-}
-
-// CuresGravest reports whether replays have shown that a setting reduces a world's gravest harm,
+// CuresGravest reports whether replays have shown that a setting reduces the first of some harms,
 // without a worse one. It is false for advice on a lesser harm, or on an earlier moment's.
-func CuresGravest(a *Advice, w *world.World) bool {
-	causes := causesOf(w)
+func CuresGravest(a *Advice, causes []configs.Cause) bool {
 	isProven := a.Simulated() && a.Effect != nil && a.standing() == sound
-	return isProven && len(causes) > 0 && a.Measure != nil && a.Measure.ID == causes[0].measure
+	return isProven && len(causes) > 0 && a.Measure.ID == causes[0].Harm
 }
 
-// causesOf lists why a world has its outcome, the gravest first: a failover that is due, wrong
-// data, what is still going on, then what is over.
-func causesOf(w *world.World) (list []cause) {
-	o, damage := w.Outcome(), w.Damage()
-	sorting.Stable(damage, func(a, b world.Damage) int {
-		return cmp.Compare(b.Count, a.Count)
-	})
-	add := func(when bool, why reason, measure string) {
-		known := slices.ContainsFunc(list, func(c cause) bool { return c.reason == why })
-		if when && why != "" && !known {
-			list = append(list, cause{reason: why, measure: measure})
-		}
-	}
-	damaged := func(kind, measure string) {
-		for _, d := range damage {
-			add(string(d.Kind) == kind, reason(d.Cause.Reason), measure)
-		}
-	}
-	stalls := func(open bool) {
-		writes := func() { add(o.Writes.Open == open, reason(o.Writes.Obstacle.Reason), "writes") }
-		if o.Writes.Length >= o.Reads.Length || o.Writes.Obstacle == o.Reads.Obstacle {
-			writes()
-		}
-		add(o.Reads.Open == open, reason(o.Reads.Obstacle.Reason), "reads")
-		writes()
-	}
-	for _, m := range o.Mirroring {
-		add(m.CanFailOver, standbyReady, "writes")
-	}
-	damaged("lost", "lost")
-	add(o.Deleted > 0, topicDeleted, "deleted")
-	damaged("resurrected", "resurrected")
-	damaged("skipped", "skipped")
-	add(o.Unread > 0, deletedUnread, "skipped")
-	add(o.Dropped > noise, bufferDropped, "dropped")
-	for _, m := range o.Mirroring {
-		add(m.StrandedInTarget > 0, leftInTarget, "stranded")
-		add(m.StoppedEarly, stoppedEarly, "stranded")
-		add(m.StrandedInSource > 0, reason(m.StrandedBy.Reason), "stranded")
-		add(len(m.Uncounted) > 0, copyUnread, "skipped")
-	}
-	damaged("duplicated", "duplicated")
-	damaged("reordered", "reordered")
-	damaged("blocked", "unreadable")
-	stalls(true)
-	add(o.Unreadable.Records > 0, reason(o.Unreadable.Obstacle.Reason), "unreadable")
-	add(o.Behind.Records > 0, reason(o.Behind.Obstacle.Reason), "behind")
-	add(o.Unmirrored.Records > 0, reason(o.Unmirrored.Obstacle.Reason), "unmirrored")
-	add(o.Failed > 0 && o.Expired, deliveryExpired, "failed")
-	add(o.Failed > 0 && !o.Expired, sendRejected, "failed")
-	stalls(false)
-	damaged("reread", "reread")
-	add(o.Dropped > 0, bufferDropped, "dropped") // any restart can catch a lingering record
-	return list
-}
-
-func curesOf(c cause) []cure {
-	for _, key := range []string{string(c.reason) + "/" + c.measure, string(c.reason)} {
-		for _, row := range causes {
-			if slices.Contains(strings.Fields(string(row.reasons)), key) {
-				return row.cures
-			}
-		}
-	}
-	return nil
-}
-
-// Advise returns the changes for the gravest cause of a world's outcome, and the likeliest one for
-// each other cause. It leaves out those that are in effect already.
-func Advise(w *world.World) (list []Advice) {
-	for rank, c := range causesOf(w) {
+// Advise returns the changes for the gravest of a world's causes, and the likeliest one for each
+// other cause. It leaves out those that are in effect already.
+func Advise(w *world.World, causes []configs.Cause) (list []Advice) {
+	for rank, c := range causes {
 		first := len(list) == 0
-		for _, cure := range curesOf(c) {
-			change, applies := cure.change(w)
+		for _, cure := range c.Cures() {
+			change, applies := changeOf(cure, w, subject.Cast{})
 			if !applies {
 				continue
 			}
-			if !slices.ContainsFunc(list, func(a Advice) bool { return a.ID == cure.id }) {
-				list = append(list, Advice{ID: cure.id, Change: change, cause: rank,
-					Measure: &Measures[measureIndex(c.measure)], weakens: change.weakens(w)})
+			if !slices.ContainsFunc(list, func(a Advice) bool { return a.ID == cure.ID }) {
+				list = append(list, Advice{ID: cure.ID, Change: change, cause: rank,
+					Measure: world.MeasureOf(c.Harm), weakens: change.weakens(w)})
 			}
 			if !first {
 				break
@@ -139,33 +65,32 @@ func Advise(w *world.World) (list []Advice) {
 	return list[:min(len(list), adviceMost)]
 }
 
-// change returns what a cure sets in a world. It is the zero value if the cure cannot be simulated.
-func (c cure) change(w *world.World) (change Change, applies bool) {
-	s := Find(c.key)
-	if s == nil {
-		return change, c.suits(w)
+// changeOf returns what a cure sets for a cast. It is the zero value if it cannot be simulated.
+func changeOf(c configs.Cure, w *world.World, cast subject.Cast) (change Change, applies bool) {
+	if c.Config == nil {
+		return change, suits(c.ID, w)
 	}
-	current, values := s.inEffect(w, subject.Cast{}), s.Values(w)
+	current, values := inEffect(w, c.Config, cast), valuesIn(w, c.Config)
 	if len(current) == 0 {
 		return change, false
 	}
 	least := number(slices.MinFunc(current, byNumber))
 	most := number(slices.MaxFunc(current, byNumber))
-	change = Change{Setting: s, Value: c.value}
-	switch c.value {
-	case lowest:
+	change = Change{Setting: c.Config, Value: c.Value}
+	switch c.Value {
+	case configs.Lowest:
 		change.Value = values[0]
 		return change, number(change.Value) < most
-	case highest:
+	case configs.Highest:
 		change.Value = values[len(values)-1]
 		return change, number(change.Value) > least
-	case oneLess:
+	case configs.OneLess:
 		change.Value = strconv.FormatInt(most-1, 10)
-	case oneMore:
+	case configs.OneMore:
 		change.Value = strconv.FormatInt(least+1, 10)
 	default:
-		if s.Numeric { // a least value
-			return change, number(c.value) > least
+		if c.Config.IsScale() { // a least value
+			return change, number(c.Value) > least
 		}
 	}
 	differs := slices.ContainsFunc(current, func(v string) bool { return v != change.Value })
@@ -173,25 +98,25 @@ func (c cure) change(w *world.World) (change Change, applies bool) {
 }
 
 // suits reports whether a world has what a cure without a setting needs.
-func (c cure) suits(w *world.World) bool {
-	switch c {
-	case checkBeforeWipe:
+func suits(id string, w *world.World) bool {
+	switch id {
+	case "check-before-wipe":
 		return lostBy(w, "wiped")
-	case separatePower, flush:
+	case "separate-power", "flush":
 		return !lostBy(w, "wiped") || lostBy(w, "power")
-	case drainMirror:
+	case "drain-mirror":
 		return slices.ContainsFunc(w.Mirroring(), func(m world.Mirroring) bool {
 			return isRunning(w, m.Source)
 		})
-	case switchClients:
+	case "switch-clients":
 		return w.Outcome().Writes.Open
-	case restoreAccess:
+	case "restore-access":
 		return w.Outcome().Reads.Open
-	case copyBack:
+	case "copy-back":
 		return slices.ContainsFunc(w.Mirroring(), func(m world.Mirroring) bool {
 			return !m.MirrorMaker
 		})
-	case readBoth, makerBack:
+	case "read-both", "maker-back":
 		return len(w.Makers) > 0
 	}
 	return true

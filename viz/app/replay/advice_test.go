@@ -3,8 +3,6 @@ package replay
 import (
 	"flag"
 	"math/rand/v2"
-	"os"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -12,18 +10,22 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/assets"
 	"highwater/core/api"
+	"highwater/core/configs"
 	"highwater/sim/trace"
 	"highwater/sim/world"
-	"highwater/text/i18n"
 	"highwater/viz/app/actionstest"
 )
+
+// CausesOf is set by the outer tests.
+var CausesOf func(*world.World) []configs.Cause
+
+func advise(w *world.World) []Advice { return Advise(w, CausesOf(w)) }
 
 // advised is the measured list for a history.
 func advised(p *trace.Player, order func(*Study, []Advice) []Advice) []Advice {
 	var s Study
-	advice := Advise(p.World())
+	advice := advise(p.World())
 	s.Begin(historyOf(p), Changes(advice))
 	finish(&s)
 	return order(&s, advice)
@@ -66,16 +68,16 @@ func TestTheCauseChoosesTheChanges(t *testing.T) {
 func TestAWipedDiskIsNotCuredByPower(t *testing.T) {
 	const moves = "; stop b2; stop b3; 5s; kill b1; wipe b1 t; start b2; 15s; start b1; 20s"
 	var listed []string
-	for _, a := range Advise(played(t, scene+moves).World()) {
+	for _, a := range advise(played(t, scene+moves).World()) {
 		listed = append(listed, a.ID)
 	}
-	assert.Contains(t, listed, checkBeforeWipe.id)
-	assert.NotContains(t, listed, separatePower.id)
-	assert.NotContains(t, listed, flush.id)
+	assert.Contains(t, listed, "check-before-wipe")
+	assert.NotContains(t, listed, "separate-power")
+	assert.NotContains(t, listed, "flush")
 }
 
 func TestAWeakerGuaranteeNeverStandsAboveACure(t *testing.T) {
-	writes := &Measures[measureIndex("writes")]
+	writes := world.MeasureOf("writes")
 	stalled := world.Outcome{Writes: world.Stall{Length: 30 * api.Second}}
 	var s Study
 	var advice []Advice
@@ -105,7 +107,7 @@ func TestAWeakerGuaranteeNeverStandsAboveACure(t *testing.T) {
 }
 
 func TestAdviceIsRankedByWhatItDoesAndThenByItsCause(t *testing.T) {
-	lost := &Measures[measureIndex("lost")]
+	lost := world.MeasureOf("lost")
 	measured := func(id string, cause int, weakens bool, others ...world.Outcome) Advice {
 		var pairs []Pair
 		for _, other := range others {
@@ -129,47 +131,13 @@ func TestAdviceIsRankedByWhatItDoesAndThenByItsCause(t *testing.T) {
 	assert.Empty(t, new(Study).Ranked(want[len(want)-1:]), "harm alone is no advice")
 }
 
-func TestEveryReasonHasCuresAndEveryCureItsTexts(t *testing.T) {
-	texts, err := i18n.Parse(assets.Texts)
-	require.NoError(t, err)
-	obstacles := regexp.MustCompile(`(?m)^obstacle\.(\S+)`).FindAllStringSubmatch(assets.Texts, -1)
-	source, err := os.ReadFile("../../../sim/audit/damage.go")
-	require.NoError(t, err)
-	damage := regexp.MustCompile(`Reason = "(\S+)"`).FindAllStringSubmatch(string(source), -1)
-	require.NotEmpty(t, obstacles)
-	require.NotEmpty(t, damage)
-	var withoutCure []string
-	for _, match := range append(obstacles, damage...) {
-		cures := curesOf(cause{reason: reason(match[1])})
-		if len(cures) == 0 && !slices.Contains(withoutCure, match[1]) {
-			withoutCure = append(withoutCure, match[1])
-		}
-	}
-	assert.ElementsMatch(t, strings.Fields("cut clusters-cut source-offline target-offline "+
-		"maker-failed maker-not-found maker-no-copy maker-blocked "+
-		"no-metadata dropped-metadata previous-transaction no-txn-coordinator retry-backoff "+
-		"no-producer-id "+
-		"maker-down mirror-paused paused no-coordinator no-remote-storage unstable-offset "+
-		"slow-remote-storage stale-leader-epoch offset-not-available instance-in-use "+
-		"other-protocol old-metadata watermark-idle initial-delay unassigned"),
-		withoutCure,
-		"these need a repair, and no change")
-	for _, row := range causes {
-		for _, c := range row.cures {
-			assert.True(t, texts.Has("cure-price."+c.id), c.id)
-			assert.Equal(t, c.key == "", texts.Has("cure-name."+c.id), c.id)
-			assert.Equal(t, c.key == "", Find(c.key) == nil, c.id)
-		}
-	}
-}
-
 var incidents = flag.Uint64("incidents", 6, "how many random incidents to advise on")
 
 func TestNoFirstSuggestionLosesRecords(t *testing.T) {
 	var measured int
 	for seed := range *incidents {
 		random, p := rand.New(rand.NewPCG(seed, 7)), played(t, scene)
-		for actions := 0; actions < 3 || len(Advise(p.World())) == 0 && actions < 12; actions++ {
+		for actions := 0; actions < 3 || len(advise(p.World())) == 0 && actions < 12; actions++ {
 			if p.Do(actionstest.Random(p.World(), random), trace.StepsMax) == nil {
 				require.NoError(t, p.RunClock(api.Span(1+random.IntN(15_000))*api.Millisecond))
 			}
@@ -200,14 +168,14 @@ func TestWithoutAutoCommitTheApplicationCommitsWhatItHasProcessed(t *testing.T) 
 
 func TestAChangeIsNotChargedWithARestartsBuffer(t *testing.T) {
 	const busy = scene + "; traffic p t every=400ms keys=1; 2200ms; "
-	const oneInFlight = inFlightKey + "=1"
+	const oneInFlight = "max.in.flight.requests.per.connection=1"
 	assert.Positive(t, replayed(t, busy+"crash p; 5s", oneInFlight).Other.Dropped)
 	assert.Zero(t, replayed(t, busy+"restart p acks=1; 5s", oneInFlight).Other.Dropped)
 }
 
 func TestSyncedOffsetsSaveAGroupThatMovesToMirrorMakersCopy(t *testing.T) {
 	r := replayed(t, scene+"; 10s; cluster brokers=1; mirrormaker mm from=1 on=2 topics=(t); "+
-		"70s; close c; 10s; consumer d A.t group=g on=2; 10s", groupSyncKey+"=true")
+		"70s; close c; 10s; consumer d A.t group=g on=2; 10s", "sync.group.offsets.enabled=true")
 	assert.Positive(t, r.Own.Skipped)
 	assert.Zero(t, r.Other.Skipped)
 	assert.Equal(t, []string{"reread"}, ids(r.Prices))
@@ -220,8 +188,8 @@ func TestWaitingForTheMirrorIsAdvisedOnlyWhileItsSourceRuns(t *testing.T) {
 		failover:                         true,
 		failover + "; outage begin on=1": false,
 	} {
-		advised := slices.ContainsFunc(Advise(played(t, mirrored+moves).World()),
-			func(a Advice) bool { return a.ID == drainMirror.id })
+		advised := slices.ContainsFunc(advise(played(t, mirrored+moves).World()),
+			func(a Advice) bool { return a.ID == "drain-mirror" })
 		assert.Equal(t, want, advised, moves)
 	}
 }

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
+	"highwater/book/lesson"
+	"highwater/core/configs"
 	"highwater/core/metadata"
 	"highwater/explain/subject"
 	"highwater/sim/line"
-	"highwater/sim/quantity"
 	kafka "highwater/sim/settings"
 	"highwater/sim/world"
 	"highwater/viz/app/actions"
@@ -19,23 +19,19 @@ import (
 // owners say whose a setting is that is not offered. If several have its name, such as
 // compression.type, the first counts that the world has.
 var owners = []struct {
-	scope scope
+	configs.Owner
 	names func() []string
 	isIn  func(*world.World) bool
 }{
-	{ofProducer, kafka.Producer.Names, func(w *world.World) bool { return len(w.Producers) > 0 }},
-	{ofTopic, kafka.Topic.Names, cluster.Made},
-	{ofConsumer, kafka.Consumer.Names, cluster.Made},
-	{ofCluster, metadata.Names, cluster.Made},
-	{ofMaker, kafka.MirrorMaker.Names, func(w *world.World) bool { return len(w.Makers) > 0 }},
-	{ofCluster, kafka.Broker.Names, cluster.Made},
+	{configs.Producer, kafka.Producer.Names,
+		func(w *world.World) bool { return len(w.Producers) > 0 }},
+	{configs.Topic, kafka.Topic.Names, cluster.Made},
+	{configs.Consumer, kafka.Consumer.Names, cluster.Made},
+	{configs.Cluster, metadata.Names, cluster.Made},
+	{configs.Maker, kafka.MirrorMaker.Names,
+		func(w *world.World) bool { return len(w.Makers) > 0 }},
+	{configs.Cluster, kafka.Broker.Names, cluster.Made},
 }
-
-// unoffered are Kafka's other values of settings that offer a choice.
-var unoffered = map[string][]string{resetKey: {"none"}, "min.insync.replicas": {"4", "5"}}
-
-// synonyms has the offered value that a setting's means in Kafka.
-var synonyms = map[string]string{protocolKey + "=classic": "eager"}
 
 // Read returns the change that a reader has typed. It takes any of Kafka's settings, and a value as
 // people write it, such as retention.ms=2h.
@@ -44,11 +40,10 @@ func Read(w *world.World, key, text string) (Change, error) {
 	if err != nil {
 		return Change{}, err
 	}
-	if slices.Contains(unoffered[key], text) {
-		return Change{Setting: setting, Value: text}, nil
-	}
-	value, err := setting.Read(w, cmp.Or(synonyms[key+"="+text], text))
-	return Change{Setting: setting, Value: value}, err
+	value, err := readValue(setting, text)
+	isPlain := func(p *world.Producer) bool { return p.Client.Config.TransactionalID == "" }
+	return Change{Setting: setting, Value: value, isForAll: !slices.ContainsFunc(w.Producers,
+		isPlain) && endsIdempotence(lesson.Setting{Name: key, Value: value})}, err
 }
 
 // topicDefaults are a broker's defaults for new topics. Every topic of a scene states its own, so a
@@ -56,19 +51,17 @@ func Read(w *world.World, key, text string) (Change, error) {
 var topicDefaults = map[string]string{"default.replication.factor": factorKey,
 	"num.partitions": partitionsKey}
 
-func named(w *world.World, key string) (*Setting, error) {
+func named(w *world.World, key string) (*configs.Config, error) {
 	key = cmp.Or(topicDefaults[key], key)
-	if key == partitionsKey {
-		return &Setting{Key: key, scope: ofTopic, values: "1 2 3 4 5 6 7 8"}, nil
-	}
-	if offered := Find(key); offered != nil {
+	if offered := Find(key); offered != nil && (offered.Cures != "" || key == partitionsKey) {
 		return offered, nil
 	}
 	all := Keys()
 	for _, owner := range owners {
 		names := owner.names()
 		if owner.isIn(w) && slices.Contains(names, key) {
-			return &Setting{Key: key, scope: owner.scope}, nil
+			return cmp.Or(configs.Of(owner.Owner, key),
+				&configs.Config{Key: key, Owner: owner.Owner}), nil
 		}
 		all = append(all, names...)
 	}
@@ -83,43 +76,33 @@ type UnknownError struct{ Key, Nearest string }
 
 func (e *UnknownError) Error() string { return "there is no setting " + strconv.Quote(e.Key) }
 
-// inUnits spells a time or a size as Kafka does. Any other text is left for Kafka's own checks.
-func inUnits(key, text string) string {
-	if unit := quantity.OfConfig(key); unit != "" {
-		if n, ok := unit.Parse(text); ok {
-			return unit.Text(n)
-		}
-	}
-	return text
-}
-
 // inEffect returns the setting's value in each member of a cast that it applies to. A value is
 // empty if the world does not tell it.
-func (s *Setting) inEffect(w *world.World, cast subject.Cast) (values []string) {
-	switch s.scope {
-	case ofCluster:
+func inEffect(w *world.World, s *configs.Config, cast subject.Cast) (values []string) {
+	switch s.Owner {
+	case configs.Cluster:
 		if s.Key != "compaction" || slices.ContainsFunc(cluster.TopicList(w, 0), isCompacted) {
 			values = append(values, clusterValue(&w.Clusters[0], s.Key))
 		}
-	case ofTopic:
+	case configs.Topic:
 		for _, t := range cluster.TopicList(w, 0) {
 			applies := s.Key != "delete.retention.ms" || isCompacted(t)
 			if t.Exists() && !t.Internal() && applies && cast.Topics.Allows(t.Name) {
-				values = append(values, topicValue(&t, s.Key))
+				values = append(values, topicValue(&t, s))
 			}
 		}
-	case ofProducer:
+	case configs.Producer:
 		for _, p := range w.Producers {
 			applies := s.Key != "transaction.timeout.ms" || p.Client.Config.TransactionalID != ""
 			if applies && cast.Clients.Allows(p.Client.Name) {
-				values = append(values, producerValue(p, s.Key))
+				values = append(values, s.ValueIn(p.Client.Config.Get))
 			}
 		}
-	case ofMaker:
+	case configs.Maker:
 		for _, m := range w.Makers {
 			values = append(values, makerValue(m, s.Key))
 		}
-	case ofConsumer:
+	case configs.Consumer:
 		for i := range w.Members {
 			if m := &w.Members[i]; cast.Clients.Allows(m.Name) || cast.Clients.Allows(m.Group) {
 				values = append(values, memberValue(m, s.Key))
@@ -139,30 +122,18 @@ func clusterValue(c *world.Cluster, key string) string {
 	return value
 }
 
-func topicValue(t *metadata.Topic, key string) string {
-	if key == factorKey {
+func topicValue(t *metadata.Topic, s *configs.Config) string {
+	switch s.Key {
+	case factorKey:
 		return strconv.Itoa(len(t.Parts[0].Replicas))
-	}
-	if key == partitionsKey {
+	case partitionsKey:
 		return strconv.Itoa(len(t.Parts))
 	}
-	if small, _ := t.Config.Get(smallSegmentKey); key == segmentKey && number(small) > 0 {
-		return small
-	}
-	value, _ := t.Config.Get(key)
-	return value
-}
-
-func producerValue(p *world.Producer, key string) string {
-	value, _ := p.Client.Config.Get(key)
-	if key == "acks" {
-		return strings.Replace(value, "-1", "all", 1)
-	}
-	return value
+	return s.ValueIn(t.Config.Get)
 }
 
 func memberValue(m *world.Member, key string) string {
-	if key == protocolKey {
+	if key == ProtocolKey {
 		return m.Config.Protocol()
 	}
 	return actions.ConsumerValue(m, key)

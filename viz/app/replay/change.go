@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	"highwater/book/lesson"
+	"highwater/core/configs"
 	"highwater/core/metadata"
 	"highwater/explain/subject"
 	"highwater/sim/line"
+	"highwater/sim/rerun"
 	"highwater/sim/world"
 	"highwater/viz/app/actions"
 	"highwater/viz/cluster"
@@ -16,9 +18,11 @@ import (
 
 // Change is another value of a setting, or a lesson's remedy. The zero value changes nothing.
 type Change struct {
-	Setting *Setting
+	Setting *configs.Config
 	Value   string
 	Remedy  *lesson.Remedy
+	// isForAll gives it to a transactional producer too, though Kafka will refuse it there.
+	isForAll bool
 }
 
 // weakens reports whether the change gives up a guarantee that a world has.
@@ -26,15 +30,15 @@ func (c Change) weakens(w *world.World) bool {
 	if c.Setting == nil {
 		return false
 	}
-	safer := strings.Fields(c.Setting.safer)
-	return slices.ContainsFunc(c.Setting.inEffect(w, subject.Cast{}), func(value string) bool {
+	safer := c.Setting.Safer.Words()
+	return slices.ContainsFunc(inEffect(w, c.Setting, subject.Cast{}), func(value string) bool {
 		return slices.Index(safer, value) > slices.Index(safer, c.Value)
 	})
 }
 
-// Implied lists the producers' configs that differ between the ends of two runs, other than those
+// Implied lists the clients' configs that differ between the ends of two runs, other than those
 // that the change names. Kafka rejects some pairs, and turns idempotence on or off to suit others.
-func (c Change) Implied(own, other *world.World) (configs []string) {
+func (c Change) Implied(own, other *world.World) (list []string) {
 	if c.Setting == nil {
 		return nil
 	}
@@ -48,35 +52,43 @@ func (c Change) Implied(own, other *world.World) (configs []string) {
 			if before == nil {
 				continue
 			}
-			value := producerValue(changed, key)
-			if producerValue(before, key) == value {
+			setting := configs.Config{Key: key}
+			value := setting.ValueIn(changed.Client.Config.Get)
+			if setting.ValueIn(before.Client.Config.Get) == value {
 				continue
 			}
-			if config := key + "=" + value; !slices.Contains(configs, config) {
-				configs = append(configs, config)
+			if config := key + "=" + value; !slices.Contains(list, config) {
+				list = append(list, config)
 			}
 		}
 	}
-	return configs
+	isConverted := func(m world.Member) bool {
+		before := own.Member(m.Name)
+		return before != nil && !before.Config.Classic && m.Config.Classic
+	}
+	if c.Setting.Key != ProtocolKey && slices.ContainsFunc(other.Members, isConverted) {
+		list = append(list, ProtocolKey+"=classic")
+	}
+	return list
 }
 
-// configs are those that the change sets in a scope.
-func (c Change) configs(in scope) []lesson.Setting {
+// settings are those that the change sets in a scope.
+func (c Change) settings(in configs.Owner) []lesson.Setting {
 	const strategy = "partition.assignment.strategy"
-	classic := lesson.Setting{Name: protocolKey, Value: "classic"}
+	classic := lesson.Setting{Name: ProtocolKey, Value: "classic"}
 	switch {
 	case c.Remedy != nil:
 		return remedyConfigs(c.Remedy, in)
-	case c.Setting == nil || c.Setting.scope != in:
+	case c.Setting == nil || c.Setting.Owner != in:
 		return nil
 	case c.Setting.Key == autoCommitKey: // without it, the application has to commit
 		return []lesson.Setting{{Name: autoCommitKey, Value: c.Value},
 			{Name: "highwater.commit.sync", Value: strconv.FormatBool(c.Value == "false")}}
 	case c.Setting.Key == sessionKey: // under KIP-848, the broker decides it
 		return []lesson.Setting{classic, {Name: sessionKey, Value: c.Value}}
-	case c.Setting.Key == protocolKey && c.Value == "eager":
+	case c.Setting.Key == ProtocolKey && c.Value == "eager":
 		return []lesson.Setting{classic, {Name: strategy, Value: "RangeAssignor"}}
-	case c.Setting.Key == protocolKey && c.Value == "cooperative":
+	case c.Setting.Key == ProtocolKey && c.Value == "cooperative":
 		return []lesson.Setting{classic, {Name: strategy, Value: "CooperativeStickyAssignor"}}
 	}
 	return []lesson.Setting{{Name: c.Setting.Key, Value: c.Value}}
@@ -84,16 +96,24 @@ func (c Change) configs(in scope) []lesson.Setting {
 
 // remedyConfigs returns the configs that a remedy sets in a scope. A remedy sets no configs of
 // consumers or of MirrorMaker.
-func remedyConfigs(remedy *lesson.Remedy, in scope) []lesson.Setting {
+func remedyConfigs(remedy *lesson.Remedy, in configs.Owner) []lesson.Setting {
 	switch in {
-	case ofCluster:
+	case configs.Cluster:
 		return remedy.Cluster
-	case ofTopic:
+	case configs.Topic:
 		return remedy.Topic
-	case ofProducer:
+	case configs.Producer:
 		return remedy.Producer
 	}
 	return nil
+}
+
+// edit is nil for the zero Change.
+func (c Change) edit() rerun.Edit {
+	if c == (Change{}) {
+		return nil
+	}
+	return c.apply
 }
 
 // apply returns a command with the change's configs in place of those that conflict with them. A
@@ -122,29 +142,12 @@ func (c Change) apply(w *world.World, l line.Line) line.Line {
 
 // configsIn lists the change's configs that belong in a command.
 func (c Change) configsIn(w *world.World, l line.Line) []lesson.Setting {
-	var configs []lesson.Setting
-	switch l.Verb {
-	case "cluster", "configure":
-		configs = c.configs(ofCluster)
-	case "topic", "alter":
-		configs = c.configs(ofTopic)
-	case "producer":
-		configs = c.configs(ofProducer)
-	case "consumer", "restart-group", "consume":
-		configs = c.configs(ofConsumer)
-	case "mirrormaker":
-		configs = c.configs(ofMaker)
-	case "restart":
-		switch name := l.Value("client"); {
-		case len(l.Extra()) == 0: // it keeps its configs
-		case w.Producer(name) != nil:
-			configs = c.configs(ofProducer)
-		case w.Member(name) != nil:
-			configs = c.configs(ofConsumer)
-		}
+	owner, hasSettings := rerun.OwnerOf(w, l)
+	if !hasSettings {
+		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(configs),
-		func(s lesson.Setting) bool { return !takes(l, s) })
+	return slices.DeleteFunc(slices.Clone(c.settings(owner)),
+		func(s lesson.Setting) bool { return !c.takes(l, s) })
 }
 
 // argumentOfConsume has the only configs of a consumer that reads once.
@@ -155,7 +158,7 @@ var argumentOfConsume = map[string]string{isolationKey: "isolation", resetKey: r
 //   - A consume command takes only what it has an argument for.
 //   - A topic command takes every config, unless the topic holds the consumers' offsets.
 //   - Any other command takes every config, except that a transactional producer stays idempotent.
-func takes(l line.Line, s lesson.Setting) bool {
+func (c Change) takes(l line.Line, s lesson.Setting) bool {
 	switch l.Verb {
 	case "consume":
 		return argumentOfConsume[s.Name] != ""
@@ -167,7 +170,7 @@ func takes(l line.Line, s lesson.Setting) bool {
 		return l.Value("topic") != metadata.ConsumerOffsets
 	}
 	_, transactional := l.Get("transactional.id")
-	return !transactional || !endsIdempotence(s)
+	return c.isForAll || !transactional || !endsIdempotence(s)
 }
 
 // endsIdempotence reports whether a config turns idempotence off, or has a value that Kafka rejects
@@ -185,12 +188,12 @@ func conflicts(s lesson.Setting, key, value string) bool {
 	switch {
 	case key == "enable.idempotence" && value == "true" && endsIdempotence(s):
 		return true
-	case s.Name == segmentKey && key == smallSegmentKey:
+	case s.Name == segmentKey && key == configs.SmallSegmentKey:
 		return true
 	case strings.Contains(key, "->"): // MirrorMaker's has the prefix of a flow
 		return strings.HasSuffix(key, "."+s.Name)
-	case s.Name == protocolKey && s.Value == "consumer":
-		return slices.Contains([]string{protocolKey, "partition.assignment.strategy", sessionKey,
+	case s.Name == ProtocolKey && s.Value == "consumer":
+		return slices.Contains([]string{ProtocolKey, "partition.assignment.strategy", sessionKey,
 			"heartbeat.interval.ms"}, key)
 	}
 	return actions.Displaces(s.Name, s.Value, key, value)

@@ -1,6 +1,5 @@
-// Package replay plays some commands again with one thing changed.
+// Package replay changes one setting of a scene or a history, which package rerun then plays.
 //
-// "Try it yourself" plays a scene's Script with another setting or with a fault.
-// "Run again with…" gives a history's commands at the same simulated times, lets their retries
-// settle, ranks the outcomes, and finds where two runs part.
+// For "Run again with…" it chooses the changes that suit an answer, lets their retries settle,
+// ranks the outcomes, and finds where two runs part.
 package replay

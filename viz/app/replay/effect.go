@@ -18,7 +18,7 @@ const (
 	// Worse: there is no gain, or some run loses or skips records, or stops a flow for good.
 	Worse
 	Same
-	// Impossible: with the change, the cluster, a topic or a client cannot be created.
+	// Impossible: Kafka refuses the change in this history.
 	Impossible
 )
 
@@ -27,7 +27,7 @@ type Pair struct{ Own, Other world.Outcome }
 
 // Difference is a gain or a price.
 type Difference struct {
-	Measure *Measure
+	Measure *world.Measure
 	// Runs is in how many of the effect's runs it holds, and Pair is one of those.
 	Runs int
 	Pair
@@ -65,20 +65,17 @@ func effectOf(c Change, own, other []*result) Effect {
 	e.Change, e.Skipped = c, other[0].skipped
 	e.Unsettled = *own[0].last
 	e.Implied = c.Implied(own[0].end, other[0].end)
-	if other[0].incomplete {
-		e.Verdict, e.Gains, e.Prices = Impossible, nil, nil
-	}
 	return e
 }
 
 // judge finds the differences in the runs of a change, and gives the verdict.
 func judge(pairs []Pair, weakens bool) Effect {
 	e := Effect{Runs: len(pairs), Pair: pairs[0], Weakens: weakens}
-	for i := range Measures {
-		if gain, found := gainIn(&Measures[i], pairs); found {
+	for i := range world.Measures {
+		if gain, found := gainIn(&world.Measures[i], pairs); found {
 			e.Gains = append(e.Gains, gain)
 		}
-		if price, found := priceIn(&Measures[i], pairs); found {
+		if price, found := priceIn(&world.Measures[i], pairs); found {
 			e.Prices = append(e.Prices, price)
 		}
 	}
@@ -94,7 +91,7 @@ func judge(pairs []Pair, weakens bool) Effect {
 }
 
 // gainIn reports a gain if some run has it. It also holds in a run that has nothing to cure.
-func gainIn(m *Measure, pairs []Pair) (gain Difference, found bool) {
+func gainIn(m *world.Measure, pairs []Pair) (gain Difference, found bool) {
 	gain.Measure = m
 	for _, p := range pairs {
 		better := p.Compare(m) < 0
@@ -110,7 +107,7 @@ func gainIn(m *Measure, pairs []Pair) (gain Difference, found bool) {
 }
 
 // priceIn reports a price if some run has it. A stall that does not end stands for the others.
-func priceIn(m *Measure, pairs []Pair) (price Difference, found bool) {
+func priceIn(m *world.Measure, pairs []Pair) (price Difference, found bool) {
 	price.Measure = m
 	for _, p := range pairs {
 		if p.Compare(m) <= 0 {
@@ -127,23 +124,26 @@ func priceIn(m *Measure, pairs []Pair) (price Difference, found bool) {
 }
 
 // Compare is negative if the change clearly improves a measure, and positive if it worsens it.
-func (p Pair) Compare(m *Measure) int {
+func (p Pair) Compare(m *world.Measure) int {
 	// A record that outlasts the settling has not failed yet, and is no success either.
 	p.Own.Failed += p.Own.Pending
 	p.Other.Failed += p.Other.Pending
-	sign := m.compare(&p.Other, &p.Own)
+	sign := compare(m, &p.Other, &p.Own)
 	switch {
 	case m.Irreversible && m.Of(&p.Other) > m.Of(&p.Own): // no such record is noise
 		return 1
 	case m.ID == "dropped" && m.Of(&p.Own) <= noise:
 		return 0 // any restart can catch a lingering record
-	case m.ID == "reads" && sign < 0 && p.Compare(&Measures[measureIndex("writes")]) > 0:
+	case m.ID == "reads" && sign < 0 && p.Compare(world.MeasureOf("writes")) > 0:
 		return 0 // the consumers merely have nothing to read
 	}
 	return sign
 }
 
-func (d *Difference) severity() int { return measureIndex(d.Measure.ID) }
+func (d *Difference) severity() int {
+	return slices.IndexFunc(world.Measures,
+		func(m world.Measure) bool { return m.ID == d.Measure.ID })
+}
 
 // lasts reports whether it is a stall that does not end.
 func (d *Difference) lasts() bool {
@@ -159,7 +159,7 @@ func (e *Effect) Harms() bool {
 }
 
 // gain returns the gain in a measure, or nil.
-func (e *Effect) gain(m *Measure) *Difference {
+func (e *Effect) gain(m *world.Measure) *Difference {
 	if i := slices.IndexFunc(e.Gains, func(d Difference) bool { return d.Measure == m }); i >= 0 {
 		return &e.Gains[i]
 	}
@@ -167,7 +167,7 @@ func (e *Effect) gain(m *Measure) *Difference {
 }
 
 // Leading returns the effect with its gain in a measure first.
-func (e Effect) Leading(m *Measure) *Effect {
+func (e Effect) Leading(m *world.Measure) *Effect {
 	if gain := e.gain(m); gain != nil {
 		rest := slices.DeleteFunc(slices.Clone(e.Gains), func(d Difference) bool {
 			return d.Measure == m
@@ -178,13 +178,13 @@ func (e Effect) Leading(m *Measure) *Effect {
 }
 
 // Cures reports whether the change is better, and improves a measure in every run.
-func (e *Effect) Cures(m *Measure) bool {
+func (e *Effect) Cures(m *world.Measure) bool {
 	gain := e.gain(m)
 	return e.Verdict == Better && gain != nil && gain.Runs == e.Runs
 }
 
 // Worst is the most severe measure that is above zero in the user's run.
-func (e *Effect) Worst() *Measure {
-	at := slices.IndexFunc(Measures, func(m Measure) bool { return m.Of(&e.Own) > 0 })
-	return &Measures[max(at, 0)]
+func (e *Effect) Worst() *world.Measure {
+	at := slices.IndexFunc(world.Measures, func(m world.Measure) bool { return m.Of(&e.Own) > 0 })
+	return &world.Measures[max(at, 0)]
 }

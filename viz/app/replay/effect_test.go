@@ -56,7 +56,7 @@ func TestVerdicts(t *testing.T) {
 }
 
 func TestOnlyWhatHoldsInEveryRunIsACure(t *testing.T) {
-	writes := &Measures[measureIndex("writes")]
+	writes := world.MeasureOf("writes")
 	gain := Pair{Own: world.Outcome{Writes: waited(11)}, Other: world.Outcome{Writes: waited(7)}}
 	same := Pair{Own: gain.Own, Other: gain.Own}
 	loss := Pair{Own: gain.Own, Other: world.Outcome{Lost: 3}}

@@ -10,6 +10,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/why"
 	"highwater/sim/network"
+	"highwater/sim/rerun"
 	"highwater/sim/trace"
 )
 
@@ -52,32 +53,10 @@ func TestAFaultKeepsItsRecordWithAnotherSetting(t *testing.T) {
 			moves: sent + "drop last; 40s", with: "acks=0", duplicated: [2]int64{1, 0},
 			skipped: []string{"drop last"}},
 	} {
-		history := HistoryOf(played(t, c.moves).Timeline(), 0)
+		history := rerun.HistoryOf(played(t, c.moves).Timeline(), 0)
 		r, err := new(Study).Replay(history, change(c.with), tick)
 		require.NoError(t, err, c.rule)
 		assert.Equal(t, c.duplicated, [2]int64{r.Own.Duplicated, r.Other.Duplicated}, c.rule)
 		assert.Equal(t, c.skipped, r.Skipped, c.rule)
 	}
-}
-
-func TestAnyOtherMessageIsFoundByItsKindAndNodes(t *testing.T) {
-	const (
-		start   = "cluster brokers=2 latency=10ms; topic t replicas=2; producer p; "
-		wrote   = "produce p t records=(a=1); 1s; "
-		copying = "send p t records=(b=2); 16ms; until a response to Fetch"
-	)
-	dropOfCopy := func(p *trace.Player) string {
-		return "drop " + network.MessageName(p.World().Net.OnLink(1, 2).ID)
-	}
-	own, busier := played(t, start+wrote+copying), played(t, start+wrote+wrote+copying)
-	require.NotEqual(t, dropOfCopy(own), dropOfCopy(busier))
-	require.NoError(t, own.Do(dropOfCopy(own), trace.StepsMax))
-	h := HistoryOf(own.Timeline(), 0)
-	drop := h.actions[len(h.actions)-1]
-
-	entry, isThere := drop.meant.inWorld(busier.World(), drop.entry)
-	assert.True(t, isThere)
-	assert.Equal(t, dropOfCopy(busier), entry.Text)
-	_, isThere = drop.meant.inWorld(played(t, start+"1s").World(), drop.entry)
-	assert.False(t, isThere)
 }

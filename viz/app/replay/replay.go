@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"highwater/core/api"
+	"highwater/sim/rerun"
 	"highwater/sim/trace"
 	"highwater/sim/world"
 )
@@ -28,12 +29,12 @@ type Replay struct {
 	Parting int
 	// Rest is the last such step, or else the last of all.
 	Rest    int
-	Measure *Measure
+	Measure *world.Measure
 	// ScoredAt is the time at which the user's own run has its outcome in Effect.
 	ScoredAt api.Time
 }
 
-func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
+func newReplay(h *rerun.History, own, other *trial, tick api.Span) (*Replay, error) {
 	r := &Replay{Effect: effectOf(other.change, []*result{own.result}, []*result{other.result}),
 		ScoredAt: own.result.end.Now}
 	differs := r.difference()
@@ -49,16 +50,16 @@ func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
 	}
 	first, second := own.before(from), other.before(from)
 	for last := to.Add(savingMax); ; to = to.Add(slice) {
-		err := errors.Join(first.play(h, own.change, from, to, tick),
-			second.play(h, other.change, from, to, tick))
+		err := errors.Join(first.play(h, from, to, tick),
+			second.play(h, from, to, tick))
 		if err != nil {
 			return nil, err
 		}
-		if to >= last || !r.isSaving(first.player.World(), second.player.World()) {
+		if to >= last || !r.isSaving(first.Player().World(), second.Player().World()) {
 			break
 		}
 	}
-	r.Original, r.Changed = first.player.Timeline(), second.player.Timeline()
+	r.Original, r.Changed = first.Player().Timeline(), second.Player().Timeline()
 	r.Start, r.Rest = r.Original.StepAt(from), r.Original.Len()
 	original, changed := r.Original.Walk(), r.Changed.Walk()
 	differsAt := func(n int) bool {
@@ -80,14 +81,13 @@ func newReplay(h *History, own, other *trial, tick api.Span) (*Replay, error) {
 // difference. Records fail long after the stall that shows why, so they come last.
 func (r *Replay) difference() func(own, other *world.Outcome) bool {
 	sign := 0
-	for i := range slices.Backward(Measures) {
-		if m := &Measures[i]; r.Compare(m) != 0 && (r.Measure == nil || m.ID != "failed") &&
-			r.Verdict != Impossible {
+	for i := range slices.Backward(world.Measures) {
+		if m := &world.Measures[i]; r.Compare(m) != 0 && (r.Measure == nil || m.ID != "failed") {
 			r.Measure, sign = m, r.Compare(m)
 		}
 	}
 	return func(own, other *world.Outcome) bool {
-		if r.Measure == nil || r.Measure.compare(other, own) != sign {
+		if r.Measure == nil || compare(r.Measure, other, own) != sign {
 			return false
 		}
 		stall := r.Measure.Stall // two stalls that both go on look alike

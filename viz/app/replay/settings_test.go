@@ -1,16 +1,23 @@
 package replay
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+
+	"highwater/core/configs"
+	"highwater/sim/quantity"
 )
 
 func TestRangesHoldTheUsualValues(t *testing.T) {
-	for _, s := range settings {
-		for value := range strings.FieldsSeq(s.values) {
-			assert.True(t, s.within == "" || s.Range().Has(number(value)), "%s=%s", s.Key, value)
+	for c := range configs.All() {
+		if c.Range == "" {
+			continue
+		}
+		within, err := quantity.OfConfig(c.Key).ParseRange(c.Range)
+		assert.NoError(t, err, c.Key)
+		for _, value := range c.Values.Words() {
+			assert.True(t, within.Has(number(value)), "%s=%s", c.Key, value)
 		}
 	}
 }

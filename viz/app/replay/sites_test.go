@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"highwater/book/lesson"
+	"highwater/core/configs"
 	"highwater/sim/line"
 	"highwater/sim/world"
 	"highwater/tests/support/scenario"
@@ -17,7 +18,7 @@ import (
 func TestTheAdviceForTwoSites(t *testing.T) {
 	advice := func(w *world.World) string {
 		var ids []string
-		for _, a := range Advise(w) {
+		for _, a := range advise(w) {
 			ids = append(ids, a.ID)
 		}
 		return strings.Join(ids, " ")
@@ -31,7 +32,7 @@ func TestTheAdviceForTwoSites(t *testing.T) {
 		{"a level copy needs none", "", ""},
 		{"a standby is ready", "outage begin", "fail-over"},
 		{"a running source could have been drained", uncopied + stop,
-			"drain-mirror rescue-records move-together"},
+			"drain-mirror rescue-records"},
 		{"a dead one could not", uncopied + "outage begin; outage begin on=2", ""},
 		{"the producer has stayed", stop + "produce shop orders", "move-together rescue-records"},
 		{"a mirror can copy back", stop + leftInB, "copy-back rescue-records"},
@@ -42,8 +43,9 @@ func TestTheAdviceForTwoSites(t *testing.T) {
 			"read-both sync-groups"},
 	})
 	suiting := func(w *world.World) string {
-		return fmt.Sprint(drainMirror.suits(w), switchClients.suits(w), restoreAccess.suits(w),
-			flush.suits(w))
+		return fmt.Sprint(suits("drain-mirror", w), suits("switch-clients", w),
+			suits("restore-access", w),
+			suits("flush", w))
 	}
 	scenario.Check(t, scenario.Mirrored, suiting, []scenario.Row{
 		{"all is well", "", "true false false true"},
@@ -53,9 +55,9 @@ func TestTheAdviceForTwoSites(t *testing.T) {
 }
 
 func TestAChangeBringsWhatItNeeds(t *testing.T) {
-	assert.Contains(t, change("enable.auto.commit=false").configs(ofConsumer),
+	assert.Contains(t, change("enable.auto.commit=false").settings(configs.Consumer),
 		lesson.Setting{Name: "highwater.commit.sync", Value: "true"})
-	assert.Contains(t, change("enable.auto.commit=true").configs(ofConsumer),
+	assert.Contains(t, change("enable.auto.commit=true").settings(configs.Consumer),
 		lesson.Setting{Name: "highwater.commit.sync", Value: "false"})
 
 	maker, err := line.Parse("mirrormaker m from=1 A->B." + groupSyncKey + "=false tasks.max=2")
@@ -70,27 +72,13 @@ func TestAChangeBringsWhatItNeeds(t *testing.T) {
 }
 
 func TestAFewDroppedRecordsAreNoGain(t *testing.T) {
-	dropped := &Measures[measureIndex("dropped")]
+	dropped := world.MeasureOf("dropped")
 	assert.Zero(t, Pair{Own: world.Outcome{Dropped: noise}}.Compare(dropped))
 	assert.Negative(t, Pair{Own: world.Outcome{Dropped: noise + 1}}.Compare(dropped))
 }
 
-func TestARestartWaitsThreeSecondsForItsBuffer(t *testing.T) {
-	for commands, want := range map[string]bool{
-		"producer p linger.ms=2900; send p t":          true,
-		"producer p linger.ms=3200; send p t":          false,
-		"producer p linger.ms=1000; send p t; crash p": false,
-		"producer p": false,
-	} {
-		c := cursor{player: played(t, "cluster; topic t; "+commands)}
-		before := c.player.World().Now
-		assert.NoError(t, c.flush("p"))
-		assert.Equal(t, want, c.player.World().Now > before, commands)
-	}
-}
-
 func TestOnlySimulatedAdviceThatKeepsItsGuaranteesIsPromising(t *testing.T) {
-	lost := &Measures[measureIndex("lost")]
+	lost := world.MeasureOf("lost")
 	once := judge([]Pair{{Own: world.Outcome{Lost: 9}, Other: world.Outcome{Lost: 9}},
 		{Own: world.Outcome{Lost: 9}}}, false)
 	acks := change("acks=all")

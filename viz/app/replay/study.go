@@ -2,10 +2,10 @@ package replay
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 
 	"highwater/core/api"
+	"highwater/sim/rerun"
 )
 
 const (
@@ -16,9 +16,6 @@ const (
 	roundLeast = 4 * api.Second
 	roundShare = 4
 )
-
-// ErrNoCluster is returned for a change with which a history cannot even begin.
-var ErrNoCluster = errors.New("the cluster cannot be created with this setting")
 
 // Runs is at how many start times a change is measured.
 const Runs = 5
@@ -31,7 +28,7 @@ var delays = [Runs]api.Span{0, 300 * api.Millisecond, 1400 * api.Millisecond,
 // Study measures changes on a history, in rounds of small pieces of work. Each trial goes on from
 // where the last round left it. The zero value has no history.
 type Study struct {
-	histories [Runs]History // by delay
+	histories [Runs]rerun.History // by delay
 	trials    []*trial
 	// wanted are the changes of the present round, and effects the latest that is known of each.
 	wanted  []Change
@@ -44,19 +41,18 @@ func (s *Study) End() api.Time { return s.histories[0].End }
 
 // Outdated reports whether a history needs a new round. While its clock is running, the rounds are
 // spaced out.
-func (s *Study) Outdated(h *History, running bool) bool {
+func (s *Study) Outdated(h *rerun.History, running bool) bool {
 	switch {
-	case !h.sameActions(&s.histories[0]):
+	case !h.HasSameActions(&s.histories[0]):
 		return true
 	case !running:
 		return h.End != s.End()
 	}
-	sinceAction := api.Span(h.End - h.until(len(h.actions)-1))
-	return !s.working && h.End >= s.End().Add(max(roundLeast, sinceAction/roundShare))
+	return !s.working && h.End >= s.End().Add(max(roundLeast, h.SinceAction()/roundShare))
 }
 
 // Begin starts a round. Trials of other changes are dropped.
-func (s *Study) Begin(h History, changes []Change) {
+func (s *Study) Begin(h rerun.History, changes []Change) {
 	s.setHistory(h)
 	s.wanted, s.working = slices.Clone(changes), len(changes) > 0
 	s.trials = slices.DeleteFunc(s.trials, func(t *trial) bool {
@@ -64,8 +60,8 @@ func (s *Study) Begin(h History, changes []Change) {
 	})
 }
 
-func (s *Study) setHistory(h History) {
-	same := h.sameActions(&s.histories[0])
+func (s *Study) setHistory(h rerun.History) {
+	same := h.HasSameActions(&s.histories[0])
 	if same && h.End == s.End() {
 		return
 	}
@@ -77,7 +73,7 @@ func (s *Study) setHistory(h History) {
 	}
 	old := s.histories
 	for run, delay := range delays {
-		s.histories[run] = h.delayed(delay)
+		s.histories[run] = h.Delayed(delay)
 	}
 	for _, t := range s.trials {
 		t.retarget(&old[t.run], &s.histories[t.run])
@@ -171,7 +167,7 @@ func (s *Study) compare(c Change) Effect {
 
 // Replay finishes one change at once, with the user's own timing, and plays the moment at which it
 // parts from a history in ticks of a length.
-func (s *Study) Replay(h History, c Change, tick api.Span) (*Replay, error) {
+func (s *Study) Replay(h rerun.History, c Change, tick api.Span) (*Replay, error) {
 	s.setHistory(h)
 	own, other := s.trial(Change{}, 0), s.trial(c, 0)
 	for _, t := range []*trial{own, other} {

@@ -31,7 +31,7 @@ func TestFollowingARandomHistoryEqualsReplayingIt(t *testing.T) {
 			finish(&following)
 			own := following.trial(Change{}, 0)
 			require.NoError(t, own.err)
-			require.Equal(t, p.World().Hash(), own.following.player.World().Hash(), seed)
+			require.Equal(t, p.World().Hash(), own.following.Player().World().Hash(), seed)
 			require.Equal(t, p.World().Outcome(), *own.result.last, seed)
 		}
 		var fresh Study

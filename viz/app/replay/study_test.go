@@ -11,6 +11,7 @@ import (
 	"highwater/core/api"
 	"highwater/explain/subject"
 	"highwater/sim/line"
+	"highwater/sim/rerun"
 	"highwater/sim/trace"
 )
 
@@ -36,8 +37,8 @@ func played(t *testing.T, moves string) *trace.Player {
 }
 
 // historyOf takes everything after the scene for the user's.
-func historyOf(p *trace.Player) History {
-	return HistoryOf(p.Timeline(), strings.Count(scene, ";")+1)
+func historyOf(p *trace.Player) rerun.History {
+	return rerun.HistoryOf(p.Timeline(), strings.Count(scene, ";")+1)
 }
 
 func change(text string) Change {
@@ -81,7 +82,7 @@ func TestTrafficEndsWhateverHasBecomeOfItsProducerAndTopic(t *testing.T) {
 	for _, moves := range []string{"crash p", "delete-topic t", "quorum down",
 		"cluster brokers=1; restart p on=2", "add-mirror; 20s; delete-topic t; restart p on=2"} {
 		r := replayed(t, scene+"; "+moves+"; 5s", "min.insync.replicas=2")
-		assert.NotEqual(t, Impossible, r.Verdict, moves)
+		assert.Positive(t, r.Other.Acknowledged, moves)
 	}
 }
 
@@ -103,19 +104,19 @@ func TestEveryValueOfEverySettingTakesEffect(t *testing.T) {
 		"restart c enable.auto.commit=false; restart p enable.idempotence=true linger.ms=1; " +
 		"cluster brokers=1; mirrormaker mm from=1 on=2 topics=(none); " +
 		"alter t min.insync.replicas=2; restart-group g group.protocol=classic; 1s"
-	for i := range settings {
-		s, history := &settings[i], moves
+	for _, s := range advisable() {
+		history := moves
 		if s.Key == "transaction.timeout.ms" {
 			history += "; producer bank transactional.id=bank"
 		}
 		p := played(t, history)
-		for _, value := range s.Values(p.World()) {
+		for _, value := range valuesIn(p.World(), s) {
 			c := Change{Setting: s, Value: value}
 			r, err := new(Study).Replay(historyOf(p), c, tick)
 			require.NoError(t, err)
 			assert.Empty(t, r.Skipped, "%s=%s", s.Key, value)
 			end := r.Changed.World(r.Changed.Len())
-			assert.Equal(t, []string{value}, s.inEffect(end, subject.Cast{}), s.Key)
+			assert.Equal(t, []string{value}, inEffect(end, s, subject.Cast{}), s.Key)
 		}
 	}
 }
@@ -128,9 +129,9 @@ func TestABlockingCommandDoesNotMoveLaterActions(t *testing.T) {
 	assert.False(t, blocking.Other.Writes.Open, "broker 1 died before it was alone in the ISR")
 
 	killedAt := func(tl *trace.Timeline) api.Time {
-		h := HistoryOf(tl, 0)
-		return h.actions[slices.IndexFunc(h.actions,
-			func(a action) bool { return a.entry.Text == "kill b1" })].at
+		entries := tl.Journal().Lines
+		i := slices.IndexFunc(entries, func(e trace.Entry) bool { return e.Text == "kill b1" })
+		return tl.Step(entries[i].At + 1).At
 	}
 	assert.Equal(t, killedAt(blocking.Original), killedAt(blocking.Changed))
 }
@@ -146,6 +147,14 @@ func TestATransactionalProducerKeepsItsAcks(t *testing.T) {
 	l, err := line.Parse("producer bank transactional.id=bank")
 	require.NoError(t, err)
 	assert.Equal(t, l.String(), change("acks=1").apply(played(t, scene).World(), l).String())
+}
+
+func TestWithOnlyTransactionalProducersKafkaRefusesAnotherAcks(t *testing.T) {
+	p := played(t, "cluster; topic t; producer bank transactional.id=bank; 1s")
+	weaker, err := Read(p.World(), "acks", "1")
+	require.NoError(t, err)
+	_, err = new(Study).Replay(rerun.HistoryOf(p.Timeline(), 0), weaker, tick)
+	assert.ErrorContains(t, err, "Cannot set a transactional.id")
 }
 
 func TestRoundsAreSpacedOutWhileTheClockRuns(t *testing.T) {

@@ -123,8 +123,7 @@ func (s *Stepper) Exchange(in *view.Input) *stepview.Exchange {
 		e.Rows, e.Result = v.Rows[1:v.At], whole.wordsOf(whole.current(), in.Lang).Headline
 	}
 	if fates := s.Root().steps.Fates; fates != nil && s.Head.Run.Lesson.History != nil {
-		_, differences := fates.Notes(in.Lang)
-		for _, note := range differences {
+		for _, note := range fates.Differences(in.Lang) {
 			e.Caveats = append(e.Caveats, note.Sentences())
 		}
 	}

@@ -109,7 +109,7 @@ func TestAnExchangeHasTheTurnsWithTheirFoldsClosed(t *testing.T) {
 
 	s = stepsOf(t, "cluster mirror.version=1; cluster mirror.version=1; topic orders; "+
 		"producer shop; produce shop orders count=1; mirror ab start from=1 on=2; wait 3s")
-	_, differences := s.Fates().Notes(i18n.EN)
+	differences := s.Fates().Differences(i18n.EN)
 	assert.Len(t, s.Exchange(inputOf(s)).Caveats, len(differences))
 	assert.NotEmpty(t, differences)
 }

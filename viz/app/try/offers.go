@@ -3,7 +3,6 @@ package try
 import (
 	"cmp"
 	"errors"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,11 +12,12 @@ import (
 	"highwater/sim/quantity"
 	"highwater/sim/trace"
 	"highwater/sim/world"
-	"highwater/text/amount"
 	"highwater/viz/app/player"
 	"highwater/viz/app/replay"
 	"highwater/viz/bare"
 	"highwater/viz/cluster"
+	"highwater/viz/words/answer"
+	"highwater/viz/words/incident"
 )
 
 // Line is the command that tries a setting, or a fault at the moment on display.
@@ -27,19 +27,29 @@ func Line(text string) string { return "again do=(" + text + ")" }
 func (s *Scene) changes() (list []replay.Change) {
 	declared := s.declared().Tries
 	if declared == nil {
-		declared = replay.Believed(s.script.End())
+		return s.OwnOffers()
 	}
 	for _, text := range declared {
-		change, err := s.read(text)
-		if err != nil {
-			continue // CheckTries reports it to the author
-		}
-		present, err := s.script.Present(change)
-		if err == nil && !slices.Equal(present, []string{change.Value}) {
+		// CheckTries reports an error to the author.
+		if change, err := s.read(text); err == nil && s.script.IsWorthTrying(change) {
 			list = append(list, change)
 		}
 	}
 	return list
+}
+
+// OwnOffers are the changes that follow from the scene's answer, whatever its author has declared.
+func (s *Scene) OwnOffers() []replay.Change {
+	findings := s.Answer()
+	var named, routine []string
+	for _, f := range findings {
+		if f.IsRoutine {
+			routine = append(routine, f.Config)
+		} else {
+			named = append(named, f.Config)
+		}
+	}
+	return s.script.Offers(answer.Causes(findings), named, routine)
 }
 
 // Check returns an error for the first setting in the scene's try= that cannot be tried. A figure
@@ -69,10 +79,11 @@ func textOf(c replay.Change) string { return c.Setting.Key + "=" + c.Value }
 
 // nameOf is a change for a sentence.
 func (s *Scene) nameOf(c replay.Change) string {
-	if said := s.inWords(c.Setting.Key, c.Value); said != c.Value {
-		return code(c.Setting.Key) + " = " + said
-	}
-	return code(textOf(c))
+	return s.settingWords().Setting(c.Setting.Key, c.Value)
+}
+
+func (s *Scene) settingWords() incident.Words {
+	return incident.Words{Texts: s.Texts, Lang: s.Lang}
 }
 
 // Settings are those of the scene's row, each with its present value.
@@ -89,7 +100,8 @@ func (s *Scene) Settings() []bare.TrySetting {
 			s.settings = append(s.settings, bare.TrySetting{Name: key, Present: s.present(change)})
 		}
 		s.settings[at].Values = append(s.settings[at].Values,
-			bare.Change{Label: s.inWords(key, change.Value), Line: Line(textOf(change))})
+			bare.Change{Label: s.settingWords().Value(key, change.Value),
+				Line: Line(textOf(change))})
 	}
 	return s.settings
 }
@@ -97,25 +109,9 @@ func (s *Scene) Settings() []bare.TrySetting {
 func (s *Scene) present(change replay.Change) string {
 	values, _ := s.script.Present(change) // only a change without an error is offered
 	for i := range values {
-		values[i] = s.inWords(change.Setting.Key, values[i])
+		values[i] = s.settingWords().Value(change.Setting.Key, values[i])
 	}
 	return cmp.Or(strings.Join(values, ", "), s.say("try.default"))
-}
-
-// inWords says a time or a size as a person does.
-func (s *Scene) inWords(key, value string) string {
-	const unlimitedFrom = 1 << 62
-	unit := quantity.OfConfig(key)
-	n, err := strconv.ParseInt(value, 10, 64)
-	switch {
-	case n == math.MaxInt32 && key == "retries":
-		return s.say("try.unlimited")
-	case err != nil || unit != quantity.Milliseconds && unit != quantity.Bytes:
-		return value
-	case n < 0 || n >= unlimitedFrom:
-		return s.say("try.unlimited")
-	}
-	return unit.Words(amount.Lang(s.Lang), n)
 }
 
 // Faults lists what can happen to those on stage after a step.

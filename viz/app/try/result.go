@@ -8,29 +8,29 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/explain/conversation"
-	"highwater/explain/fate"
+	"highwater/sim/rerun"
 	"highwater/viz/app/replay"
 	"highwater/viz/bare"
 	"highwater/viz/cluster"
-	"highwater/viz/parts/fateview"
+	"highwater/viz/words/answer"
 	"highwater/viz/words/fates"
 	"highwater/viz/words/turns"
 )
 
-// tell lays out a try and words its result. name says what the change is.
-func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *Try {
-	t := &Try{Run: s.runOf(tried, name, !endings.HasHarm()), scene: s,
-		Title: s.say("try.line", "change", name), Result: s.cards(endings, name)}
-	hasOtherFiles := tried.Faulted == 0 && s.addFiles(&t.Result, endings)
-	sameStep := func(step int) int { return step }
+// tell lays out a try and words its result. change is zero for a fault, and name says what it is.
+func (s *Scene) tell(c *comparison, change replay.Change, name string) *Try {
+	tried := c.Tried
+	t := &Try{Run: s.runOf(tried, name, !c.HasHarm()), scene: s,
+		Title: s.say("try.line", "change", name), Result: s.cards(c, change, name)}
 	asTold := s.Run.Tried(tried.Original, s.keptStops(sameStep, tried.Original.Len()), true)
+	decision := c.changed.decision(change, change.Value)
 	var own *turns.Told
 	for _, first := range s.firstSteps(tried, t.Result.IsSame) {
-		t.Steps = endings.Range(t.Run, tried.StepOf(first-1)+1, tried.Original, s.stage)
+		t.Steps = c.Range(t.Run, tried.StepOf(first-1)+1, tried.Original, s.stage)
 		own = turns.Tell(s.Texts, s.Lang, t.Run, t.Steps, nil)
 		original := turns.Tell(s.Texts, s.Lang, asTold,
-			endings.Range(asTold, first, tried.Original, s.stage), nil)
-		t.Result.Parting = s.parting(own, original, tried.Shared)
+			c.Range(asTold, first, tried.Original, s.stage), nil)
+		t.Result.Parting = s.parting(own, original, tried.Shared, decision)
 		if t.Result.Parting.Line != "" {
 			break
 		}
@@ -39,23 +39,14 @@ func (s *Scene) tell(tried *replay.Tried, endings *turns.Endings, name string) *
 	if fault := t.Run.FindStop(faultStop); fault >= 0 {
 		t.Start = t.Run.StopBeat(fault)
 	}
-	t.Result.Notes = s.notes(tried, endings)
-	switch {
-	case !t.Result.IsSame:
-	case hasOtherFiles:
-		t.Result.Verdict = s.say("try.same-but-files")
-	case t.Result.Parting.Line != "":
-		t.Result.Verdict = s.say("try.same-in-the-end")
-	case tried.Faulted == 0:
-		t.Result.Notes = append(t.Result.Notes, s.say("try.same-steps"))
-	}
+	t.Result.Notes = s.notes(c, change)
 	s.giveLines(t, own)
 	return t
 }
 
 // firstSteps are those from which to look for the parting: the scene's own first one, and for a
 // setting that matters an earlier one.
-func (s *Scene) firstSteps(tried *replay.Tried, isSame bool) []int {
+func (s *Scene) firstSteps(tried *rerun.Tried, isSame bool) []int {
 	first, end := s.steps.First, s.script.End()
 	isSend := func(e event.Event) bool {
 		return e.Kind == event.ClientAppended && e.Topic >= 0 &&
@@ -78,95 +69,30 @@ func (s *Scene) firstSteps(tried *replay.Tried, isSame bool) []int {
 	return []int{own}
 }
 
-func (s *Scene) words(table *fate.Table) fates.Words {
-	return fates.Words{Table: table, Texts: s.Texts, Lang: s.Lang}
-}
-
-func (s *Scene) cards(e *turns.Endings, name string) bare.TryResult {
-	rows := s.rowsToTell(e)
-	changed, original := s.words(e.Changed).Endings(rows)
-	result := bare.TryResult{IsSame: len(e.Differing) == 0, Verdict: e.Headline(s.Texts, s.Lang),
-		Cards: [2]bare.TryCard{
-			{Heading: s.say("try.as-told"), Sentences: original.Sentences,
-				Tone: string(original.Tone)},
-			{Heading: s.say("try.with-change", "change", name), Sentences: changed.Sentences,
-				Tone: string(changed.Tone)}}}
-	for i := range result.Cards {
-		if card := &result.Cards[i]; card.Sentences == nil {
-			card.Sentences = []string{s.say("try.no-records")}
-		}
+// parting words the step in which a changed setting has decided otherwise, or else the first at
+// which two conversations differ.
+func (s *Scene) parting(own, original *turns.Told, shared int,
+	decision answer.Finding) bare.Change {
+	said := func(told *turns.Told, t *conversation.Turn) string { return told.Words(t).Headline }
+	decides := func(t *conversation.Turn) bool {
+		return !decision.IsRoutine && t.Event.Why.Key() == decision.Reason
 	}
-	return result
-}
-
-// addFiles describes in each card a partition whose files differ, and reports whether one does.
-func (s *Scene) addFiles(result *bare.TryResult, e *turns.Endings) bool {
-	at, differs := s.differingFiles(e)
-	if !differs {
-		return false
-	}
-	for i, table := range []*fate.Table{e.Original, e.Changed} {
-		card := &result.Cards[i]
-		card.Sentences = append(card.Sentences, s.words(table).Files(at[i]))
-	}
-	return true
-}
-
-// rowsToTell are those that differ, and then those that are harmed in both runs. Without either,
-// they are those that the scene is about. Among each, the scene's own records come first.
-func (s *Scene) rowsToTell(e *turns.Endings) []fate.ComparedRow {
-	about := s.Run.SceneSubject(s.lastStop(), e.Original.World)
-	isOther := func(row fate.ComparedRow) bool { return !about.HasRecord(row.Record.Record) }
-	ownFirst := func(rows []fate.ComparedRow) []fate.ComparedRow {
-		isOwn := func(row fate.ComparedRow) bool { return !isOther(row) }
-		return slices.Concat(slices.DeleteFunc(slices.Clone(rows), isOther),
-			slices.DeleteFunc(slices.Clone(rows), isOwn))
-	}
-	harmed := slices.DeleteFunc(slices.Clone(e.Alike),
-		func(row fate.ComparedRow) bool { return row.Harms == nil })
-	if rows := slices.Concat(ownFirst(e.Differing), ownFirst(harmed)); len(rows) > 0 {
-		return rows
-	}
-	if own := slices.DeleteFunc(slices.Clone(e.Alike), isOther); len(own) > 0 {
-		return own
-	}
-	return e.Alike
-}
-
-// differingFiles finds, in each run, a partition on stage whose leader has another number of
-// segments. Another
-// size counts too, unless the records themselves explain it.
-func (s *Scene) differingFiles(e *turns.Endings) (at [2]fate.Place, differs bool) {
-	isOnStage := func(row *fate.Row) bool {
-		return s.stage.Topics.Allows(e.Original.TopicName(row.Partition.Topic))
-	}
-	for _, section := range e.Original.Sections(isOnStage) {
-		own, isThere := e.Changed.Counterpart(e.Original, section.Place)
-		if !isThere {
-			continue
-		}
-		was, is := e.Original.LeaderLog(section.Place), e.Changed.LeaderLog(own)
-		if was != nil && is != nil && (len(was.Segments) != len(is.Segments) ||
-			len(e.Differing) == 0 && differsInSize(was.SizeInBytes(), is.SizeInBytes())) {
-			return [2]fate.Place{section.Place, own}, true
-		}
-	}
-	return at, false
-}
-
-// differsInSize ignores less than a twentieth, such as the bytes of a longer timestamp.
-func differsInSize(a, b int64) bool { return max(a, b)-min(a, b) > min(a, b)/20 }
-
-// parting words the first step at which two conversations differ, with the rule behind it.
-func (s *Scene) parting(own, original *turns.Told, shared int) bare.Change {
-	said := func(told *turns.Told, t *conversation.Turn) string {
-		words := told.Words(t)
-		return strings.TrimSpace(words.Headline + " " + words.Explanation)
+	if i := slices.IndexFunc(own.Turns, decides); i >= 0 &&
+		!slices.ContainsFunc(original.Turns, decides) {
+		return bare.Change{Label: s.say("try.parting-decides", "step", said(own, own.Turns[i])),
+			Line: "steps to=" + strconv.Itoa(i+1)}
 	}
 	p := own.PartFrom(original.Conversation, shared,
-		func(t, o *conversation.Turn) bool { return said(own, t) == said(original, o) })
+		func(t, o *conversation.Turn) bool {
+			mine, other := own.Words(t), original.Words(o)
+			return mine.Headline == other.Headline && mine.Explanation == other.Explanation
+		})
 	if p == nil || len(own.Turns) == 0 {
 		return bare.Change{}
+	}
+	readsLike := func(told *turns.Told, headline string) int {
+		return slices.IndexFunc(told.Turns,
+			func(t *conversation.Turn) bool { return said(told, t) == headline })
 	}
 	var text string
 	var index int
@@ -177,6 +103,11 @@ func (s *Scene) parting(own, original *turns.Told, shared int) bare.Change {
 		index = slices.IndexFunc(own.Turns, func(t *conversation.Turn) bool {
 			return t.At >= at || t.Kind == conversation.Result
 		})
+	case p.Replaces && said(own, p.Turn) == said(original, p.Original),
+		p.Original == nil && shared == 0 && readsLike(original, said(own, p.Turn)) >= 0:
+		text = s.say("try.parting-decides", "step",
+			said(own, p.Turn)+" "+own.Words(p.Turn).Explanation)
+		index = own.Find(p.Turn.Address)
 	case p.Replaces:
 		text = s.say("try.parting-instead", "told", said(original, p.Original), "step",
 			said(own, p.Turn))
@@ -188,32 +119,43 @@ func (s *Scene) parting(own, original *turns.Told, shared int) bare.Change {
 		text = s.say("try.parting-tried", "step", said(own, p.Turn))
 		index = own.Find(p.Turn.Address)
 	default:
-		text = s.say("try.parting-time", "step", said(own, p.Turn), "is", fates.RoughMS(p.After),
-			"was", fates.RoughMS(p.OriginalAfter))
+		key, shift := "try.parting-later", p.After-p.OriginalAfter
+		if shift < 0 {
+			key, shift = "try.parting-earlier", -shift
+		}
+		text = s.say(key, "step", said(own, p.Turn), "ms", fates.RoughMS(shift))
 		index = own.Find(p.Turn.Address)
 	}
 	return bare.Change{Label: text, Line: "steps to=" + strconv.Itoa(index+1)}
 }
 
-// newDelay tells of the first client that has to wait only in the changed run, if there is one. No
-// record's fate shows an outage that has ended.
-func (s *Scene) newDelay(e *turns.Endings) []string {
-	known := s.words(e.Original).Delays()
-	for _, delay := range s.words(e.Changed).Delays() {
-		if !slices.ContainsFunc(known, func(n fateview.Note) bool { return n.Text == delay.Text }) {
-			return []string{strings.TrimSpace(delay.Text + " " + delay.Detail)}
+// laterFaults are the scene's own that still happen after the reader's.
+func (s *Scene) laterFaults(tried *rerun.Tried) (commands []string) {
+	for n := tried.Faulted + 1; tried.Faulted > 0 && n <= tried.Timeline.Len(); n++ {
+		if step := tried.Timeline.Step(n); answer.IsFault(step) {
+			commands = append(commands, step.Cause.Line)
 		}
 	}
-	return nil
+	return slices.Compact(commands)
 }
 
-func (s *Scene) notes(tried *replay.Tried, e *turns.Endings) (notes []string) {
+// notes say what else differs from the scene, and what the result rests on.
+func (s *Scene) notes(c *comparison, change replay.Change) (notes []string) {
 	const skippedMax, noticedFrom = 2, 5 * api.Second // less only lets messages arrive
-	if later := tried.LaterFaults(); later != nil {
+	tried := c.Tried
+	if implied := change.Implied(c.told.World, c.changed.World); implied != nil {
+		notes = append(notes, s.say("try.implied", "others", code(strings.Join(implied, ", "))))
+	}
+	if change.Setting != nil && !s.hasAlready(change) {
+		key := "try.with-" + strings.NewReplacer(".", "-", "=", "-").Replace(textOf(change))
+		if s.Texts.Has(key) {
+			notes = append(notes, s.say(key))
+		}
+	}
+	if later := s.laterFaults(tried); later != nil {
 		notes = append(notes,
 			s.say("try.later-faults", "commands", code(strings.Join(later, "; "))))
 	}
-	notes = append(notes, s.newDelay(e)...)
 	skipped := s.skippedIn(tried)
 	for _, move := range skipped[:min(len(skipped), skippedMax)] {
 		notes = append(notes, s.skippedNote(move))
@@ -222,15 +164,15 @@ func (s *Scene) notes(tried *replay.Tried, e *turns.Endings) (notes []string) {
 		notes = append(notes, s.say("try.skipped-more", "n", len(skipped)-skippedMax))
 	}
 	var known []string
-	for _, note := range s.words(e.Original).Differences() {
+	for _, note := range c.told.Differences() {
 		known = append(known, note.Text)
 	}
-	for _, note := range s.words(e.Changed).Differences() {
+	for _, note := range c.changed.Differences() {
 		if !slices.Contains(known, note.Text) {
 			notes = append(notes, note.Text)
 		}
 	}
-	if scale := e.Changed.World.Link.Real(1); scale > 1 {
+	if scale := c.changed.World.Link.Real(1); scale > 1 {
 		notes = append(notes, s.say("try.scale", "n", scale))
 	}
 	if tried.IsUnmet {

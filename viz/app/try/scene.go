@@ -6,6 +6,7 @@ import (
 	"highwater/core/event"
 	"highwater/explain/fate"
 	"highwater/explain/subject"
+	"highwater/sim/rerun"
 	"highwater/text/i18n"
 	"highwater/viz/app/player"
 	"highwater/viz/app/replay"
@@ -35,10 +36,10 @@ type Scene struct {
 	stops  []int
 	steps  turns.Range
 	stage  subject.Cast
-	script *replay.Script
+	script replay.Scene
 
 	settings []bare.TrySetting     // nil until they are asked for
-	told     *fate.Table           // likewise
+	told     *ending               // likewise
 	faults   map[int][]bare.Change // by step
 }
 
@@ -59,7 +60,7 @@ func NewScene(speaker Speaker, r *player.Run, figure *player.Figure) *Scene {
 	if s.stage.Topics == nil {
 		s.stage.Topics = s.busyTopics()
 	}
-	s.script = replay.ScriptOf(r.Timeline, s.steps.Last, s.stage)
+	s.script = replay.Scene{Script: rerun.ScriptOf(r.Timeline, s.steps.Last), Cast: s.stage}
 	return s
 }
 

@@ -10,8 +10,8 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/explain/conversation"
+	"highwater/sim/rerun"
 	"highwater/viz/app/player"
-	"highwater/viz/app/replay"
 	"highwater/viz/words/fates"
 	"highwater/viz/words/turns"
 	"highwater/viz/words/verbs"
@@ -58,7 +58,7 @@ func (s *Scene) withStop(stops []lesson.Stop, id string, step int, line string) 
 }
 
 // runOf lays out a try. Its fault and each move that it has made impossible get a stop.
-func (s *Scene) runOf(tried *replay.Tried, name string, isHarmless bool) *player.Run {
+func (s *Scene) runOf(tried *rerun.Tried, name string, isHarmless bool) *player.Run {
 	stops := s.keptStops(tried.StepOf, tried.Timeline.Len())
 	for i := range stops {
 		if scene := &stops[i].Scene; scene.Play != nil && tried.Faulted > 0 {
@@ -76,7 +76,7 @@ func (s *Scene) runOf(tried *replay.Tried, name string, isHarmless bool) *player
 	}
 	for i, skipped := range s.skippedIn(tried) {
 		key := "try.skipped-here"
-		if errors.Is(skipped.Cause, replay.ErrNoMessage) {
+		if errors.Is(skipped.Cause, rerun.ErrNoMessage) {
 			key = "try.skipped-message-here"
 		}
 		stops = s.withStop(stops, skippedStop+strconv.Itoa(i+1), skipped.Step,
@@ -86,17 +86,17 @@ func (s *Scene) runOf(tried *replay.Tried, name string, isHarmless bool) *player
 }
 
 // skippedIn leaves out the commands of earlier scenes.
-func (s *Scene) skippedIn(tried *replay.Tried) []replay.Skipped {
+func (s *Scene) skippedIn(tried *rerun.Tried) []rerun.Skipped {
 	return slices.DeleteFunc(slices.Clone(tried.Skipped),
-		func(skipped replay.Skipped) bool { return skipped.Original <= s.declared().From })
+		func(skipped rerun.Skipped) bool { return skipped.Original <= s.declared().From })
 }
 
 // moveOf says which message a fault has met in the scene as told. Any other command is quoted,
 // since
 // Kafka may have done the same by itself by now.
-func (s *Scene) moveOf(skipped replay.Skipped) string {
+func (s *Scene) moveOf(skipped rerun.Skipped) string {
 	command := code(s.Run.Timeline.Step(skipped.Original).Cause.Line)
-	if !errors.Is(skipped.Cause, replay.ErrNoMessage) {
+	if !errors.Is(skipped.Cause, rerun.ErrNoMessage) {
 		return command
 	}
 	narrator := verbs.Narrator{Texts: s.Texts, Lang: s.Lang, Timeline: s.Run.Timeline,
@@ -107,8 +107,8 @@ func (s *Scene) moveOf(skipped replay.Skipped) string {
 	return command + "."
 }
 
-func (s *Scene) skippedNote(skipped replay.Skipped) string {
-	if errors.Is(skipped.Cause, replay.ErrNoMessage) {
+func (s *Scene) skippedNote(skipped rerun.Skipped) string {
+	if errors.Is(skipped.Cause, rerun.ErrNoMessage) {
 		return s.say("try.skipped-message", "move", s.moveOf(skipped))
 	}
 	// Any further sentence advises the one who has typed the command.

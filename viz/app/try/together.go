@@ -1,6 +1,9 @@
 package try
 
-import "highwater/viz/app/replay"
+import (
+	"highwater/explain/fate"
+	"highwater/viz/app/replay"
+)
 
 // Other is the same scene with another value of its control, which Name says in words.
 type Other struct {
@@ -44,7 +47,8 @@ func (s *Scene) matters(change replay.Change, base []replay.Change) bool {
 	if errWithout != nil || errWith != nil { // Kafka refuses that pair, so nothing has been shown
 		return false
 	}
-	original, changed := readFates(without.Timeline), readFates(with.Timeline)
+	original := fate.Read(without.Timeline, 1, without.Timeline.Len(), nil)
+	changed := fate.Read(with.Timeline, 1, with.Timeline.Len(), nil)
 	return change.Implied(original.World, changed.World) == nil &&
 		len(s.compareTables(changed, original).Differing) > 0
 }

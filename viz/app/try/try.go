@@ -5,14 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/why"
-	"highwater/explain/fate"
 	"highwater/explain/subject"
 	"highwater/sim/line"
-	"highwater/sim/trace"
+	"highwater/sim/rerun"
 	"highwater/viz/app/player"
 	"highwater/viz/app/replay"
 	"highwater/viz/bare"
@@ -51,7 +49,7 @@ func (s *Scene) With(text string, step int) (*Try, error) {
 	case key == "" || strings.TrimSpace(value) == "":
 		return nil, s.Refuse("try.form")
 	case strings.Contains(value, "="):
-		return nil, s.Refuse("error.one-setting")
+		return nil, s.Refuse("try.one-setting")
 	}
 	change, err := s.read(text)
 	if err != nil {
@@ -65,28 +63,22 @@ func (s *Scene) With(text string, step int) (*Try, error) {
 	if err != nil {
 		return nil, s.worded(err)
 	}
-	endings := s.compare(tried)
 	isIgnored := func(e event.Event) bool {
 		return e.Why == why.ConfigIgnored &&
 			eventview.ConfigWarning(&e).Setting == change.Setting.Key
 	}
-	if slices.ContainsFunc(endings.Changed.Warnings, isIgnored) {
-		return nil, s.Refuse("try.not-modelled", "name", change.Setting.Key)
+	for n := 1; n <= tried.Timeline.Len(); n++ {
+		if slices.ContainsFunc(tried.Timeline.Step(n).Events, isIgnored) {
+			return nil, s.Refuse("try.not-modelled", "name", change.Setting.Key)
+		}
 	}
-	t := s.tell(tried, endings, s.nameOf(change))
+	t := s.tell(s.compare(tried), change, s.nameOf(change))
 	t.Text, t.change = textOf(change), change
-	if implied := change.Implied(endings.Original.World, endings.Changed.World); implied != nil {
-		t.Result.Notes = slices.Insert(t.Result.Notes, 0,
-			s.say("try.implied", "others", code(strings.Join(implied, ", "))))
-	}
 	return t, nil
 }
 
 func (s *Scene) withFault(text string, step int) (*Try, error) {
-	commands := strings.Split(text, ";")
-	for i := range commands {
-		commands[i] = strings.TrimSpace(commands[i])
-	}
+	commands := line.Split(text)
 	tried, err := s.script.WithFault(step, commands)
 	if err != nil {
 		return nil, s.worded(err)
@@ -98,7 +90,7 @@ func (s *Scene) withFault(text string, step int) (*Try, error) {
 			name = fault.Label
 		}
 	}
-	t := s.tell(tried, s.compare(tried), name)
+	t := s.tell(s.compare(tried), replay.Change{}, name)
 	t.Text, t.IsFault = text, true
 	return t, nil
 }
@@ -113,7 +105,7 @@ func (s *Scene) worded(err error) error {
 		return s.Refuse("try.unknown", "name", short(unknown.Key))
 	case errors.Is(err, replay.ErrNoOwner):
 		return s.Refuse("try.no-owner")
-	case errors.Is(err, replay.ErrTooMuchWork):
+	case errors.Is(err, rerun.ErrTooMuchWork):
 		return s.Refuse("try.too-much-work")
 	}
 	return err
@@ -130,25 +122,3 @@ func short(text string) string {
 
 // code keeps a reader's text from being read as markup.
 func code(text string) string { return "`" + short(text) + "`" }
-
-func readFates(tl *trace.Timeline) *fate.Table { return fate.Read(tl, 1, tl.Len(), nil) }
-
-func (s *Scene) compare(tried *replay.Tried) *turns.Endings {
-	original := s.told
-	if original == nil || tried.RanOn > 0 {
-		original = readFates(tried.Original)
-	}
-	if tried.RanOn == 0 {
-		s.told = original
-	}
-	return s.compareTables(readFates(tried.Timeline), original)
-}
-
-// compareTables leaves out the last records of a background traffic, which have no fate yet.
-func (s *Scene) compareTables(changed, original *fate.Table) *turns.Endings {
-	until := api.Never
-	if len(changed.World.Traffic) > 0 {
-		until = min(changed.World.Now, original.World.Now).Add(-api.Second)
-	}
-	return turns.CompareTables(changed, original, s.stage, until)
-}

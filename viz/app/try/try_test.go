@@ -113,9 +113,9 @@ func ownFigure(t *testing.T, try string) *app.Session {
 	return s
 }
 
-func TestASceneOffersWhatItDeclaresOrElseTheUsualGuarantees(t *testing.T) {
+func TestASceneOffersWhatItDeclaresOrElseWhatItsAnswerNames(t *testing.T) {
 	for try, want := range map[string][]string{
-		"": {"acks all: 0", "enable.idempotence true: false", "min.insync.replicas 1: 3"},
+		"": {"enable.idempotence true: false", "acks all: 0"},
 		"try=(acks=all, acks=1, acks=0, linger.ms=1s)": {"acks all: 1 0", "linger.ms 5 ms: 1 s"},
 	} {
 		var got []string

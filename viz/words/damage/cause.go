@@ -87,7 +87,7 @@ func (w writer) onlyCopy(entries []world.Damage) string {
 	switch n {
 	case 0:
 		return ""
-	case count(entries):
+	case Count(entries):
 		return " " + w.say("damage.alone", "setting", setting)
 	}
 	return " " + w.say("damage.some-alone", "setting", setting, "n", w.world.Link.Real(n))

@@ -36,7 +36,7 @@ func Describe(texts *i18n.Texts, lang i18n.Lang, w *world.World) []incident.Dama
 		var listed int64
 		groups := byCause(all, kind)
 		for _, entries := range groups {
-			items, listed = append(items, out.item(entries)), listed+count(entries)
+			items, listed = append(items, out.item(entries)), listed+Count(entries)
 		}
 		if len(groups) == 0 {
 			continue
@@ -76,7 +76,8 @@ func byCause(all []world.Damage, kind string) (groups [][]world.Damage) {
 	return groups
 }
 
-func count(entries []world.Damage) (n int64) {
+// Count is the number of records in some entries.
+func Count(entries []world.Damage) (n int64) {
 	for i := range entries {
 		n += entries[i].Count
 	}
@@ -207,7 +208,7 @@ func (w writer) sentence(key string, entries []world.Damage) string {
 		partition = w.say("damage.in-cluster", "name", partition,
 			"letter", cluster.Letter(d.Cluster))
 	}
-	return w.say(key, "n", w.world.Link.Real(count(entries)),
+	return w.say(key, "n", w.world.Link.Real(Count(entries)),
 		"partition", partition, "group", d.Cause.Group,
 		"broker", int64(d.Cause.Broker.Local()), "records", w.records(entries),
 		"related", w.related(entries))

@@ -26,12 +26,12 @@ func Worst(texts *i18n.Texts, lang i18n.Lang, w *world.World,
 			continue
 		}
 		main := slices.MaxFunc(groups,
-			func(a, b []world.Damage) int { return cmp.Compare(count(a), count(b)) })
+			func(a, b []world.Damage) int { return cmp.Compare(Count(a), Count(b)) })
 		text := out.cause(main)
 		if areRetriesReordered(main) {
 			text += " " + out.say("damage.retries-reordered")
 		}
-		if n := count(slices.Concat(groups...)) - count(main); n > 0 {
+		if n := Count(slices.Concat(groups...)) - Count(main); n > 0 {
 			text += " " + out.say("damage.other-causes", "n", w.Link.Real(n))
 		}
 		return out.summary(main), text
@@ -62,4 +62,30 @@ func Groups(all []world.Damage) (groups [][]world.Damage) {
 		groups = append(groups, byCause(all, kind)...)
 	}
 	return groups
+}
+
+// Short says in a few words what has happened to a group, and what holds of a run without that.
+// The second phrase is empty if it would name no record.
+func Short(texts *i18n.Texts, lang i18n.Lang, w *world.World,
+	group []world.Damage) (short, without string) {
+	out, d := writer{texts, lang, w}, &group[0]
+	n, first := w.Link.Real(Count(group)), d.Records[0]
+	if d.Kind == "blocked" || d.Kind == "reread" && repeatsARecord(group) {
+		n = min(n, int64(len(d.Records)), d.To-d.From)
+	}
+	records := out.name(first)
+	switch {
+	case first.Key == "" && first.Value == "":
+		records = out.say("answer.count", "n", n)
+	case d.Kind == "resurrected":
+		records = code(first.Key)
+	}
+	if n > 1 && d.Kind != "blocked" && first.Key+first.Value != "" {
+		records = out.say("turn.records-more", "list", records, "n", n-1)
+	}
+	args := []any{"records", records, "n", min(n, 2), "group", d.Cause.Group}
+	if key := "answer.without-" + string(d.Kind); texts.Has(key) {
+		without = out.say(key, args...)
+	}
+	return out.say("answer.short-"+string(d.Kind), args...), without
 }

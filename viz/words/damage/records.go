@@ -45,7 +45,7 @@ func (w writer) records(entries []world.Damage) string {
 			runs, complete = append(runs, run{d.To - 1, d.To}), false
 		}
 	}
-	named, more := strings.Join(names, ", "), count(entries)-repeats > int64(len(names))
+	named, more := strings.Join(names, ", "), Count(entries)-repeats > int64(len(names))
 	hasOffsets := entries[0].From >= 0 && len(w.partitions(entries)) == 1
 	switch {
 	case named == "" && hasOffsets:
@@ -77,7 +77,7 @@ func (w writer) related(entries []world.Damage) string {
 	if runs == nil {
 		return w.say("damage.elsewhere")
 	}
-	if int64(len(runs)) < count(entries) {
+	if int64(len(runs)) < Count(entries) {
 		return w.say("damage.and-others", "offsets", w.offsets(runs, true))
 	}
 	return w.offsets(runs, true)

@@ -206,7 +206,7 @@ func (w Words) reading(s *fate.Section, r *fate.Reader, row *fate.Row) fateview.
 	case times == 0 && row.Step == 0:
 		return fateview.Cell{Text: "?", Tone: fateview.Gone}
 	case times == 0:
-		return fateview.Cell{Text: "–", Note: w.miss(s.Missed(r, row)), Tone: fateview.Gone}
+		return fateview.Cell{Text: "–", Note: w.Miss(s.Missed(r, row)), Tone: fateview.Gone}
 	case times == 1 && r.HasLeft(row):
 		c.Text, c.Tone = w.say("fate.unprocessed"), fateview.Bad
 	case times > 1:
@@ -218,8 +218,8 @@ func (w Words) reading(s *fate.Section, r *fate.Reader, row *fate.Row) fateview.
 	return c
 }
 
-// miss is empty if nothing is known.
-func (w Words) miss(m fate.Miss) string {
+// Miss is empty if nothing is known.
+func (w Words) Miss(m fate.Miss) string {
 	switch {
 	case m.Pass != "":
 		return w.say("fate.passed-" + string(m.Pass))

@@ -190,17 +190,6 @@ func (w Words) placeName(at fate.Place) string {
 		"letter", cluster.Letter(at.Cluster))
 }
 
-// Files says how many segments a partition has at its leader, and how large they are together. It
-// is empty without a leader.
-func (w Words) Files(at fate.Place) string {
-	l := w.LeaderLog(at)
-	if l == nil {
-		return ""
-	}
-	return w.say("ending.files", "place", w.placeName(at), "n", len(l.Segments),
-		"size", l.SizeInBytes())
-}
-
 // RoughMS rounds a time to the largest unit of which it has ten.
 func RoughMS(span api.Span) int64 {
 	for _, unit := range []api.Span{24 * api.Hour, api.Hour, api.Minute, api.Second,

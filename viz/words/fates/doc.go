@@ -1,2 +1,3 @@
-// Package fates words the table of fates: its cells, and the harms and errors that stand above it.
+// Package fates words the table of fates: its cells, and where a history would go otherwise in
+// Kafka.
 package fates

@@ -10,6 +10,7 @@ import (
 	"highwater/sim/line"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/fateview"
+	"highwater/viz/story"
 	"highwater/viz/words/events"
 )
 
@@ -18,8 +19,15 @@ func (w Words) Differences() []fateview.Note {
 	return w.warnings(func(reason why.Why) bool { return !needsBrokers(reason) })
 }
 
-// uncreated names the settings that keep Kafka from creating a topic.
-func (w Words) uncreated() []fateview.Note { return w.warnings(needsBrokers) }
+// Surprises tell of topics that Kafka could not create or has created unasked, and of traffic that
+// a jump has held back.
+func (w Words) Surprises() []fateview.Note {
+	notes := w.warnings(needsBrokers)
+	for _, e := range w.AutoCreated {
+		notes = append(notes, w.autoCreation(e))
+	}
+	return append(notes, w.suspendedTraffic()...)
+}
 
 func needsBrokers(reason why.Why) bool {
 	return reason == why.ConfigNeedsBrokers || reason == why.ConfigMakerNeedsBrokers
@@ -29,20 +37,13 @@ func (w Words) warnings(isWanted func(why.Why) bool) (notes []fateview.Note) {
 	for _, e := range w.Warnings {
 		if isWanted(e.Why) {
 			notes = append(notes, fateview.Note{Tone: fateview.Warn,
-				Text: code(eventview.ConfigWarning(&e).Setting) + ": " + w.why(e)})
+				Text: code(eventview.ConfigWarning(&e).Setting) + ": " + w.Why(e)})
 		}
 	}
 	return notes
 }
 
-// autoCreated tells of each topic that no command has created. A typo in a name is the usual cause.
-func (w Words) autoCreated() (notes []fateview.Note) {
-	for _, e := range w.AutoCreated {
-		notes = append(notes, w.autoCreation(e))
-	}
-	return notes
-}
-
+// autoCreation tells of a topic that no command has created. A typo is the usual cause.
 func (w Words) autoCreation(e event.Event) fateview.Note {
 	topics := cluster.TopicList(w.World, e.Node.Cluster())
 	name, key := topics[e.Topic].Name, "fate.auto-created"
@@ -71,4 +72,24 @@ func (w Words) suspendedTraffic() []fateview.Note {
 	}
 	return []fateview.Note{{Tone: fateview.Warn, Text: w.say("fate.traffic-suspended"),
 		Detail: w.say("fate.traffic-kept")}}
+}
+
+// Why words an event's reason. A reason whose general text lists several cases, says what may
+// follow, or tells a passing state in the present tense, has another one here.
+func (w Words) Why(e event.Event) string {
+	key := "fate.why-" + e.Why.Key()
+	if !w.Texts.Has(key) {
+		key = "why." + e.Why.Key()
+	}
+	text, _ := story.Sourced(w.say(key, story.LocalArgs(w.Texts, w.Lang, w.World, e)...))
+	return text
+}
+
+// ShortcutNotes name the simplifications that the history has run into.
+func (w Words) ShortcutNotes() (notes []fateview.Note) {
+	for _, s := range w.Shortcuts {
+		notes = append(notes, fateview.Note{Text: w.say("fate.shortcut"),
+			Detail: w.say("fate.shortcut-" + string(s))})
+	}
+	return notes
 }

@@ -1,12 +1,17 @@
 package incident
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 
 	"highwater/explain/subject"
+	"highwater/sim/quantity"
+	"highwater/sim/world"
+	"highwater/text/amount"
 	"highwater/text/i18n"
+	"highwater/text/markup"
 	"highwater/viz/app/replay"
 	"highwater/viz/words/events"
 )
@@ -114,13 +119,32 @@ func (w Words) Advice(a *replay.Advice) Choice {
 	return choice
 }
 
-// Value is the value of a numeric setting, as a person says it.
-func (w Words) Value(c replay.Change) string {
-	ms, err := strconv.ParseInt(c.Value, 10, 64)
-	if err == nil && strings.HasSuffix(c.Setting.Key, ".ms") {
-		return i18n.Duration(w.Lang, ms)
+// Value is that of a setting, as a person says a time or a size.
+func (w Words) Value(key, value string) string {
+	const unlimitedFrom = 1 << 62
+	unit := quantity.OfConfig(key)
+	n, err := strconv.ParseInt(value, 10, 64)
+	switch {
+	case n == math.MaxInt32 && key == "retries":
+		return w.say("try.unlimited")
+	case err != nil || unit != quantity.Milliseconds && unit != quantity.Bytes:
+		return value
+	case n < 0 || n >= unlimitedFrom:
+		return w.say("try.unlimited")
 	}
-	return c.Value
+	return unit.Words(amount.Lang(w.Lang), n)
+}
+
+// Setting names a config with its value for a sentence.
+func (w Words) Setting(key, value string) string {
+	own := "again.setting-" + strings.ReplaceAll(key+"-"+value, ".", "-")
+	if key == replay.ProtocolKey && w.Texts.Has(own) {
+		return w.say(own)
+	}
+	if said := w.Value(key, value); said != value {
+		return markup.Code(key) + " = " + said
+	}
+	return markup.Code(key + "=" + value)
 }
 
 // Line is the command that runs the history again with a change.
@@ -149,16 +173,16 @@ func (w Words) Table(e *replay.Effect, hidden bool) *Table {
 		}
 	}
 	count("again.row-acknowledged", e.Own.Acknowledged, other.Acknowledged)
-	for i := range replay.Measures {
-		m := &replay.Measures[i]
+	for i := range world.Measures {
+		m := &world.Measures[i]
 		if m.Of(&e.Own)+m.Of(other) == 0 && !slices.Contains(alwaysInTable, m.ID) {
 			continue
 		}
 		row := Row{Label: w.say("again.row-" + m.ID), Own: w.cell(m, &e.Own),
 			Other: w.cell(m, other)}
-		if sign := e.Compare(m); sign < 0 && e.Verdict != replay.Impossible {
+		if sign := e.Compare(m); sign < 0 {
 			row.Tone = string(subject.Good)
-		} else if sign > 0 && e.Verdict != replay.Impossible {
+		} else if sign > 0 {
 			row.Tone = string(subject.Bad)
 		}
 		t.Rows = append(t.Rows, row)
@@ -196,10 +220,10 @@ func (w Words) skipped(commands []string) string {
 func (w Words) Result(r *replay.Replay, e *replay.Effect, shown *replay.Pair) string {
 	effect := w.Effect(e)
 	sentences := []string{w.say("again.result", "effect", effect)}
-	if scores := w.scores(r, effect, shown); scores != "" && e.Verdict != replay.Impossible {
+	if scores := w.scores(r, effect, shown); scores != "" {
 		sentences = append(sentences, scores)
 	}
-	if e.Runs == 1 && e.Verdict != replay.Impossible {
+	if e.Runs == 1 {
 		sentences = append(sentences, w.say("again.one-run"))
 	}
 	if len(r.Skipped) > 0 {
@@ -212,8 +236,8 @@ func (w Words) Result(r *replay.Replay, e *replay.Effect, shown *replay.Pair) st
 // the reader has already, in the names of the runs or in the words of the effect.
 func (w Words) scores(r *replay.Replay, effect string, shown *replay.Pair) string {
 	var own, other []string
-	for i := range replay.Measures {
-		m := &replay.Measures[i]
+	for i := range world.Measures {
+		m := &world.Measures[i]
 		if w.cell(m, &r.Own) == w.cell(m, &r.Other) {
 			continue
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // Tone colours an effect. It is green only if it cures a measure in every run.
-func Tone(e *replay.Effect, m *replay.Measure) string {
+func Tone(e *replay.Effect, m *world.Measure) string {
 	switch {
 	case e.Cures(m):
 		return string(subject.Good)
@@ -80,7 +80,7 @@ func (w Words) changed(e *replay.Effect, d *replay.Difference) string {
 		if before := m.Stall(&d.Own); before.Open && len(before.Partitions) > len(stalled) {
 			key = "again." + m.ID + "-fewer"
 		}
-		return w.say(key, "parts", w.partitions(stalled))
+		return w.say(key, "parts", w.Partitions(stalled))
 	case own == 0 || other == 0 || m.Stall != nil && m.Stall(&d.Own).Open:
 		return w.Measure(m, &d.Other)
 	}
@@ -96,7 +96,7 @@ func (w Words) changed(e *replay.Effect, d *replay.Difference) string {
 }
 
 // cell is a measure of a settled run, without its name.
-func (w Words) cell(m *replay.Measure, o *world.Outcome) string {
+func (w Words) cell(m *world.Measure, o *world.Outcome) string {
 	switch {
 	case m.Seconds:
 	case m.Stall == nil:

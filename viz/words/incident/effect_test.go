@@ -13,7 +13,7 @@ import (
 
 func TestInsteadOfQuotesTheCard(t *testing.T) {
 	words := incident.Words{Texts: loadTexts(t), Lang: i18n.EN, World: world.New()}
-	gain := replay.Difference{Measure: &replay.Measures[0],
+	gain := replay.Difference{Measure: &world.Measures[0],
 		Pair: replay.Pair{Own: world.Outcome{Lost: 40}, Other: world.Outcome{Lost: 5}}}
 	for _, c := range []struct {
 		card, settled int64

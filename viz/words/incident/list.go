@@ -105,7 +105,7 @@ func (w Words) withEvent(items []Item, item Item) []Item {
 			n.Partitions = slices.Concat(earlier.Notable.Partitions, n.Partitions)
 			sorting.Stable(n.Partitions, api.TP.Compare)
 			item.Notable = &n
-			item.Text = w.sentence("event.isr-joined-several", "parts", w.partitions(n.Partitions),
+			item.Text = w.sentence("event.isr-joined-several", "parts", w.Partitions(n.Partitions),
 				"actor", w.node(n.Event.Node, "", n.Clusters))
 			items = slices.Delete(items, i, i+1)
 		}
@@ -121,7 +121,7 @@ func isFullJoin(n *world.Notable) bool {
 }
 
 func (w Words) newItem(id string, at api.Time, tone, text string) Item {
-	return Item{At: at, Entry: Entry{ID: id, Time: w.clock(at), Tone: tone, Text: text,
+	return Item{At: at, Entry: Entry{ID: id, Time: w.Time(at), Tone: tone, Text: text,
 		Line: RewindLine(at), Why: Why{Line: "why " + id}}}
 }
 

@@ -96,48 +96,6 @@ func retentionOf(deadlines []world.Deadline, id api.NodeID, r *broker.Replica) (
 	return world.Deadline{}, false
 }
 
-// Keeping says what keeps or removes the records, and when: once for each topic that has any,
-// unless it is tiered.
-func (w Words) Keeping() (paragraphs []string) {
-	var told []int32
-	deadlines := w.World.Deadlines()
-	for leader, r := range leaderLogs(w.World) {
-		if !slices.Contains(told, r.Topic) && !r.Log.Config.Tiered() {
-			told = append(told, r.Topic)
-			paragraphs = append(paragraphs, w.keeping(deadlines, leader, r))
-		}
-	}
-	return paragraphs
-}
-
-func (w Words) keeping(deadlines []world.Deadline, leader api.NodeID, r *broker.Replica) string {
-	var sentences []string
-	add := func(key string, args ...any) {
-		args = append(args, "parts", w.partitions([]api.TP{r.TP()}))
-		sentences = append(sentences, w.say(key, args...))
-	}
-	c := r.Log.Config
-	switch expiry, expires := retentionOf(deadlines, leader, r); {
-	case expires && expiry.At > w.World.Now:
-		add("keeping.time", "time", w.timeUntil(expiry.At))
-	case expires:
-		add("keeping.expired")
-	}
-	if c.Delete && c.RetentionBytes >= 0 {
-		add("keeping.size", "size", c.RetentionBytes)
-	}
-	if c.Compact && c.CleanerEnabled {
-		add("keeping.compaction")
-		if roll, rolls := rollWait(w.World, leader, r); rolls {
-			add("keeping.roll", "when", w.when(roll.At), "config", roll.Config)
-		}
-	}
-	if sentences == nil {
-		add("keeping.nothing")
-	}
-	return strings.Join(sentences, " ")
-}
-
 // LogNews is for a run without harm, after step n. rolled is the latest roll since the last action.
 // removed is what retention has deleted since then.
 func (w Words) LogNews(tl *trace.Timeline, n int) (rolled, removed string) {
@@ -160,7 +118,7 @@ func (w Words) ofLeader(key string, e *event.Event, offset int64) string {
 	if leader != e.Node || cluster.Topic(w.World, e.Topic).Internal() || !w.Texts.Has(key) {
 		return ""
 	}
-	return w.say(key, "parts", w.partitions([]api.TP{tp}), "offset", offset)
+	return w.say(key, "parts", w.Partitions([]api.TP{tp}), "offset", offset)
 }
 
 // LastAction is the step of the latest command up to step n that is no plain wait, or 0.

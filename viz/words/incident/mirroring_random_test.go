@@ -15,7 +15,7 @@ import (
 	"highwater/tests/support/fixedseed"
 	"highwater/tests/support/tally"
 	"highwater/text/i18n"
-	"highwater/viz/words/incident"
+	"highwater/viz/words/answer"
 )
 
 // A move is several commands, of which some may not apply.
@@ -125,12 +125,13 @@ func (r *recount) check(texts *i18n.Texts, copyName string, seen map[string]bool
 	require.GreaterOrEqual(r.t, o.Duplicated, want.TwiceInTarget, "it includes truncated copies")
 	require.LessOrEqual(r.t, o.Stranded+o.Unmirrored.Records, want.OnlyInSource+want.OnlyInTarget)
 
-	card := incident.Words{Texts: texts, Lang: i18n.EN, World: r.w}.Card(&o, nil)
+	card := answer.OfWorld(texts, i18n.EN, r.w).Summary().Card
 	for pattern, n := range map[string]int64{
 		`\b%d duplicate`: o.Duplicated, `\b%d records? skipped`: want.Skipped,
-		`\b%d acknowledged \w+ \w+ (stranded|only)`: want.StrandedInSource + want.StrandedInTarget,
-		`\b%d records? (re-?)?read`:                 want.Reread,
-		`\b%d (records? (is|are) )?only in`:         want.OnlyInTarget,
+		`\b%d acknowledged \w+ \w+ (stranded|only)`: want.StrandedInSource +
+			want.StrandedInTarget,
+		`\b%d records? (re-?)?read`:                         want.Reread,
+		`\b%d ((acknowledged )?records? (is|are) )?only in`: want.OnlyInTarget,
 	} {
 		if n > 0 {
 			require.Regexp(r.t, fmt.Sprintf(pattern, n), textOf(card))

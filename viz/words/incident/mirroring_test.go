@@ -14,6 +14,7 @@ import (
 	"highwater/sim/world"
 	"highwater/text/i18n"
 	"highwater/viz/app/replay"
+	"highwater/viz/words/answer"
 	"highwater/viz/words/incident"
 )
 
@@ -106,7 +107,8 @@ var twoClusters = []struct {
 		tone:   "good", says: "3 records are only in cluster B"},
 	{name: "the producer stays behind", commands: failedOver + three,
 		counts: world.MirrorCounts{OnlyInSource: 3, StrandedInSource: 3},
-		tone:   "warn", says: "Clients in A: `p`. Clients in B: `c`.", advice: "move-together"},
+		tone:   "warn", says: "stranded in cluster A: cluster B has no copy",
+		advice: "move-together"},
 	{name: "the mirror is deleted as well", commands: failedOver + "mirror a-to-b delete; " + three,
 		counts: world.MirrorCounts{OnlyInSource: 3, StrandedInSource: 3},
 		tone:   "warn", says: "3 acknowledged records are stranded", advice: "move-together"},
@@ -164,13 +166,13 @@ func TestTheCardAndTheAdviceFollowBothClusters(t *testing.T) {
 			o := w.Outcome()
 			require.Len(t, o.Mirroring, 1)
 			assert.Equal(t, c.counts, o.Mirroring[0].MirrorCounts)
-			card := incident.Words{Texts: texts, Lang: i18n.EN, World: w}.Card(&o, nil)
+			card := answer.OfWorld(texts, i18n.EN, w).Summary().Card
 			assert.Equal(t, c.tone, card.Tone, textOf(card))
 			assert.Contains(t, textOf(card), c.says)
-			russian := incident.Words{Texts: texts, Lang: i18n.RU, World: w}.Card(&o, nil)
+			russian := answer.OfWorld(texts, i18n.RU, w).Summary().Card
 			assert.NotRegexp(t, `[{\[]`, textOf(card)+textOf(russian))
-			first := ""
-			if advice := replay.Advise(w); len(advice) > 0 {
+			first, causes := "", answer.Causes(answer.OfWorld(texts, i18n.EN, w).Findings())
+			if advice := replay.Advise(w, causes); len(advice) > 0 {
 				first = advice[0].ID
 			}
 			assert.Equal(t, c.advice, first)

@@ -61,9 +61,9 @@ func (w Words) needsEveryRecord(topic int32, span api.Span) string {
 			isTooSlow = isTooSlow || isThrottled
 			parts := []api.TP{r.TP()}
 			if limit := decidingLimit(r.Log, span, every); limit != "" {
-				return w.say("thinning.bytes", "config", limit, "parts", w.partitions(parts))
+				return w.say("thinning.bytes", "config", limit, "parts", w.Partitions(parts))
 			} else if expiresOnlyIfThinned(r.Log, thinnedGap(span), every) {
-				return w.say("thinning.retention", "parts", w.partitions(parts))
+				return w.say("thinning.retention", "parts", w.Partitions(parts))
 			}
 		}
 	}

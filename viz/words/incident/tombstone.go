@@ -33,7 +33,7 @@ func (w Words) HeldTombstone() string {
 			continue
 		}
 		held := w.say("keeping.tombstone", "offset", d.Offset,
-			"parts", w.partitions([]api.TP{d.TP}))
+			"parts", w.Partitions([]api.TP{d.TP}))
 		switch choice := cleanersChoice(w.World, d); choice.Why {
 		case why.None:
 			return held

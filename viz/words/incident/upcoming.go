@@ -92,7 +92,7 @@ func (w Words) Upcoming() (next, routine []Upcoming) {
 			Text: w.sentence(key, "when", w.when(wait.At), "config", wait.Config,
 				"node", w.node(wait.Node, "", clusters),
 				"node-gen", w.node(wait.Node, "-gen", clusters),
-				"parts", w.partitions(wait.Partitions), "offset", wait.Offset)}
+				"parts", w.Partitions(wait.Partitions), "offset", wait.Offset)}
 		if wait.isRoutine() {
 			routine = append(routine, due)
 		} else if len(next) < upcomingMax {

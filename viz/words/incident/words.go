@@ -36,7 +36,7 @@ func (w Words) Notable(n *world.Notable) (text, tone string) {
 	if e.From == e.To+1 {
 		cut = w.say("noun.offset", "from", e.To)
 	}
-	parts := w.partitions(n.Partitions)
+	parts := w.Partitions(n.Partitions)
 	if e.Kind == event.LeaderChanged && e.NoLeader() && n.Clusters > 1 { // no broker is named
 		parts = w.say("noun.in-cluster", "node", parts,
 			"cluster", cluster.Letter(api.NodeID(e.From).Cluster()))
@@ -58,7 +58,8 @@ func (w Words) Notable(n *world.Notable) (text, tone string) {
 	return text, tone
 }
 
-func (w Words) partitions(list []api.TP) string {
+// Partitions names some.
+func (w Words) Partitions(list []api.TP) string {
 	var names []string
 	for _, tp := range list {
 		names = append(names, "`"+w.World.PartName(tp.Topic, tp.Partition)+"`")
@@ -75,8 +76,8 @@ func Clock(at api.Time) string {
 	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }
 
-// clock is Clock, with days once there are any.
-func (w Words) clock(at api.Time) string {
+// Time is Clock, with days once there are any.
+func (w Words) Time(at api.Time) string {
 	days := at.Since() / api.Day * api.Day
 	if days == 0 {
 		return Clock(at)

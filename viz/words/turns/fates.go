@@ -11,7 +11,7 @@ import (
 	"highwater/text/i18n"
 	"highwater/viz/app/player"
 	"highwater/viz/parts/fateview"
-	"highwater/viz/words/damage"
+	"highwater/viz/words/answer"
 	"highwater/viz/words/fates"
 )
 
@@ -23,6 +23,7 @@ type Fates struct {
 	Sections []fate.Section
 
 	run   *player.Run
+	last  int
 	texts *i18n.Texts
 	isOwn func(*fate.Row) bool // nil for all
 	views map[i18n.Lang]*fateview.Table
@@ -58,6 +59,7 @@ func (p *passes) goOn(percent int) bool {
 func ReadFates(texts *i18n.Texts, r *player.Run, steps Range, goOn func(percent int) bool) *Fates {
 	reached := percentOf(api.Start, r.TimeAfter(steps.Last), goOn)
 	f := &Fates{Table: fate.Read(r.Timeline, 1, steps.Last, reached), run: r,
+		last:  steps.Last,
 		texts: r.Reworded(texts), views: map[i18n.Lang]*fateview.Table{}}
 	switch {
 	case f.Table == nil:
@@ -85,24 +87,33 @@ func (f *Fates) words(lang i18n.Lang) fates.Words {
 	return fates.Words{Table: f.Table, Texts: f.texts, Lang: lang}
 }
 
-// Notes are empty for a scene or a game, which has its own words for what has happened.
-func (f *Fates) Notes(lang i18n.Lang) (findings, differences []fateview.Note) {
+// Answer is that of a history. It is empty for a scene or a game, which has its own words.
+func (f *Fates) Answer(lang i18n.Lang) []answer.Finding {
 	if f.isOwn != nil || f.run.IsMachine() {
-		return nil, nil
+		return nil
 	}
-	w := f.words(lang)
-	return w.Findings(damage.Groups(f.World.Damage()), f.Sections),
-		append(w.Differences(), w.ShortcutNotes()...)
+	return answer.Run{Words: f.words(lang), Timeline: f.run.Timeline, Last: f.last}.Findings()
+}
+
+// Differences say where such a history would go otherwise in Kafka.
+func (f *Fates) Differences(lang i18n.Lang) []fateview.Note {
+	if f.isOwn != nil || f.run.IsMachine() {
+		return nil
+	}
+	return append(f.words(lang).Differences(), f.words(lang).ShortcutNotes()...)
 }
 
 // View is the table in words. It must not be changed.
 func (f *Fates) View(lang i18n.Lang) *fateview.Table {
 	if f.views[lang] == nil {
-		findings, differences := f.Notes(lang)
+		differences := f.Differences(lang)
 		f.views[lang] = f.words(lang).View(f.Sections)
 		// What makes the whole table another than Kafka's comes first, and a mere shortcut last.
 		first := max(len(differences)-len(f.Shortcuts), 0)
-		notes := slices.Concat(differences[:first], findings, f.words(lang).Keeping(findings))
+		notes := slices.Clone(differences[:first])
+		for _, finding := range f.Answer(lang) {
+			notes = append(notes, finding.Note())
+		}
 		for i, note := range differences[first:] {
 			if s := f.Shortcuts[i]; s == fate.MirrorPrototype || s == fate.Coordinated {
 				notes = slices.Insert(notes, 0, note)

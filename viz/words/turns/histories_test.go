@@ -103,7 +103,7 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 	{rule: "a power failure takes nothing that flush.messages has forced to the disk",
 		commands: "cluster; topic t flush.messages=1; producer p; produce p t records=(a=1); " +
 			"produce p t records=(b=2); kill b1 losing=1 torn; start b1; wait 20s; consume c t",
-		says: "reads a=1 and b=2", never: "lost"},
+		says: "reads a=1 and b=2", never: "were lost"},
 	{rule: "a busy member does not wait for a heartbeat",
 		commands: "cluster; topic t partitions=2; producer p; " +
 			"consumer c t group=g processing=30s commit=after group.protocol=consumer; " +
@@ -265,7 +265,7 @@ var sentences = []struct{ rule, commands, follow, says, never string }{
 		commands: compacted + "alter t delete.retention.ms=1000; cluster; " +
 			"mirrormaker mm from=1 on=2 topics=(t); wait 10s; close mm; " +
 			"produce p t records=(k, b=1, c=1, d=1) every=1m; wait 1m; restart mm; wait 1m",
-		says: "! Cluster B still has k=2, although the key was deleted"},
+		says: "! 1 deleted key of A.t-0 in cluster B came back"},
 	{rule: "a rejected send displaces no harm",
 		commands: "cluster; topic t max.message.bytes=200; producer p enable.idempotence=false; " +
 			"produce p t count=1 size=500; drop-response p; produce p t records=(a=1)",

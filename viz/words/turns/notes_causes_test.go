@@ -29,6 +29,7 @@ var causes = []struct {
 	words string
 	holds func(*evidence) bool
 }{
+	{`hides aborted records`, commanded("txn ")},
 	{`auto.create.topics.enable=true`, happened(event.TopicMade, why.TopicAutoCreated)},
 	{`became the leader|had taken over|unclean election|a change of leader|the new leader`,
 		happened(event.LeaderChanged)},

@@ -20,7 +20,6 @@ import (
 	"highwater/explain/fate"
 	"highwater/sim/trace"
 	"highwater/sim/world"
-	"highwater/text/i18n"
 	"highwater/text/markup"
 	"highwater/viz/parts/fateview"
 	"highwater/viz/words/turns"
@@ -327,10 +326,6 @@ var claims = map[string]func(v *evidence, text string, m []string){
 			return f.Answer.Told == fate.OK && !slices.Contains(f.states[1], fate.Readable)
 		})
 	},
-	`^Mirror m was stopped while`: func(v *evidence, _ string, _ []string) {
-		before, _, _ := strings.Cut(v.commands, "mirror m stop")
-		assert.Contains(v, before, "send ")
-	},
 	`^Cluster B never got`: func(v *evidence, text string, _ []string) {
 		v.each(text, "", func(f fateOf) bool { return f.is(fate.Removed) && f.is(fate.Never) })
 	},
@@ -377,6 +372,14 @@ var claims = map[string]func(v *evidence, text string, m []string){
 			return e.Kind == event.PositionReset && v.world.Name(e.Node) == m[1] &&
 				e.To == int64(number(m[2]))
 		}), text)
+	},
+	`^(\w) has read (\S+) .*although`: func(v *evidence, text string, m []string) {
+		assert.True(v, slices.ContainsFunc(v.fates(), func(f fateOf) bool {
+			return f.Text() == m[2] && f.reads > 0 && f.ProducerID >= 0
+		}), text)
+	},
+	`^Writes of producer (\w) to .* stopped at`: func(v *evidence, text string, m []string) {
+		assert.Positive(v, v.world.Producer(m[1]).Pending(), text)
 	},
 	`^Producer (\w) waited about (.+) to write to .*, from (\S+) on`: func(v *evidence, _ string,
 		m []string) {
@@ -429,14 +432,15 @@ func TestEveryNoteAgreesWithItsTableAndTrace(t *testing.T) {
 		for seed := range seeds(6, 40, 200) {
 			t.Run(fmt.Sprint(s.name, " ", seed), func(t *testing.T) {
 				v := gather(t, s.draw(seed))
-				notes, _ := v.table.Notes(i18n.EN)
+				notes := notesOf(v.table)
 				hasWaited := false
 				for _, note := range notes {
 					for _, pattern := range v.check(note) {
 						isUsed[pattern] = true
 					}
 					assert.False(t, hasWaited && note.Tone != fateview.Plain, "a wait comes last")
-					hasWaited = hasWaited || strings.Contains(note.Text, " about ")
+					hasWaited = hasWaited ||
+						strings.Contains(note.Text, " about ") && note.Tone == fateview.Plain
 				}
 				v.checkCells()
 				if t.Failed() {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"highwater/text/i18n"
+	"highwater/viz/parts/fateview"
 	"highwater/viz/words/turns"
 )
 
@@ -289,7 +290,7 @@ var tables = []struct{ rule, commands, says, never string }{
 		commands: oneBroker + "consumer c t" + static + " group.protocol=consumer; wait 6s; " +
 			"consumer d t" + static + " group.protocol=consumer" +
 			"; wait 6s; close c; produce p t records=(a=1); wait 1min",
-		says:  "d got UNRELEASED_INSTANCE_ID from poll|was in the group then|1 min|a fatal error",
+		says:  "1 min|a fatal error|d got UNRELEASED_INSTANCE_ID from poll|was in the group then",
 		never: "session"},
 	{rule: "the initial delay of a group is no wait",
 		commands: oneBroker + "produce p t count=1; consumer c t group.protocol=classic" +
@@ -329,7 +330,8 @@ var tables = []struct{ rule, commands, says, never string }{
 	{rule: "a failover names the pause before it",
 		commands: twoMirror + "wait 5s; mirror m pause topics=(t); wait 5s; " +
 			"produce p t records=(a=1); mirror m stop topics=(t); wait 5s",
-		says: "is stranded in cluster A|was stopped while|the mirror was paused", never: "lost"},
+		says:  "is stranded in cluster A|came before it had copied|the mirror was paused",
+		never: "lost"},
 	{rule: "so does one from a dead source",
 		commands: twoMirror + "wait 5s; mirror m pause topics=(t); wait 5s; " +
 			"produce p t records=(a=1); kill b1; mirror m stop topics=(t); wait 5s",
@@ -472,7 +474,7 @@ func TestANoteOrACellHasItsFact(t *testing.T) {
 				oneLine(table.View(i18n.RU).Lines()))
 			said := oneLine(table.View(i18n.EN).Lines())
 			if c.never == anyFinding {
-				findings, differences := table.Notes(i18n.EN)
+				findings, differences := notesOf(table), table.Differences(i18n.EN)
 				assert.Empty(t, slices.Concat(findings, differences))
 			} else if c.never != "" {
 				assert.NotContains(t, said, c.never)
@@ -485,4 +487,14 @@ func TestANoteOrACellHasItsFact(t *testing.T) {
 			}
 		})
 	}
+}
+
+// notesOf has the findings of a table, without the remarks on a run that has no harm.
+func notesOf(table *turns.Fates) (notes []fateview.Note) {
+	for _, f := range table.Answer(i18n.EN) {
+		if !f.IsRemark {
+			notes = append(notes, f.Note())
+		}
+	}
+	return notes
 }

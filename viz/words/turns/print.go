@@ -80,7 +80,7 @@ func (c *Told) tableLines() []string {
 		return c.Table.View(c.Lang).Lines()
 	}
 	row := c.Table.words(c.Lang).View([]fate.Section{c.Table.SectionOf(c.Table.Row(c.Followed.ID))})
-	_, row.Notes = c.Table.Notes(c.Lang)
+	row.Notes = c.Table.Differences(c.Lang)
 	return row.Lines()
 }
 

@@ -11,6 +11,7 @@ import (
 	"highwater/sim/world"
 	"highwater/text/sorting"
 	"highwater/viz/cluster"
+	"highwater/viz/words/answer"
 	"highwater/viz/words/damage"
 	"highwater/viz/words/fates"
 )
@@ -83,13 +84,17 @@ func (c *Told) fateWords() fates.Words {
 // findings has the first of what stands above the table of fates. It gives no all-clear.
 func (c *Told) findings(t *conversation.Turn) (said []string) {
 	const notesMax = 3
-	notes := c.fateWords().Findings(c.Question.Harms, c.Fates.Sections(nil))
+	notes := slices.DeleteFunc(answer.Run{Words: c.fateWords()}.Findings(),
+		func(f answer.Finding) bool {
+			return f.IsRemark || f.Damage != nil && !slices.ContainsFunc(c.Question.Harms,
+				func(asked []world.Damage) bool { return asked[0].Cause == f.Damage[0].Cause })
+		})
 	if caveat := t.Outcome.Caveat; caveat != nil && len(c.Question.Harms) == 0 {
 		headline, explanation := c.caveat(caveat)
 		said = []string{headline, explanation}
 	}
 	for _, note := range notes[:min(len(notes), notesMax)] {
-		said = append(said, note.Text, note.Detail)
+		said = append(said, note.Text, note.Cause)
 	}
 	if said == nil {
 		said = []string{c.say("turn.result")}

@@ -1,4 +1,4 @@
-package replay
+package rerun
 
 import (
 	"errors"
@@ -23,26 +23,29 @@ const tryWork = 2 * commandWork
 const jumpLeast = 10 * api.Minute
 
 // within gives a command, and takes it back if that exceeds some work.
-func (p *playing) within(work int64, give func() error) error {
-	before := p.player.Timeline()
-	err := p.spend(p.player, work, give)
+func (r *run) within(work int64, give func() error) error {
+	if r.script == nil {
+		return give()
+	}
+	before := r.player.Timeline()
+	err := r.spend(r.player, work, give)
 	if errors.Is(err, ErrTooMuchWork) {
-		p.player = trace.NewPlayer(before, before.Len())
+		r.player = trace.NewPlayer(before, before.Len())
 	}
 	return err
 }
 
 // spend lets a player do some work. After ErrTooMuchWork, that player must be discarded.
-func (p *playing) spend(player *trace.Player, work int64, give func() error) (err error) {
+func (r *run) spend(player *trace.Player, work int64, give func() error) (err error) {
 	const scriptRuns = 4 // a wait may be tried and then jumped, and the last one is played twice
-	start, steps := player.Work(), player.Len()+commandSteps+p.script.last
-	limit := start + min(work+2*p.script.work, tryWork+scriptRuns*p.script.work-p.spent)
+	start, steps := player.Work(), player.Len()+commandSteps+r.script.last
+	limit := start + min(work+2*r.script.work, tryWork+scriptRuns*r.script.work-r.spent)
 	if limit <= start {
 		return ErrTooMuchWork
 	}
 	goesOn := func(api.Time) bool { return player.Work() < limit && player.Len() < steps }
 	isFinished := player.While(goesOn, func() { err = give() })
-	p.spent += player.Work() - start
+	r.spent += player.Work() - start
 	if refusal, ok := errors.AsType[*line.Error](err); !isFinished ||
 		ok && refusal.Key == line.ErrManySteps {
 		return ErrTooMuchWork
@@ -66,6 +69,6 @@ func (p *playing) pass(span api.Span, giveWait func() error) error {
 
 // passRest lets the time between two steps of the script go by.
 func (p *playing) passRest(from, to int) error {
-	span := p.script.between(from, to)
+	span := p.of.between(from, to)
 	return p.pass(span, func() error { return wait(p.player, span) })
 }

@@ -1,4 +1,4 @@
-package replay
+package rerun
 
 import (
 	"slices"
@@ -10,7 +10,6 @@ import (
 	"highwater/sim/network"
 	"highwater/sim/trace"
 	"highwater/sim/world"
-	"highwater/viz/cluster"
 )
 
 // meaning is what a command such as "drop last" was about. With another setting, the same words
@@ -26,13 +25,12 @@ type meaning struct {
 	isAnswer bool
 }
 
-// aboutMessage returns the command of an entry that drops or delays a message in flight.
-func aboutMessage(entry trace.Entry) (c world.Command, ok bool) {
-	l, err := line.Parse(entry.Command())
-	if err != nil || l.Verb != "drop" && l.Verb != "delay" {
+// aboutMessage returns the command of a line that drops or delays a message in flight.
+func aboutMessage(l line.Line) (c world.Command, ok bool) {
+	if l.Verb != "drop" && l.Verb != "delay" {
 		return c, false
 	}
-	c, err = l.Command()
+	c, err := l.Command()
 	return c, err == nil && c.How == ""
 }
 
@@ -52,22 +50,6 @@ func meaningOf(typed string, c world.Command, w *world.World) (m meaning, named,
 		waits.How = "request"
 	}
 	return m, line.Format(waits), waits.Who
-}
-
-// addFault adds such a command. One about a record goes back to the start of its producer, since
-// with another setting that record's message may come sooner.
-func (h *History) addFault(a action, c world.Command, w *world.World, isSetup bool) {
-	meant, named, producer := meaningOf(a.entry.Text, c, w)
-	a.meant = meant
-	at := len(h.actions)
-	if named != "" {
-		at = h.startOf(producer) + 1
-		a.at, a.entry.Text = h.actions[at-1].at, named
-	}
-	if isSetup || at <= h.setup && at < len(h.actions) {
-		h.setup++
-	}
-	h.actions = slices.Insert(h.actions, at, a)
 }
 
 // faultOfRecord names a Produce message by its first record. The result is zero if no application's
@@ -95,35 +77,18 @@ func faultOfRecord(w *world.World, m *network.Message) network.Pending {
 	return fault
 }
 
-// startOf is the action that has begun a producer's present process.
-func (h *History) startOf(name string) int {
-	for i, a := range slices.Backward(h.actions) {
-		if l, err := line.Parse(a.entry.Command()); err == nil && starts(l, name) {
-			return i
-		}
-	}
-	return len(h.actions) - 1
-}
-
 func starts(l line.Line, producer string) bool {
 	return (l.Verb == "producer" || l.Verb == "restart") && l.Value("client") == producer
 }
 
-// inWorld gives a command the number that its message has in another run. It reports false if no
+// underWay gives a command the number that its message has in another run. It reports false if no
 // such message is under way there.
-func (m meaning) inWorld(w *world.World, entry trace.Entry) (trace.Entry, bool) {
-	if m.fault.Send != 0 {
-		return entry, true
-	}
-	return m.underWay(w, entry)
-}
-
-// underWay is inWorld for a command that is due now, even if it is about a record.
-func (m meaning) underWay(w *world.World, entry trace.Entry) (trace.Entry, bool) {
+func (m meaning) underWay(w *world.World, given *command) (trace.Entry, bool) {
+	entry := given.entry
 	if m.typed == "" {
 		return entry, true
 	}
-	c, _ := aboutMessage(entry)
+	c, _ := aboutMessage(given.line)
 	isMeant := func(x *network.Message) bool {
 		if m.fault.Send != 0 {
 			own := faultOfRecord(w, x)
@@ -136,7 +101,7 @@ func (m meaning) underWay(w *world.World, entry trace.Entry) (trace.Entry, bool)
 	if named := sim.MessageOf(w, &c); named != nil && isMeant(named) {
 		return entry, true
 	}
-	messages := cluster.MessageList(w)
+	messages := w.Net.Messages
 	i := slices.IndexFunc(messages, isMeant)
 	if i < 0 {
 		return entry, false
@@ -144,14 +109,4 @@ func (m meaning) underWay(w *world.World, entry trace.Entry) (trace.Entry, bool)
 	c.Who, c.Peer, c.Msg = "", "", messages[i].ID
 	entry.Text = line.Format(c)
 	return entry, true
-}
-
-// unmet lists the commands whose record's message has not come by the end of a run.
-func (h *History) unmet(end *world.World) (commands []string) {
-	for _, a := range h.actions {
-		if a.meant.fault.Send != 0 && end.Net.IsPending(a.meant.fault) {
-			commands = append(commands, a.meant.typed)
-		}
-	}
-	return commands
 }
