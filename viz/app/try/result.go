@@ -30,7 +30,13 @@ func (s *Scene) tell(c *comparison, change replay.Change, name string) *Try {
 		own = turns.Tell(s.Texts, s.Lang, t.Run, t.Steps, nil)
 		original := turns.Tell(s.Texts, s.Lang, asTold,
 			c.Range(asTold, first, tried.Original, s.stage), nil)
-		t.Result.Parting = s.parting(own, original, tried.Shared, decision)
+		var isShift bool
+		t.Result.Parting, isShift = s.parting(own, original, tried.Shared, decision)
+		isIdle := t.Result.IsSame && change.Setting != nil &&
+			decision.Reason+c.told.decision(change, "").Reason == ""
+		if isIdle && t.Result.Parting.Line != "" && !isShift { // so it has decided something
+			t.Result.Verdict = strings.TrimSpace(s.say("try.same-records") + " " + decision.Rule)
+		}
 		if t.Result.Parting.Line != "" {
 			break
 		}
@@ -70,9 +76,9 @@ func (s *Scene) firstSteps(tried *rerun.Tried, isSame bool) []int {
 }
 
 // parting words the step in which a changed setting has decided otherwise, or else the first at
-// which two conversations differ.
+// which two conversations differ. isShift says that this step only comes at another time.
 func (s *Scene) parting(own, original *turns.Told, shared int,
-	decision answer.Finding) bare.Change {
+	decision answer.Finding) (step bare.Change, isShift bool) {
 	said := func(told *turns.Told, t *conversation.Turn) string { return told.Words(t).Headline }
 	decides := func(t *conversation.Turn) bool {
 		return !decision.IsRoutine && t.Event.Why.Key() == decision.Reason
@@ -80,7 +86,7 @@ func (s *Scene) parting(own, original *turns.Told, shared int,
 	if i := slices.IndexFunc(own.Turns, decides); i >= 0 &&
 		!slices.ContainsFunc(original.Turns, decides) {
 		return bare.Change{Label: s.say("try.parting-decides", "step", said(own, own.Turns[i])),
-			Line: "steps to=" + strconv.Itoa(i+1)}
+			Line: "steps to=" + strconv.Itoa(i+1)}, false
 	}
 	p := own.PartFrom(original.Conversation, shared,
 		func(t, o *conversation.Turn) bool {
@@ -88,7 +94,7 @@ func (s *Scene) parting(own, original *turns.Told, shared int,
 			return mine.Headline == other.Headline && mine.Explanation == other.Explanation
 		})
 	if p == nil || len(own.Turns) == 0 {
-		return bare.Change{}
+		return bare.Change{}, false
 	}
 	readsLike := func(told *turns.Told, headline string) int {
 		return slices.IndexFunc(told.Turns,
@@ -123,10 +129,10 @@ func (s *Scene) parting(own, original *turns.Told, shared int,
 		if shift < 0 {
 			key, shift = "try.parting-earlier", -shift
 		}
-		text = s.say(key, "step", said(own, p.Turn), "ms", fates.RoughMS(shift))
+		text, isShift = s.say(key, "step", said(own, p.Turn), "ms", fates.RoughMS(shift)), true
 		index = own.Find(p.Turn.Address)
 	}
-	return bare.Change{Label: text, Line: "steps to=" + strconv.Itoa(index+1)}
+	return bare.Change{Label: text, Line: "steps to=" + strconv.Itoa(index+1)}, isShift
 }
 
 // laterFaults are the scene's own that still happen after the reader's.

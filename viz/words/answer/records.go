@@ -55,7 +55,8 @@ func (f Finding) as(harm string, tone fateview.Tone, cause string) Finding {
 func (r Run) named(rows []*fate.Row) string {
 	first := rows[0]
 	name := fates.Name(&first.Record)
-	if first.Key+first.Value+first.Marker == "" && !first.Tombstone {
+	isFiller := first.Value == "" || fates.Label(first.Value) != first.Value
+	if first.Key+first.Marker == "" && isFiller && !first.Tombstone {
 		name = r.say("answer.unnamed")
 	}
 	if len(rows) == 1 {
