@@ -62,7 +62,13 @@ func TestTheRulesInsideTheFolders(t *testing.T) {
 			packages: `.*`, mayNotImport: `viz/paint/ebit|github.com/hajimehoshi/ebiten/.*`,
 			but: `(cmd/.*|viz/paint/ebit) .*`},
 		{rule: "A picture draws what it is given, and plays nothing.",
-			packages: `viz/(screen|parts)/.*`, mayNotImport: `sim|book/.*|viz/app(/.*)?`},
+			packages:     `viz/(screen|parts)/.*|viz/stage(/.*)?`,
+			mayNotImport: `sim|book/.*|viz/app(/.*)?`},
+		{rule: "The stage's model, planner and painter know no world.",
+			packages:     `viz/stage|viz/parts/(fit|logview|nodeview|planner|verdict)|explain/subject`,
+			mayNotImport: `(core|sim|explain|viz)(/.*)?`,
+			but: `.* (explain/subject|viz/(draw|font|theme|ui)|` +
+				`viz/parts/(fit|logview|nodeview|planner|verdict))`},
 		{rule: "Shapes, colours and widgets know no Kafka.",
 			packages: `viz/(draw|font|theme|ui|paint/.*)`, mayNotImport: `(core|sim|book)(/.*)?`},
 	} {

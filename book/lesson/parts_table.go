@@ -51,6 +51,13 @@ var partsByScreen = []struct {
 			"and the minimum that the leader takes of them"},
 		{"tombstones", "† every tombstone as a record of its own, never folded into a pile"},
 		{"page-cache", "† the records that are not flushed"},
+		{"segments", "‡ an outline around the records of each segment, with its age"},
+		{"cleaner", "‡ the cleaner of a compacted log, and how far that is compacted"},
+		{"producer-state", "‡ each record's sequence number, which is pale once the replica no " +
+			"longer remembers its batch"},
+		{"positions", "‡ every consumer's position and committed offset"},
+		{"partition-names",
+			"‡ all partitions of the cast's topics, each under its name; at most 12"},
 	}},
 	{[]string{"mirror"}, []part{
 		{"epoch-ruler", "the distance between the two clusters' leader epochs"},

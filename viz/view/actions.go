@@ -36,8 +36,8 @@ const (
 // TxnCoordinator stands for the transaction coordinator in Action.Client.
 const TxnCoordinator api.NodeID = -1
 
-// rawProducer stands for the sender of a batch made with the raw command.
-const rawProducer api.NodeID = -2
+// RawProducer stands for the sender of a batch made with the raw command.
+const RawProducer api.NodeID = -2
 
 // Action is an event from the point of view of a client.
 type Action struct {
@@ -49,13 +49,13 @@ type Action struct {
 	Records        int64  // that a consumer received
 	Detail         string // an error code, a transaction state or a consumer group
 	Rereads        int    // how many identical reads directly precede this one
-	identity       string // of a rawProducer: its producer ID and epoch
+	Identity       string // of a RawProducer: its producer ID and epoch
 	Pending        bool   // written, but the producer is still waiting for the response
-	lastEvent      int    // of the writes that were merged into this one
-	deleted        string // the key, if it wrote exactly one tombstone of the subject
+	LastEvent      int    // of the writes that were merged into this one
 }
 
-func (a *Action) failed() bool {
+// IsFailure reports whether the client has not got what it asked for.
+func (a *Action) IsFailure() bool {
 	return a.Kind == Rejected || a.Kind == Failed || a.Kind == Stalled
 }
 
@@ -77,8 +77,8 @@ func NewActions(src Source) []Action {
 			a, ok := actionOf(&st.Events[i])
 			if a.Client == 0 && (a.Kind == Wrote || a.Kind == Rejected) &&
 				strings.HasPrefix(st.Cause.Line, "raw ") {
-				a.identity, ok = rawIdentity(st.Cause.Line), true
-				a.Client = cmp.Or(transactionalProducer(src.World(n), a.identity), rawProducer)
+				a.Identity, ok = rawIdentity(st.Cause.Line), true
+				a.Client = cmp.Or(transactionalProducer(src.World(n), a.Identity), RawProducer)
 			}
 			a.Step, a.Event, a.Pending = n, i, a.Kind == Wrote && waiting[a.Client] &&
 				st.Cause.Kind == event.CauseMessage
@@ -130,18 +130,20 @@ func (a *Action) absorbs(next *Action) bool {
 	if a.Step != next.Step || a.Client != next.Client {
 		return false
 	}
-	if a.Kind == Wrote && next.writesTo(a.Broker, a.Topic, a.Part) && next.First == a.Last+1 {
-		a.Last, a.lastEvent = next.Last, next.Event
+	if a.Kind == Wrote && next.WritesTo(a.Broker, a.Topic, a.Part) && next.First == a.Last+1 {
+		a.Last, a.LastEvent = next.Last, next.Event
 		return true
 	}
 	return a.Kind == Rejected && next.Kind == Failed && a.Detail == next.Detail
 }
 
-func (a *Action) writesTo(broker api.NodeID, topic, part int32) bool {
+// WritesTo reports whether it is a write to a replica.
+func (a *Action) WritesTo(broker api.NodeID, topic, part int32) bool {
 	return a.Kind == Wrote && a.Broker == broker && a.Topic == topic && a.Part == part
 }
 
-func (a *Action) covers(offset int64) bool { return a.First <= offset && offset <= a.Last }
+// Covers reports whether an offset is among its own.
+func (a *Action) Covers(offset int64) bool { return a.First <= offset && offset <= a.Last }
 
 func actionOf(e *event.Event) (a Action, ok bool) {
 	a = Action{Client: e.Node.Process(), Broker: e.Peer, Topic: e.Topic, Part: e.Part,
@@ -186,64 +188,4 @@ func actionOf(e *event.Event) (a Action, ok bool) {
 		ok = false
 	}
 	return a, ok
-}
-
-// status describes an action in a few words.
-func (in *Input) status(a *Action) (string, Tone) {
-	switch a.Kind {
-	case Sending:
-		return in.Say("clients.sending"), ToneFlight
-	case Wrote, Replicated:
-		if a.Pending {
-			return in.Say("clients.pending", "n", a.Last), ToneWait
-		}
-		if a.deleted != "" {
-			return in.Say("clients.deleted", "key", a.deleted), TonePlain
-		}
-		if a.First == a.Last {
-			return in.Say("clients.wrote-one", "n", a.First), TonePlain
-		}
-		return in.Say("clients.wrote", "from", a.First, "to", a.Last), TonePlain
-	case Acknowledged:
-		return in.Say("clients.acked", "n", a.First), ToneLive
-	case Rejected, Failed:
-		return a.Detail, ToneGone
-	case Consumed:
-		if a.Rereads > 0 {
-			return in.Say("clients.repeated", "n", a.Records, "times", a.Rereads+1), ToneWait
-		}
-		return in.Say("clients.read", "n", a.Records, "from", a.First), ToneFlight
-	case CommittedOffset:
-		return in.Say("clients.committed", "n", a.Last), TonePlain
-	case Stalled:
-		return in.Say("clients.stalled"), ToneGone
-	case Stopped:
-		return in.Say("clients.stopped"), ToneGone
-	case ChangedTxn:
-		return a.Detail, ToneState
-	}
-	return "", TonePlain
-}
-
-// clientTitle names a client together with its role.
-func (in *Input) clientTitle(a *Action) string {
-	w, id := in.Cue.End, a.Client
-	if m := w.MemberByID(id); m != nil {
-		return in.Say("clients.member", "name", m.Name, "group", m.Group)
-	}
-	switch c := cluster.Consumer(w, id); {
-	case id == rawProducer:
-		return in.Say("clients.producer", "name", a.identity)
-	case id == TxnCoordinator:
-		return in.Say("clients.coordinator")
-	case id.IsMaker() && in.Cue.Names(SubjectClient, w.Name(id)):
-		return "MirrorMaker 2 (" + w.Name(id) + ")"
-	case id.IsMaker():
-		return "MirrorMaker 2"
-	case c == nil:
-		return in.Say("clients.producer", "name", w.Name(id))
-	case c.Group != "" && c.Group != c.Name:
-		return in.Say("clients.member", "name", c.Name, "group", c.Group)
-	}
-	return in.Say("clients.consumer", "name", w.Name(id))
 }

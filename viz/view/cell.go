@@ -23,8 +23,11 @@ func (in *Input) Cell(topic int32, r *Record) logview.Cell {
 	return c
 }
 
-// DrawCell draws a cell, names its mark inside it, and adds its symbols to the legend.
-func (in *Input) DrawCell(k ui.Kit, c logview.Cell, b draw.Box) {
+// DrawCell draws a cell with its words.
+func (in *Input) DrawCell(k ui.Kit, c logview.Cell, b draw.Box) { in.Worded(c).Draw(k, b) }
+
+// Worded names a cell's mark inside it, and adds its symbols to the legend.
+func (in *Input) Worded(c logview.Cell) logview.Cell {
 	in.ExplainKind(RecordKind(c.Kind))
 	if c.Kind == logview.Empty {
 		in.Explain(SymbolEmpty)
@@ -41,7 +44,7 @@ func (in *Input) DrawCell(k ui.Kit, c logview.Cell, b draw.Box) {
 	if c.Say == "" && !c.Quiet {
 		c.Say = in.sentence(&c)
 	}
-	c.Draw(k, b)
+	return c
 }
 
 // sentence tells a cell with its marks.

@@ -105,7 +105,7 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 // hold notes the records that an event brought to a replica. A batch that a cleaner has emptied
 // brings none.
 func (c *Copies) hold(n int, e *event.Event, l *log.Log, cache *Cache) {
-	cache.eachIn(l, e.From, e.To+1, func(r *Record) {
+	cache.EachIn(l, e.From, e.To+1, func(r *Record) {
 		if r.Kind != KindEmpty {
 			c.Held = append(c.Held, Copy{n, e.Node, e.Topic, e.Part, *r})
 		}

@@ -396,7 +396,7 @@ func (t *Deliveries) burst(n int, st *event.Step, at func() *world.World, cache 
 			continue
 		}
 		l := cluster.Log(at(), e.Node, e.Topic, e.Part)
-		cache.eachIn(l, e.From, e.To+1, func(r *Record) {
+		cache.EachIn(l, e.From, e.To+1, func(r *Record) {
 			call := world.SendCall{Producer: e.Peer, Life: t.life(e.Peer), Offset: r.Offset}
 			call.Epoch, _ = l.Epochs.EpochAt(r.Offset)
 			t.Sends = append(t.Sends, Send{Step: n, Client: e.Peer, Call: call,

@@ -93,7 +93,7 @@ func (d *Diary) wrote(src Source, m Moment, e *event.Event, cache *Cache) {
 		len(d.Tombstones) >= diaryMax {
 		return
 	}
-	cache.eachIn(cluster.Log(w, e.Node, e.Topic, e.Part), e.From, e.To+1, func(r *Record) {
+	cache.EachIn(cluster.Log(w, e.Node, e.Topic, e.Part), e.From, e.To+1, func(r *Record) {
 		if r.Kind == KindTombstone {
 			d.Tombstones = append(d.Tombstones, Tombstone{Record: *r, Node: e.Node,
 				Topic: e.Topic, Part: e.Part, Written: m})

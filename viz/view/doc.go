@@ -1,4 +1,3 @@
 // Package view is what every screen draws from: the moment, what is selected, what the panel says,
-// and what a run as a whole tells about its keys, files and sends. It also draws what the screens
-// share: the clients and the legend.
+// and what a run as a whole tells about its keys, files and sends. It also draws the legend.
 package view

@@ -127,8 +127,6 @@ type Input struct {
 	// Cue is the stop that the moment belongs to.
 	Cue   Cue
 	drawn [symbolCount]bool // for the legend
-	// clients are the cards that the screen has laid out, from which written records fly.
-	clients *Clients
 }
 
 // Screen draws what a lesson is about. Where Input.Beside is a second run, it is drawn as well.

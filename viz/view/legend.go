@@ -234,7 +234,7 @@ func (in *Input) describe(s Subject) string {
 	}
 	newest := int64(-1)
 	for l := range cluster.Logs(in.After) {
-		in.Cache.eachIn(l, max(newest+1, l.LogStart), l.EndOffset, func(r *Record) {
+		in.Cache.EachIn(l, max(newest+1, l.LogStart), l.EndOffset, func(r *Record) {
 			if r.Key == s.Name {
 				newest = r.Offset
 			}

@@ -138,7 +138,7 @@ func (c *Overview) read(w *world.World, step int, next map[[2]int32]int64, seen 
 			continue
 		}
 		internal := cluster.Topic(w, rep.Topic).Internal()
-		cache.eachIn(rep.Log, next[id], end, func(r *Record) {
+		cache.EachIn(rep.Log, next[id], end, func(r *Record) {
 			seen = c.note(seen, step, id, r)
 			seen[len(seen)-1].internal = internal
 		})

@@ -56,7 +56,7 @@ func readingOf(read Read, step int, w *world.World, before []Reading,
 			break
 		}
 	}
-	cache.eachIn(l, r.From, r.To, func(x *Record) {
+	cache.EachIn(l, r.From, r.To, func(x *Record) {
 		if !x.NoKey && x.Kind <= KindTombstone && !Aborted(l, x) {
 			r.got = append(r.got, *x)
 		}

@@ -124,8 +124,8 @@ func (c *Cache) Each(s *log.Segment, from, to int64, f func(r *Record)) {
 	}
 }
 
-// eachIn is Each for all segments of a log, which may be nil.
-func (c *Cache) eachIn(l *log.Log, from, to int64, f func(r *Record)) {
+// EachIn is Each for all segments of a log, which may be nil.
+func (c *Cache) EachIn(l *log.Log, from, to int64, f func(r *Record)) {
 	for i := 0; l != nil && i < len(l.Segments); i++ {
 		c.Each(&l.Segments[i], from, to, f)
 	}

@@ -97,8 +97,8 @@ func (in *Input) Report(s fit.Shortage) {
 	in.Dropped = append(in.Dropped, s.Dropped...)
 }
 
-// outcomeOf returns the outcome of the first owner that has one at this moment.
-func (in *Input) outcomeOf(owners []string) (subject.Outcome, bool) {
+// OutcomeOf returns the outcome of the first owner that has one at this moment.
+func (in *Input) OutcomeOf(owners []string) (subject.Outcome, bool) {
 	for _, o := range in.Outcomes {
 		if o.Owner != "" && slices.Contains(owners, o.Owner) {
 			return o, true
@@ -111,7 +111,7 @@ func (in *Input) outcomeOf(owners []string) (subject.Outcome, bool) {
 // may be of some width. It is zero if it owns none. An actor may go by several names.
 func (in *Input) OutcomeRoom(width float32, names ...string) (room draw.Pt) {
 	for _, stop := range in.Stops() {
-		if o, owns := stop.outcomeOf(names); owns {
+		if o, owns := stop.OutcomeOf(names); owns {
 			size := verdict.Size(in.Theme, o, width)
 			room = draw.P(max(room.X, size.X), max(room.Y, size.Y))
 		}
@@ -122,7 +122,7 @@ func (in *Input) OutcomeRoom(width float32, names ...string) (room draw.Pt) {
 // DrawOutcome draws an actor's outcome, if it has one now, in the room that it keeps. An outcome
 // that no actor draws stands under the picture.
 func (in *Input) DrawOutcome(k ui.Kit, room draw.Box, names ...string) {
-	if o, owns := in.outcomeOf(names); owns && !room.Empty() {
+	if o, owns := in.OutcomeOf(names); owns && !room.Empty() {
 		verdict.Draw(k, o, room)
 		in.Room.Outcome = room
 	}
@@ -130,6 +130,6 @@ func (in *Input) DrawOutcome(k ui.Kit, room draw.Box, names ...string) {
 
 // OutcomeTone is the tone of an actor's outcome, and whether it has one now.
 func (in *Input) OutcomeTone(names ...string) (tone subject.Tone, known bool) {
-	o, _ := in.outcomeOf(names)
+	o, _ := in.OutcomeOf(names)
 	return o.Tone, o.Text != ""
 }

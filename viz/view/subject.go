@@ -46,7 +46,7 @@ func (in *Input) KeyInk(span string) (ink draw.RGBA, ok bool) {
 	if _, written := in.Overview.Keys[name]; written && !ok {
 		for r := range cluster.Replicas(in.After) {
 			from := max(r.Log.EndOffset-keySearchMax, 0)
-			in.Cache.eachIn(r.Log, from, r.Log.EndOffset, func(record *Record) {
+			in.Cache.EachIn(r.Log, from, r.Log.EndOffset, func(record *Record) {
 				ok = ok || record.Key == name && in.Cue.About(r.Topic, r.Part, record)
 			})
 		}

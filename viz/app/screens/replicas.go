@@ -11,14 +11,25 @@ import (
 	"highwater/text/sorting"
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/screen/replicas"
+	"highwater/viz/draw"
+	"highwater/viz/screen/disks"
+	"highwater/viz/stage/layers"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
-// Replicas shows the replicas of a partition beside each other (viz/screen/replicas).
-type Replicas struct {
-	replicas.Screen
-	usualScreen
+// Replicas shows the replicas of a partition beside each other (viz/stage), or their disks.
+type Replicas struct{ usualScreen }
+
+// Draw implements view.Screen.
+func (Replicas) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
+	layers.DrawRuns(k, in, area, f, func(in *view.Input, area draw.Box) *layers.Shown {
+		if in.Cue.Parts.Names(disks.Part) {
+			disks.Draw(k, in, area)
+			return nil
+		}
+		return layers.DrawRun(k, in, area)
+	})
 }
 
 // Complete adds what the replicas have held so far.

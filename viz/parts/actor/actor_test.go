@@ -30,8 +30,12 @@ func (moment) Say(key string, args ...any) string { return fmt.Sprint(key, args)
 
 func (m moment) Selects(object string) bool { return object == m.selected }
 
-func (m moment) OutcomeTone(owners ...string) (subject.Tone, bool) {
-	return m.outcome.Tone, slices.Contains(owners, m.outcome.Owner)
+func (m moment) OutcomeOf(owners []string) (subject.Outcome, bool) {
+	if !slices.Contains(owners, m.outcome.Owner) {
+		return subject.Outcome{}, false
+	}
+	m.outcome.Text = "So it ends"
+	return m.outcome, true
 }
 
 func (moment) DrawOutcome(ui.Kit, draw.Box, ...string) {}

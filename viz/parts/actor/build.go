@@ -11,6 +11,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/nodeview"
+	"highwater/viz/stage"
 	"highwater/viz/ui"
 )
 
@@ -18,13 +19,14 @@ import (
 type Moment interface {
 	Say(key string, args ...any) string
 	Selects(object string) bool
-	OutcomeTone(owners ...string) (subject.Tone, bool)
+	OutcomeOf(owners []string) (subject.Outcome, bool)
 	DrawOutcome(k ui.Kit, room draw.Box, owners ...string)
 }
 
 // named is an actor that commands call by a name. It can be selected only while it exists.
 func named(m Moment, object, title string, exists bool) Actor {
-	a := Actor{moment: m, ID: object, Nodes: object, Say: title, Owners: []string{object}}
+	a := Bystander(m, object, title)
+	a.Nodes, a.Owners = object, []string{object}
 	if exists {
 		a.Target = nodeview.Target{Object: object, Say: title}
 		a.Selected = m.Selects(object)
@@ -37,7 +39,7 @@ func Producer(m Moment, w *world.World, name string) Actor {
 	p := w.Producer(name)
 	a := named(m, name, m.Say("clients.producer", "name", name), p != nil)
 	a.Names = subject.NameProducer
-	a.down = p != nil && p.Client.Closed
+	a.IsDown = p != nil && p.Client.Closed
 	return a
 }
 
@@ -46,7 +48,7 @@ func Consumer(m Moment, w *world.World, name string) Actor {
 	member, reader := w.Member(name), w.Consumer(name)
 	a := named(m, name, m.Say("clients.consumer", "name", name), member != nil || reader != nil)
 	a.Names = subject.NameConsumer
-	a.down = member != nil && !member.Running || reader != nil && reader.Gone
+	a.IsDown = member != nil && !member.Running || reader != nil && reader.Gone
 	return a
 }
 
@@ -56,7 +58,7 @@ func Client(m Moment, w *world.World, id api.NodeID, name string) Actor {
 	case id.IsMaker():
 		maker := w.MakerOf(id)
 		a := named(m, name, "MirrorMaker 2", maker != nil)
-		a.down = maker != nil && !maker.Up
+		a.IsDown = maker != nil && !maker.Up
 		return a
 	case w.Producer(name) != nil:
 		return Producer(m, w, name)
@@ -67,7 +69,7 @@ func Client(m Moment, w *world.World, id api.NodeID, name string) Actor {
 // Group is a consumer group of the first cluster.
 func Group(m Moment, name string, exists bool) Actor {
 	a := named(m, "group:"+name, m.Say("cluster.group", "name", name), exists)
-	a.Owners, a.down = []string{name}, !exists
+	a.Owners, a.IsDown = []string{name}, !exists
 	return a
 }
 
@@ -76,15 +78,15 @@ func Broker(m Moment, w *world.World, id api.NodeID) Actor {
 	exists := cluster.HasBroker(w, id)
 	a := named(m, id.String(), m.Say("stage.broker", "n", cluster.Number(id)), exists)
 	a.Names = subject.NameBroker + " " + id.String()
-	a.server, a.down = true, exists && !cluster.Up(w, id)
+	a.IsServer, a.IsDown = true, exists && !cluster.Up(w, id)
 	return a
 }
 
 // Cluster is all the brokers of a cluster, under a title.
 func Cluster(m Moment, w *world.World, index int, title string) Actor {
 	a := named(m, fmt.Sprint("cluster:", index+1), title, index < len(w.Clusters))
-	a.server, a.Owners = true, nil
-	a.down = ClusterIsDown(w, index)
+	a.IsServer, a.Owners = true, nil
+	a.IsDown = ClusterIsDown(w, index)
 	return a
 }
 
@@ -101,7 +103,7 @@ func Controller(m Moment, w *world.World) Actor {
 		object = "quorum:1"
 	}
 	a := named(m, object, m.Say("cluster.controller"), true)
-	a.ID, a.Owners, a.server, a.down = "controller", nil, true, lost
+	a.ID, a.Owners, a.IsServer, a.IsDown = "controller", nil, true, lost
 	a.Nodes = a.ID
 	return a
 }
@@ -109,8 +111,8 @@ func Controller(m Moment, w *world.World) Actor {
 // Store is the remote storage that holds a directory.
 func Store(m Moment, w *world.World, dir string) Actor {
 	a := Server(m, "remote:"+dir, m.Say("tiers.store"))
-	a.down = cluster.StoreFails(w)
-	if a.down {
+	a.IsDown = cluster.StoreFails(w)
+	if a.IsDown {
 		a.Say = m.Say("tiers.fails")
 	}
 	return a
@@ -118,8 +120,12 @@ func Store(m Moment, w *world.World, dir string) Actor {
 
 // Server is one that no world has, such as a box in a diagram.
 func Server(m Moment, id, title string) Actor {
-	return Actor{moment: m, ID: id, Say: title, server: true}
+	a := Bystander(m, id, title)
+	a.IsServer = true
+	return a
 }
 
 // Bystander is a client that no world has, such as an application's database.
-func Bystander(m Moment, id, title string) Actor { return Actor{moment: m, ID: id, Say: title} }
+func Bystander(m Moment, id, title string) Actor {
+	return Actor{moment: m, Actor: stage.Actor{ID: id, Say: title}}
+}

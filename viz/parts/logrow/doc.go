@@ -1,4 +1,5 @@
-// Package logrow plays one log on an offset axis with the parts of logview: records that arrive
-// and leave, watermarks, and the consumers that read it. Every screen takes its cells from
-// Row.Cell, so a mark that is added there appears on all of them.
+// Package logrow plays one log on an offset axis: records that arrive and leave, watermarks, and
+// the consumers that read it. It gives them as cells and marks of the stage, and draws those for
+// the screens that place their logs themselves. So a mark that is added to Row.Cell appears
+// everywhere.
 package logrow

@@ -6,52 +6,41 @@ import (
 	"highwater/explain/subject"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
-	"highwater/viz/theme"
+	"highwater/viz/stage"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
 const nameEpoch = subject.PartPrefix + "epoch"
 
-// EpochTint is the fill and the ink of a leader epoch, the same in every log. The first few differ
-// most: a higher one is stronger.
-func EpochTint(t *theme.Theme, epoch int32) theme.Pair {
-	shades := [...]theme.Pair{
-		t.Wait,
-		{Fill: t.Wait.Fill.Mix(t.Wait.Edge, 0.33), Edge: t.Ink},
-		{Fill: t.Wait.Edge, Edge: t.Pale},
-		{Fill: t.Wait.Edge.Mix(t.Ink, 0.6), Edge: t.Pale},
-	}
-	return shades[min(max(int(epoch), 0), len(shades)-1)]
-}
-
-// DrawEpochs draws under the records the leader epochs in which they were written. left is where an
-// offset begins. An epoch that goes on past the log's flag is named on both sides of it.
-func (r *Row) DrawEpochs(row draw.Box, left func(offset int64) float32, flag EpochFlag) {
-	const radius = 4
+// Epochs has a band for each leader epoch in which the log's records were written.
+func (r *Row) Epochs() (bands []stage.Span) {
 	entries := r.Log.Now.Epochs.Entries
 	for i, e := range entries {
-		end := r.Log.Now.EndOffset
+		end, name := r.Log.Now.EndOffset, "mirror.epoch"
 		if i+1 < len(entries) {
 			end = entries[i+1].StartOffset
 		}
-		band := draw.B(left(e.StartOffset), row.Y, left(end)-left(e.StartOffset), row.H).Inset(1)
-		if band.Empty() {
-			continue
-		}
-		tint, name := EpochTint(r.T, e.Epoch), r.In.Say("mirror.epoch", "n", int(e.Epoch))
 		if r.In.Cue.Parts.Shows("producer-epochs") { // "epoch" alone could be either
-			name = r.In.Say("replicas.epoch", "n", int(e.Epoch))
+			name = "replicas.epoch"
 		}
-		group := draw.Group{ID: fmt.Sprint("epoch ", e.Epoch), Role: draw.RoleBar, Say: name,
-			Names: nameEpoch, Box: band}
-		r.Group(group, func() {
-			r.At(draw.Boxes, func() { r.Rect(band, draw.Fill(tint.Fill).Round(radius)) })
-			words := r.T.Words(theme.Body).In(tint.Edge).At(draw.Middle)
-			for _, side := range flag.sides(band, left(flag.Offset)) {
-				logview.Whole(r.Kit, side, words, name, fmt.Sprint(e.Epoch))
-			}
-		})
+		bands = append(bands, stage.Span{Look: stage.Band, Shade: int(e.Epoch),
+			Tag:  stage.Tag{ID: fmt.Sprint("epoch ", e.Epoch), Names: nameEpoch},
+			From: stage.At(e.StartOffset), To: stage.At(end),
+			Labels: []string{r.In.Say(name, "n", int(e.Epoch)), fmt.Sprint(e.Epoch)}})
+	}
+	return bands
+}
+
+// DrawEpochs draws those under the records. left is where an offset begins.
+func (r *Row) DrawEpochs(row draw.Box, left func(offset int64) float32, flag EpochFlag) {
+	var poles []float32
+	if flag.Labels != nil {
+		poles = []float32{left(flag.Offset)}
+	}
+	for _, band := range r.Epochs() {
+		from, to := left(band.From.Offset), left(band.To.Offset)
+		band.DrawBand(r.Kit, draw.B(from, row.Y, to-from, row.H).Inset(1), poles)
 	}
 }
 
@@ -79,25 +68,21 @@ func CutFlag(in *view.Input, offset int64, done bool) EpochFlag {
 	return EpochFlag{Offset: offset, Labels: []string{label}, Harms: true, Foreseen: !done}
 }
 
-// sides are the parts into which the pole, at x, divides a box.
-func (f EpochFlag) sides(b draw.Box, x float32) []draw.Box {
-	if f.Labels == nil || x <= b.X || x >= b.Right() {
-		return []draw.Box{b}
+// Line is the flag as a mark.
+func (f EpochFlag) Line() stage.Line {
+	line := stage.Line{Tag: stage.Tag{ID: "epoch flag", Names: nameEpoch}, At: stage.At(f.Offset),
+		Labels: f.Labels, Tone: stage.State, IsHollow: f.Foreseen}
+	if f.Harms {
+		line.Tone = stage.Bad
 	}
-	before, after := b.CutLeft(x-b.X, 0)
-	return []draw.Box{before, after}
+	return line
 }
 
 // Draw draws the label in a row, and the pole at x, down through the records and their epochs.
 func (f EpochFlag) Draw(k ui.Kit, row draw.Box, x, bottom float32) {
-	marker := logview.Marker{ID: "epoch flag", Names: nameEpoch, Hollow: f.Foreseen}
-	if f.Harms {
-		marker.Tint = k.T.Gone
-	}
-	for _, marker.Label = range f.Labels {
-		if !row.Empty() && marker.Width(k.T) <= row.W {
-			marker.Flag(k, x, draw.B(row.X, row.Y, row.W, bottom-row.Y))
-			return
-		}
+	line := f.Line()
+	if flag := line.Flag(k.T, x, row.W); f.Labels != nil && !row.Empty() &&
+		flag.Width(k.T) <= row.W {
+		flag.Flag(k, x, draw.B(row.X, row.Y, row.W, bottom-row.Y))
 	}
 }

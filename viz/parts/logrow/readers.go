@@ -1,18 +1,15 @@
 package logrow
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/explain/subject"
 	"highwater/sim/world"
-	"highwater/text/sorting"
 	"highwater/viz/draw"
-	"highwater/viz/parts/logview"
+	"highwater/viz/stage"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -31,7 +28,6 @@ type Reader struct {
 	Line string
 
 	label, short string
-	x            float32
 	// atCommit is set if its group has committed this offset.
 	atCommit bool
 }
@@ -146,125 +142,34 @@ func (r *Row) DrawReaders(row draw.Box) {
 	})
 }
 
-// apart is the least distance of pointers that have labels of their own.
-const apart = 14
-
 // DrawReaders draws pointers in a row. place gives the x of one that moves between two offsets.
 func DrawReaders(k ui.Kit, in *view.Input, readers []Reader, row draw.Box, px float32,
 	place func(from, to int64) float32) {
-	if row.H < 15 {
-		return
+	list := make([]stage.PlacedPointer, len(readers))
+	for i, r := range readers {
+		list[i] = stage.PlacedPointer{Pointer: r.Mark(in, 1), X: place(r.From, r.Offset)}
 	}
-	var list []Reader
-	for _, r := range slices.Backward(readers) {
-		r.x = min(place(r.From, r.Offset), row.Right()-6)
-		list = append(list, r)
-	}
-	sorting.Stable(list, byPlace)
-	places := together(list, row.X)
-	end := row.X - 8
-	for i, group := range places {
-		room := draw.B(end, row.Y, row.Right()-end, row.H)
-		last := i == len(places)-1
-		if !last {
-			room.W = places[i+1][0].x - 10 - end
-		}
-		end = drawTogether(k, in, group, room, px, !last)
-	}
+	stage.DrawPointers(k, list, row, px)
 }
 
-// together groups sorted pointers by place. Committed offsets step just left of positions, as far
-// as an edge allows.
-func together(list []Reader, edge float32) (places [][]Reader) {
-	for len(list) > 0 {
-		n := 1
-		for n < len(list) && list[n].x-list[n-1].x < apart {
-			n++
-		}
-		group, aside := list[:n], max(list[n-1].x-apart, edge)
-		for i := range group {
-			if group[i].Committed() &&
-				slices.ContainsFunc(group, func(r Reader) bool { return !r.Committed() }) {
-				group[i].x = min(group[i].x, aside)
-			}
-		}
-		sorting.Stable(group, byPlace)
-		places, list = append(places, group), list[n:]
+// Mark is the pointer once it has come the share done of its way.
+func (r Reader) Mark(in *view.Input, done float32) stage.Pointer {
+	p := stage.Pointer{At: stage.At(r.From).Toward(r.Offset, done), Label: r.label, Short: r.short,
+		Tag: stage.Tag{ID: fmt.Sprint("pointer ", r.Group, r.Client), Say: r.label,
+			Names: subject.PartPrefix + "pointer"},
+		Group: r.Group, IsCommitted: r.Committed(), Select: r.Line, Target: r.label,
+		IsMinor: !FollowsAll(in) && !r.Committed() && r.label == r.short}
+	if r.Committed() {
+		p.Names = subject.NameBookmark
+		in.Explain(view.SymbolCommitted)
+	} else if r.atCommit { // it may stand for both
+		p.Names += " " + subject.NameBookmark
 	}
-	return places
-}
-
-func byPlace(a, b Reader) int { return cmp.Compare(a.x, b.x) }
-
-// drawTogether draws pointers that stand at one place, and returns where they end. They share a
-// label on the side that has more room.
-func drawTogether(k ui.Kit, in *view.Input, list []Reader, room draw.Box, px float32,
-	preferLeft bool) (end float32) {
-	left, right := list[0].x, list[len(list)-1].x
-	at := right
-	switch {
-	case left == right:
-	case left-room.X > room.Right()-right:
-		at, room.W = left, left-room.X
-	default:
-		_, room = room.CutLeft(right-room.X, 0)
+	if r.Client != 0 {
+		p.Target = in.Say("reader.at", "name", in.After.Name(r.Client), "n", r.Offset)
 	}
-	label, short := sharedLabel(list)
-	if !FollowsAll(in) {
-		label, short = sharedLabel(withoutMembers(list))
+	if r.Client != 0 && r.label == r.short {
+		p.Say = in.Say("reader.at", "name", r.label, "n", r.Offset)
 	}
-	labelled := slices.IndexFunc(list, func(r Reader) bool { return r.x == at })
-	hasBookmark := slices.ContainsFunc(list, func(r Reader) bool { return r.Committed() })
-	for i, r := range list {
-		p := logview.Pointer{X: r.x, Committed: r.Committed(), Px: px + 1, Left: preferLeft}
-		if i == labelled {
-			p.Label, p.Short = label, short
-		}
-		group := draw.Group{ID: fmt.Sprint("pointer ", r.Group, r.Client), Role: draw.RoleMarker,
-			Say: r.label, Box: draw.B(r.x-apart/2, room.Y, apart, room.H),
-			Names: subject.PartPrefix + "pointer"}
-		if r.Committed() {
-			group.Names = subject.NameBookmark
-		} else if r.atCommit && !hasBookmark { // it stands for both
-			group.Names += " " + subject.NameBookmark
-		}
-		if r.Client != 0 && r.label == r.short {
-			group.Say = in.Say("reader.at", "name", r.label, "n", r.Offset)
-		}
-		k.Group(group, func() { end = max(end, p.Draw(k, room)) })
-		if r.Committed() {
-			in.Explain(view.SymbolCommitted)
-		}
-		box := draw.B(r.x, room.Y, 0, room.H)
-		if text := &k.Ops[len(k.Ops)-1]; r.Line != "" && text.Kind == draw.KindText {
-			box = draw.B(r.x-8, room.Y, 16, room.H).Join(text.Box())
-		}
-		hit := draw.Hit{Box: ui.Target(box), Line: r.Line, Tip: label, Say: r.label}
-		if r.Client != 0 {
-			hit.Say = in.Say("reader.at", "name", in.After.Name(r.Client), "n", r.Offset)
-		}
-		k.Hit(hit)
-	}
-	return end
-}
-
-// sharedLabel joins the labels of pointers. A group's consumers follow its committed offset.
-func sharedLabel(list []Reader) (label, short string) {
-	rank := func(r Reader) int {
-		return slices.IndexFunc(list, func(first Reader) bool { return first.Group == r.Group })
-	}
-	var long, brief []string
-	for _, r := range sorting.Sorted(slices.Values(list),
-		func(a, b Reader) int { return rank(a) - rank(b) }) {
-		long, brief = append(long, r.label), append(brief, r.short)
-	}
-	return strings.Join(long, " · "), strings.Join(slices.Compact(brief), " · ")
-}
-
-// withoutMembers leaves out the consumers that have only their names to add to their group's label.
-func withoutMembers(list []Reader) []Reader {
-	return slices.DeleteFunc(slices.Clone(list), func(r Reader) bool {
-		return !r.Committed() && r.label == r.short && slices.ContainsFunc(list,
-			func(group Reader) bool { return group.Committed() && group.Group == r.Group })
-	})
+	return p
 }

@@ -1,29 +1,25 @@
 package logrow
 
 import (
-	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"highwater/core/log"
 	"highwater/explain/subject"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/nodeview"
 	"highwater/viz/parts/strip"
-	"highwater/viz/theme"
+	"highwater/viz/stage"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
 // Row is one log in the step that plays. A screen that places the records itself needs no Axis or
-// Box, and no Play unless it calls Place.
+// Box.
 type Row struct {
 	ui.Kit
 	In   *view.Input
 	Play *strip.Play
-	Axis *strip.Axis
+	Axis *stage.Axis
 	Log  *strip.Log
 	Box  draw.Box
 	Role logview.Role
@@ -34,15 +30,11 @@ type Row struct {
 	Still bool
 	// Coordinated is set if expiry alone does not remove a tombstone or a marker.
 	Coordinated bool
-	// Poles are the offsets before which the cells leave room for a marker.
-	Poles []int64
 	// CellBox, if set, places a cell in its column.
 	CellBox func(column draw.Box) draw.Box
 	// Pale is set if records that consumers cannot read yet are marked.
 	Pale    bool
 	Readers []Reader
-	// Expired, if set, reports whether the tombstone at an offset has been kept for long enough.
-	Expired func(offset int64) bool
 	// Sender, if set, finds the card from which a new record comes. That may be empty.
 	Sender func(offset int64) draw.Box
 }
@@ -52,24 +44,13 @@ type Painter struct {
 	// Record draws a record, usually with Row.Cell and Row.Record.
 	Record func(r *view.Record, b draw.Box)
 	// Absent draws a column without records, inside the log or after its end.
-	Absent func(c strip.Column, b draw.Box)
+	Absent func(c stage.Column, b draw.Box)
 }
 
 // End is where the log ends on the stage.
 func (r *Row) End() float32 { return r.x(r.Play.End(r.Log, r.Axis)) }
 
-// TrackEnd is like End, but holds the whole pile in which the log ends.
-func (r *Row) TrackEnd() float32 {
-	end := min(r.Log.Before.EndOffset, r.Log.After.EndOffset)
-	for _, c := range r.Axis.Cols {
-		if c.From < end && end < c.To {
-			return max(r.End(), r.Axis.Left(c.To))
-		}
-	}
-	return r.End()
-}
-
-func (r *Row) x(m strip.Mark) float32 { return r.Axis.X + m.Pos*r.Axis.Pitch }
+func (r *Row) x(m stage.Moving) float32 { return r.Axis.X + m.Pos*r.Axis.Pitch }
 
 // Ground is the box of the log. It has room for all columns of the axis.
 func (r *Row) Ground() draw.Box {
@@ -87,25 +68,9 @@ func (r *Row) Draw(p Painter) {
 		r.Hit(draw.Hit{Box: ui.Target(ground), Line: "select " + name + "/" + r.Log.Node.String(),
 			Say: name})
 	}
-	r.drawMissedFetch()
-}
-
-// cellIn is the box of a cell in its column. The margins give way before the words do.
-func (r *Row) cellIn(column draw.Box) draw.Box {
-	const tight, roomy, long, low, high = 66, 90, 140, 44, 58
-	const tileLeast, tileRoomy = 12, 33
-	ease := theme.Phase(column.W, tight, roomy)
-	if !r.In.Cue.Subject.HasAll() && column.W < tileRoomy {
-		ease = theme.Phase(column.W, tileLeast, tileRoomy)
-	} else if column.W > long {
-		ease = 0
+	if asked := r.MissedFetch(); asked.Labels != nil {
+		stage.PointAt(r.Kit, r.column(asked.Offset), asked.Labels[0], r.Px)
 	}
-	above := draw.Lerp(logview.LogPaddingLeast, logview.LogPadding-1,
-		theme.Phase(column.H, low, high))
-	if r.In.Compact {
-		above = logview.LogPaddingLeast
-	}
-	return column.Pad(min(draw.Lerp(1.25, logview.RecordGap/2, ease), column.W/6), above)
 }
 
 // DrawWindow draws the columns of a log of any length, without a track. It reads only the offsets
@@ -134,112 +99,49 @@ func RecordAt(in *view.Input, l *log.Log, offset int64) (found *view.Record) {
 	return found
 }
 
-func (r *Row) clearOfPoles(c strip.Column, cell draw.Box) draw.Box {
-	const clearance, widthLeast = 4, 16
-	if cell.W >= widthLeast && slices.Contains(r.Poles, c.From) {
-		_, cell = cell.CutLeft(clearance, 0)
-	}
-	if cell.W >= widthLeast && slices.Contains(r.Poles, c.To) {
-		cell.W -= clearance
-	}
-	return cell
+func (r *Row) column(offset int64) draw.Box {
+	return draw.B(r.Axis.Left(offset), r.Box.Y, r.Axis.Width(offset), r.Box.H)
 }
 
 func (r *Row) columns(p Painter) {
-	b, l := r.Box, r.Log
 	for _, c := range r.Axis.Cols {
-		column := draw.B(r.Axis.Left(c.From), b.Y, r.Axis.Width(c.From), b.H)
-		cell := r.clearOfPoles(c, r.cellIn(column))
+		slot := stage.Slot{Column: r.column(c.From), Fall: r.Fall, Px: r.Px}
+		slot.Box = stage.CellIn(slot.Column, !r.In.Cue.Subject.HasAll(), r.In.Compact)
 		if r.CellBox != nil {
-			cell = r.CellBox(column)
+			slot.Box = r.CellBox(slot.Column)
 		}
-		switch had, has := l.Had.Within(c), l.Has.Within(c); {
-		case c.Single():
-			r.Place(p, c.From, cell)
-		case r.Axis.Elides:
-			r.drawEllipsis(c, column)
-		case had+has == 0:
-			p.Absent(c, cell)
-		case has == 1 && had <= 1: // one record needs no pile
-			first := slices.IndexFunc(l.Has,
-				func(x *view.Record) bool { return x.Offset >= c.From })
-			r.Place(p, l.Has[first].Offset, cell)
-		case r.NamesPile(c):
-			r.drawNamedPile(c, cell)
-		case !r.In.Cue.Subject.HasAll():
-			quiet := draw.Fill(r.T.Card.Mix(r.T.Mute, 0.25)).Edged(r.T.Card, 1).Round(5)
-			r.Play.Pile(r.Kit, l, c, column.Pad(0, b.H/12), r.Fall, quiet, theme.Body)
-		default:
-			r.Play.Pile(r.Kit, l, c, column, r.Fall, r.T.Plain.Style(1, 5), r.Px)
+		moves, isPile := r.Moves(c)
+		for _, m := range moves {
+			if m.Kind == stage.Arrives && r.Sender != nil &&
+				r.In.Cue.About(r.Log.Topic, r.Log.Part, m.Record) {
+				slot.Sender = r.Sender(m.Record.Offset)
+			}
+			m.Draw(r.Kit, slot, func(b draw.Box) {
+				if m.Record == nil {
+					p.Absent(m.Column, b)
+				} else {
+					p.Record(m.Record, b)
+				}
+			})
+		}
+		if isPile {
+			for _, pile := range r.Piles(c) {
+				pile.Draw(r.Kit, slot, nil)
+			}
 		}
 	}
 }
 
-// Place draws what the log has at an offset, had there, or lacks.
-func (r *Row) Place(p Painter, o int64, b draw.Box) {
-	had, has := r.Log.Had.At(o), r.Log.Has.At(o)
-	absent := func() { p.Absent(strip.Column{From: o, To: o + 1}, b) }
-	out := r.Play.Goes(r.Log, o)
-	switch same := strip.Same(had, has); {
-	case same && has != nil:
-		p.Record(has, b)
-		return
-	case same && r.copiesGap(o):
-		r.Faded(r.Play.Comes(r.Log, o), absent)
-	case same:
-		absent()
-	case has == nil && out > goneAt:
-		r.Faded(theme.Phase(out, goneAt, 1), absent)
-	}
-	if had != nil && out < goneAt {
-		r.leave(p, had, b, out/goneAt)
-	}
-	if cut, _ := r.Play.Cut(r.Log); has != nil && had != nil && o < cut { // rewritten in place
-		r.Faded(out, func() { p.Record(has, b) })
-	} else if has != nil {
-		r.arrive(p, has, b)
-	}
+// Record draws the cell of a record with its click target. more is added to its tooltip.
+func (r *Row) Record(record *view.Record, c logview.Cell, b draw.Box, more string) {
+	cell := r.Present(record, c, more)
+	cell.Draw(r.Kit, stage.Slot{Box: b, IsOff: r.Role == logview.Offline}, nil)
 }
 
-// copiesGap reports whether the log's end passes an empty offset at which it has missed nothing.
-func (r *Row) copiesGap(o int64) bool {
-	isPassed := o >= r.Log.Before.EndOffset && o < r.Log.After.EndOffset
-	return isPassed && (r.In.Copies == nil ||
-		r.In.Copies.MissOf(r.Log.Node, r.Log.Topic, r.Log.Part, o, r.In.Step.N) == nil)
-}
-
-// goneAt is the share of its time in which a record leaves. Only then does its hole appear.
-const goneAt = 0.85
-
-// leave draws a record that falls off with the end of the log, or else shrinks into its hole.
-func (r *Row) leave(p Painter, record *view.Record, b draw.Box, t float32) {
-	const fall, shrink = 0.7, 0.2 // of the cell's size
-	if to, _ := r.Play.Cut(r.Log); record.Offset >= to {
-		b.Y += t * b.H * fall
-	} else {
-		b = b.Pad(t*b.W*shrink, t*b.H*shrink)
-	}
-	r.Faded(min(1-theme.In(t), 0.999), func() { p.Record(record, b) })
-}
-
-// arrive draws a record that is coming to the log. One of the subject flies in from its producer.
-func (r *Row) arrive(p Painter, record *view.Record, b draw.Box) {
-	l := r.Log
-	t := r.Play.Comes(l, record.Offset)
-	card, sent := r.In.Sender(l.Node, l.Topic, l.Part, record.Offset)
-	if r.Sender != nil {
-		card = r.Sender(record.Offset)
-		sent = !card.Empty()
-	}
-	switch {
-	case r.Still:
-		r.Faded(t, func() { p.Record(record, b) })
-	case sent && t > 0 && t < 1 && r.In.Cue.About(l.Topic, l.Part, record):
-		from := b.Shift(card.Mid().X-b.Mid().X, card.Mid().Y-b.Mid().Y)
-		nodeview.InFlight(r.Kit, func() { p.Record(record, from.Lerp(b, t)) })
-	default:
-		strip.Arrive(r.Kit, b, r.Fall, t, func(b draw.Box) { p.Record(record, b) })
-	}
+// Absent draws a record that the log does not have; was is nil if it is unknown.
+func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string) {
+	cell := r.Missing(was, mark, tip)
+	cell.Draw(r.Kit, stage.Slot{Box: b}, nil)
 }
 
 // Cell is the cell of a record, with the marks that the log and its readers give it.
@@ -272,90 +174,14 @@ func (r *Row) Selects(q *view.Selection, offset int64) bool {
 	return q.Kind == view.SelectRecord && isOfLog && q.ID == offset
 }
 
-// Record draws the cell of a record with its click target. more is added to its tooltip.
-func (r *Row) Record(record *view.Record, c logview.Cell, b draw.Box, more string) {
-	const diamondLeast = 38 // the height of a diamond with its name under it
-	switch word, _ := logview.Sign(r.T, c.Kind); {
-	case word == "" || c.Quiet:
-	case b.H < diamondLeast && logview.Holds(r.T, b, word):
-		c.Relabel(word)
-		c.Kind, c.Tint = logview.Value, theme.Pair{Fill: r.T.Card, Edge: r.T.Ink}
-	case r.Role == logview.Offline:
-		plate := draw.Fill(r.T.Paper).Round(logview.Radius(b)) // a marker's name has no ground
-		r.At(draw.Boxes, func() { r.Rect(b, plate) })
-	}
-	r.In.DrawCell(r.Kit, c, b)
-	r.Target(record, ui.Target(b), more)
-}
-
 // Target lets a record be selected in a box.
 func (r *Row) Target(record *view.Record, b draw.Box, more string) {
 	b = b.Meet(draw.B(0, 0, r.In.W, r.In.H))
 	if b.Empty() {
 		return
 	}
-	var tip string
-	if !r.In.Bare { // which has no tips
-		tip = strings.TrimSpace(r.In.TipOf(record) + "\n" + more)
-	}
-	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip,
-		Line: "select " + r.In.After.PartName(r.Log.Topic, r.Log.Part) + "/" +
-			r.Log.Node.String() + "/" + strconv.FormatInt(record.Offset, 10)})
-}
-
-// Absent draws a record that the log does not have; was is nil if it is unknown.
-func (r *Row) Absent(was *view.Record, mark logview.Mark, b draw.Box, tip string) {
-	c := logview.Cell{Quiet: !r.In.Cue.Subject.HasAll()}
-	if was != nil {
-		c, tip = r.In.Cell(r.Log.Topic, was), r.In.TipOf(was)+"\n"+tip
-		c.Names = subject.OffsetName(was.Offset)
-		c.Quiet = !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)
-	}
-	c.Marks = mark
-	if was != nil && !c.Quiet {
-		r.caption(&c, b)
-	}
-	r.In.DrawCell(r.Kit, c, b)
-	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
-}
-
-// caption says in a gap of the subject what has happened to its record.
-func (r *Row) caption(c *logview.Cell, b draw.Box) {
-	sign, _ := logview.Sign(r.T, c.Kind)
-	name, missed := sign, sign
-	if c.Kind == logview.Tombstone {
-		name, missed = r.In.Say("cell.tombstone"), r.In.Say("cell.the-delete")
-	}
-	switch {
-	case sign != "" && !logview.Holds(r.T, b, sign): // it keeps its diamond
-	case name != "" && c.Marks&logview.Missed != 0:
-		c.Caption = [2]string{r.In.Say("cell.missed"), missed}
-		if !logview.Holds(r.T, b, c.Caption[0]) { // a marker's name alone would say the opposite
-			c.Caption = [2]string{r.In.Say("cell.missed-short"), name}
-		}
-	case c.Marks&logview.Removed == 0:
-	case c.Kind == logview.Tombstone && r.Coordinated: // its key tells it from those that stay
-		c.Note = r.In.Say("cell.removed")
-	case name != "":
-		if logview.Holds(r.T, b, name) {
-			c.Relabel(name)
-			c.Kind, c.Note = logview.Value, r.In.Say("cell.expired")
-			if r.Coordinated {
-				c.Note = r.In.Say("cell.removed")
-			}
-		}
-	default:
-		c.Note = r.In.Say("replicas.cleaned")
-	}
-}
-
-// Gap draws the place of a removed record without words.
-func (r *Row) Gap(was *view.Record, b draw.Box, tip string) {
-	c := logview.Cell{ID: fmt.Sprint(was.Offset), Marks: logview.Removed,
-		Names: subject.OffsetName(was.Offset), Quiet: !r.In.Cue.About(r.Log.Topic, r.Log.Part, was)}
-	r.In.DrawCell(r.Kit, c, b)
-	tip = r.In.TipOf(was) + "\n" + tip
-	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip})
+	tip := r.tip(record, more)
+	r.Hit(draw.Hit{Box: b, Tip: tip, Say: tip, Line: r.Selecting(r.Log.Node, record.Offset)})
 }
 
 // Held is the last record that a log has had at an offset so far; nil if there was none.

@@ -14,6 +14,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -29,7 +30,7 @@ func rowOf(t *testing.T, l *log.Log) (*Row, func() string) {
 	in := &view.Input{Texts: texts, Lang: i18n.EN, Theme: theme.Light(), Phase: 1}
 	play := strip.Playing(in)
 	r := &Row{Kit: ui.Kit{Pen: draw.On(&frame), T: in.Theme}, In: in, Play: &play,
-		Axis: &strip.Axis{Pitch: 300, Cols: []strip.Column{{To: 3}}},
+		Axis: &stage.Axis{Pitch: 300, Cols: []stage.Column{{To: 3}}},
 		Log:  &strip.Log{Before: l, After: l, Now: l}, Box: draw.B(0, 0, 900, 60)}
 	return r, func() string {
 		var words []string
@@ -68,7 +69,7 @@ func TestALogShowsTheWatermarksThatMatter(t *testing.T) {
 		r.In.Cue.Parts, r.Role, r.Pale = c.parts, c.role, c.pale
 		var names []string
 		for _, m := range r.Watermarks(c.transactional) {
-			names = append(names, []string{"LSO", "HW", "LEO"}[m.Level])
+			names = append(names, m.ID)
 		}
 		assert.Equal(t, c.want, strings.Join(names, " "), c.name)
 	}
@@ -97,37 +98,11 @@ func TestAGapSaysWhatHappenedToItsRecord(t *testing.T) {
 		r, _ := rowOf(t, nil)
 		r.Coordinated = c.coordinated
 		cell := logview.Cell{Key: "alice", Kind: c.kind, Marks: c.mark}
-		r.caption(&cell, draw.B(0, 0, c.width, 50))
+		gap := stage.Cell{Forms: r.captioned(cell)}
+		cell = gap.FormIn(r.T, draw.B(0, 0, c.width, 50))
 		got := strings.Join([]string{cell.Key, cell.Note, cell.Caption[0], cell.Caption[1]}, " ")
 		assert.Equal(t, strings.Fields(c.want), strings.Fields(got), c.name)
 	}
-}
-
-func TestALargePileSaysWhatItHolds(t *testing.T) {
-	const value, tombstone, empty = view.KindValue, view.KindTombstone, view.KindEmpty
-	column := strip.Column{From: 1, To: 101}
-	for want, kinds := range map[string]map[int64]view.RecordKind{
-		"2 tombstones": {0: value, 1: tombstone, 2: empty, 100: tombstone, 101: value},
-		"2 records":    {1: tombstone, 2: value},
-	} {
-		r, drawn := rowOf(t, &log.Log{})
-		for offset := range int64(102) {
-			if kind, has := kinds[offset]; has {
-				r.Log.Has = append(r.Log.Has, &view.Record{Offset: offset, Kind: kind})
-			}
-		}
-		r.Log.Had = r.Log.Has
-		r.drawNamedPile(column, draw.B(0, 0, 120, 56))
-		assert.Equal(t, want, drawn())
-	}
-	r, _ := rowOf(t, nil)
-	r.Coordinated = true
-	assert.False(t, r.NamesPile(column), "not in the full picture")
-	r.In.Cue.Subject = &subject.Subject{}
-	assert.True(t, r.NamesPile(column))
-	assert.False(t, r.NamesPile(strip.Column{From: 1, To: 100}), "not a small one")
-	r.Coordinated = false
-	assert.False(t, r.NamesPile(column), "only where removal is the subject")
 }
 
 func TestARecordThatTheCleanerHasDroppedHasTheMarkOfARemovedOne(t *testing.T) {

@@ -10,5 +10,5 @@
 // tries the arrangements, from the clearest, and returns the Layout that leaves out the least.
 //
 // The planner knows no world and draws nothing. Its input covers every stop of a scene, so nothing
-// moves while that plays. Package actor draws into its places.
+// moves while that plays. Package stage draws into its places.
 package planner

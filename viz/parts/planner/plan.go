@@ -29,28 +29,6 @@ type Layout struct {
 // Row is the place of a row outside the brokers. It is empty if the row has found no room.
 func (l *Layout) Row(name string) draw.Box { return l.rows[name] }
 
-// Around returns the cards of a layout without brokers, moved to a body of any height. A row of
-// cards is left out if it has less room above or below that body than it needs.
-func (l *Layout) Around(body draw.Box, above, below float32) Layout {
-	const rounding = 0.01
-	move := func(cards []Card) (moved []Card) {
-		for _, card := range cards {
-			dy, fits := body.Mid().Y-l.Body.Y, true
-			switch card.Side {
-			case draw.Up:
-				dy, fits = body.Y-l.Body.Y, l.Body.Y-card.Box.Y <= above+rounding
-			case draw.Down:
-				dy, fits = body.Bottom()-l.Body.Y, card.Box.Bottom()-l.Body.Y <= below+rounding
-			}
-			if fits {
-				moved = append(moved, card.shifted(body.X-l.Body.X, dy))
-			}
-		}
-		return moved
-	}
-	return Layout{Body: body, Producers: move(l.Producers), Consumers: move(l.Consumers)}
-}
-
 // arrangement is one way to put the clients around the brokers.
 type arrangement struct {
 	producers, consumers draw.Side

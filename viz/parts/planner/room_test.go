@@ -173,31 +173,3 @@ func TestLastingArrowsGetALane(t *testing.T) {
 		assert.InDelta(t, 28+c.right, wide.Consumers[0].Box.X-wide.Body.Right(), 0.01, c.name)
 	}
 }
-
-func TestCardsMoveToABodyThatLeavesThemRoom(t *testing.T) {
-	card := func(side draw.Side, y float32) Card {
-		b := draw.B(0, y, 50, 20)
-		return Card{Side: side, Box: b, Lines: []draw.Box{b}}
-	}
-	l := Layout{Body: draw.B(60, 100, 200, 0),
-		Producers: []Card{card(draw.Up, 70), card(draw.Left, 90)},
-		Consumers: []Card{card(draw.Down, 120)}}
-	for _, c := range []struct {
-		name         string
-		above, below float32
-		tops         []float32
-	}{
-		{"both rows just fit", 30, 40, []float32{170, 240, 320}},
-		{"too little above", 29, 40, []float32{240, 320}},
-		{"too little below", 30, 39, []float32{170, 240}},
-	} {
-		moved := l.Around(draw.B(65, 200, 200, 100), c.above, c.below)
-		var tops []float32
-		for _, card := range slices.Concat(moved.Producers, moved.Consumers) {
-			tops = append(tops, card.Box.Y)
-			assert.EqualValues(t, 5, card.Box.X, c.name)
-			assert.Equal(t, card.Box, card.Lines[0], c.name)
-		}
-		assert.Equal(t, c.tops, tops, c.name)
-	}
-}

@@ -8,6 +8,7 @@ import (
 	"highwater/core/event"
 	"highwater/core/log"
 	"highwater/viz/draw"
+	"highwater/viz/stage"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -31,7 +32,7 @@ func (c Content) At(o int64) *view.Record {
 }
 
 // Within counts the records of a column.
-func (c Content) Within(col Column) (n int) {
+func (c Content) Within(col stage.Column) (n int) {
 	for _, r := range c {
 		if r.Offset >= col.From && r.Offset < col.To {
 			n++
@@ -183,7 +184,7 @@ func (l *Log) About(e *event.Event) bool {
 }
 
 // End is the log end offset: it moves with the records that come.
-func (p *Play) End(l *Log, ax *Axis) Mark {
+func (p *Play) End(l *Log, ax *stage.Axis) stage.Moving {
 	a, b := l.Before.EndOffset, l.After.EndOffset
 	if p.in.Phase < 1 {
 		to, t := p.Cut(l)
@@ -195,16 +196,16 @@ func (p *Play) End(l *Log, ax *Axis) Mark {
 	if a >= b || b-a > 64 || p.in.Phase >= 1 {
 		return ax.Way(a, b, p.T)
 	}
-	pos := ax.within(a)
+	pos := ax.Within(a)
 	off := a
 	for o := a; o < b; o++ {
 		t := p.Comes(l, o)
-		pos += t * (ax.within(o+1) - ax.within(o))
+		pos += t * (ax.Within(o+1) - ax.Within(o))
 		if t >= 1 {
 			off = o + 1
 		}
 	}
-	return Mark{pos, off}
+	return stage.Moving{Pos: pos, Off: off}
 }
 
 // Undecided tells that a record belongs to a transaction that is still open on this replica.
@@ -224,4 +225,14 @@ func (l *Log) Undecided(r *view.Record) bool {
 // Aborted tells that the replica's transaction index names the record's transaction.
 func (l *Log) Aborted(r *view.Record) bool {
 	return r.Kind <= view.KindTombstone && view.Aborted(l.Now, r)
+}
+
+// Source is the broker from which a log fetches in the step that plays; 0 if it does not fetch.
+func (p *Play) Source(l *Log) api.NodeID {
+	for i := range p.Wins {
+		if e := &p.in.Step.Events[i]; e.Kind == event.Fetched && l.About(e) {
+			return e.Peer
+		}
+	}
+	return 0
 }

@@ -11,7 +11,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -38,7 +38,7 @@ func (s *scene) endMarks(l *lane) []mark {
 		return nil
 	}
 	at := s.ends.Offset
-	m := mark{Column: strip.Column{From: at, To: at}, id: "mirror-end", tone: view.ToneState,
+	m := mark{Column: stage.Column{From: at, To: at}, id: "mirror-end", tone: view.ToneState,
 		text:  s.in.Say("mirror.ended", "name", s.in.Say("mirror.arrow"), "n", at),
 		short: s.in.Say("mirror.ended-short", "n", at)}
 	if s.in.Cue.Parts.Wants(partEpochs) {
@@ -69,8 +69,8 @@ func (s *scene) ties() (list []tie) {
 			continue
 		}
 		for _, pair := range s.syncsOf(l.relay) {
-			upper := s.stretch(l.source, strip.Column{From: pair.Upstream, To: pair.Upstream + 1})
-			lower := s.stretch(l, strip.Column{From: pair.Downstream, To: pair.Downstream + 1})
+			upper := s.stretch(l.source, stage.Column{From: pair.Upstream, To: pair.Upstream + 1})
+			lower := s.stretch(l, stage.Column{From: pair.Downstream, To: pair.Downstream + 1})
 			if upper.Empty() || lower.Empty() {
 				continue
 			}
@@ -175,10 +175,11 @@ func (s *scene) drawTiesTitle(f flow) draw.Box {
 
 // drawFetches draws those that travel between the sites.
 func (s *scene) drawFetches(gap draw.Box) {
-	wire := logrow.Wire{Kit: s.Kit, In: s.in, Gap: gap, Px: theme.Body,
-		Below: s.link.To > s.link.From,
-		Left:  func(at int64, _ float32) float32 { return s.ax.Left(at) + sitePadding }}
-	wire.Draw(s.fetches(s.in.Before), s.fetches(s.in.After))
+	isBelow := s.link.To > s.link.From
+	for _, f := range logrow.Fetches(s.in, s.fetches(s.in.Before), s.fetches(s.in.After)) {
+		f.DrawCard(s.Kit, gap, isBelow != f.IsResponse, theme.Body,
+			func(float32) float32 { return s.ax.Left(f.Offset) + sitePadding })
+	}
 }
 
 // fetches are those of the copy that travel between the clusters.

@@ -10,7 +10,7 @@ import (
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/stepview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -73,7 +73,7 @@ func baseOfBatch(l *log.Log, offset int64) int64 {
 }
 
 func (s *scene) columnAt(l *lane, offset int64) draw.Box {
-	return s.stretch(l, strip.Column{From: offset, To: offset + 1})
+	return s.stretch(l, stage.Column{From: offset, To: offset + 1})
 }
 
 // parcelOf is a record as it lies at an offset of the source.
@@ -230,7 +230,7 @@ func (s *scene) tray(tool string, batch []parcel, ink draw.RGBA) {
 }
 
 // declareParcel names the place of a parcel in its log, so that it can be pointed at and pressed.
-func (s *scene) declareParcel(row *logrow.Row, l *lane, r run, c strip.Column) {
+func (s *scene) declareParcel(row *logrow.Row, l *lane, r run, c stage.Column) {
 	record, b := logrow.RecordAt(s.in, l.After, c.From), s.tileBox(l, c)
 	if record == nil || s.wayOf(l, c.From) < 1 {
 		return

@@ -8,7 +8,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/stepview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
@@ -66,7 +66,7 @@ func (p *planner) placeCopiers() bool {
 }
 
 // gapsIn lists the offsets at which the source has no record at any stop.
-func (p *planner) gapsIn(columns []strip.Column) (offsets []int64) {
+func (p *planner) gapsIn(columns []stage.Column) (offsets []int64) {
 	for _, c := range columns {
 		if !p.anyStop(func(s *scene) bool { return s.lanes[0].Has.Within(c) > 0 }) {
 			offsets = append(offsets, c.From)

@@ -5,7 +5,7 @@ import (
 
 	"highwater/core/mirrormaker"
 	"highwater/viz/cluster"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/view"
 )
 
@@ -18,8 +18,8 @@ func (s *scene) recopyMarks(l *lane) (list []mark) {
 		return nil
 	}
 	for _, m := range []mark{
-		{Column: strip.Column{From: l.After.LogStart, To: l.cutTo}, id: "kept", text: "sites.kept"},
-		{Column: strip.Column{From: l.cutTo, To: l.Before.EndOffset}, id: "fetches",
+		{Column: stage.Column{From: l.After.LogStart, To: l.cutTo}, id: "kept", text: "sites.kept"},
+		{Column: stage.Column{From: l.cutTo, To: l.Before.EndOffset}, id: "fetches",
 			text: "sites.copied"},
 	} {
 		if recordsIn(l.earlier, m.Column) > 0 {
@@ -48,7 +48,7 @@ func (s *scene) makerMarks(l *lane) (list []mark) {
 		if earlier := s.told().Maker(r.Name); earlier != nil {
 			from, _ = earlier.Worker.Position(source)
 		}
-		list = append(list, mark{Column: strip.Column{From: from, To: to}, id: "pointer " + r.Name,
+		list = append(list, mark{Column: stage.Column{From: from, To: to}, id: "pointer " + r.Name,
 			shape: positionPointer, tone: view.ToneFlight, text: "MirrorMaker 2", short: "MM2"})
 	}
 	return list
@@ -72,7 +72,7 @@ func (s *scene) checksumMarks(l *lane) []mark {
 	if original == nil || own == nil {
 		return nil
 	}
-	m := mark{Column: strip.Column{From: offset, To: offset + 1}, id: "batch", shape: framed,
+	m := mark{Column: stage.Column{From: offset, To: offset + 1}, id: "batch", shape: framed,
 		tone: view.ToneState}
 	tool, crc := s.in.Say("mirror.bill-mirror"), fmt.Sprintf("%08x", own.CRC)
 	if l.relay != nil {

@@ -7,8 +7,8 @@ import (
 	"highwater/explain/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 )
 
@@ -177,7 +177,7 @@ func (s *scene) aboutEpochs() bool { return s.in.Cue.Parts.Names(partEpochRuler)
 // flashes as it changes.
 func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
 	epoch := s.shownEpoch(l)
-	tag := logview.Marker{ID: partSiteEpochs, Tint: logrow.EpochTint(s.T, epoch), Hollow: true,
+	tag := logview.Marker{ID: partSiteEpochs, Tint: stage.Shade(s.T, int(epoch)), Hollow: true,
 		Label: s.in.Say("replicas.epoch", "n", int(epoch)),
 		Names: subject.PartPrefix + "epoch " + subject.PartPrefix + partSiteEpochs}
 	if from, bumped := s.bumpOf(l); bumped {

@@ -6,13 +6,13 @@ import (
 	"highwater/core/mirrormaker"
 	"highwater/sim/world"
 	"highwater/viz/cluster"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/view"
 )
 
 // run is consecutive records that one site was the first to take.
 type run struct {
-	strip.Column
+	stage.Column
 	site int
 	// only is set if no other site has them.
 	only bool
@@ -36,7 +36,7 @@ func (s *scene) runsOf(w *world.World, l *lane) []run {
 	}
 	return view.Memo(s.in.Cache, key{world: w, log: held}, func() (list []run) {
 		for _, r := range w.RecordRuns(l.at, l.partition(), held, held.LogStart) {
-			list = append(list, run{Column: strip.Column{From: r.From, To: r.To}, site: r.Site,
+			list = append(list, run{Column: stage.Column{From: r.From, To: r.To}, site: r.Site,
 				only: r.Only, duplicate: r.Duplicate, sourceOffset: r.SourceOffset})
 		}
 		return list

@@ -8,6 +8,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/fit"
 	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -36,7 +37,7 @@ type layout struct {
 	// gable is 0, except on a low stage. There each site has its name in a column of that width
 	// instead of a roof, and the outcome stands between the sites.
 	gable float32
-	ax    strip.Axis
+	ax    stage.Axis
 	// tiles is nil if records have cells of their own.
 	tiles *tileAxis
 	// copiers is nil unless two copies stand side by side.
@@ -46,7 +47,7 @@ type layout struct {
 	writers, readers places
 	// under has the rows below the sites.
 	under    table
-	notice   view.ClientPlan
+	notice   draw.Box
 	shortage fit.Shortage
 }
 
@@ -207,9 +208,9 @@ func (p *planner) placeColumns() {
 		p.ax = p.tiles.columns()
 		return
 	}
-	var columns strip.Scene
+	columns := stage.Stops{Theme: p.in.Theme}
 	for _, s := range p.stops {
-		columns = append(columns, s.columns())
+		columns.List = append(columns.List, new(s.columns().Offsets()))
 	}
 	p.ax = columns.Axis(p.logs.X, max(p.logs.W, 1))
 	if p.wide && p.gable == 0 && p.in.Scene != nil && !p.asksFor(partMachine, partStates) {
@@ -233,23 +234,17 @@ func (s *scene) columns() strip.Layout {
 	return y
 }
 
-// planNotice measures the notice of weakened rules. The sites draw the clients themselves.
+// planNotice measures the notice of weakened rules.
 func (p *planner) planNotice() {
-	var weakened []string
+	p.notice = draw.B(p.body.X, p.body.Y, p.body.W, 0)
 	for _, s := range p.stops {
-		if rules := s.weakened(); len(rules) > len(weakened) {
-			weakened = rules
-		}
-	}
-	if weakened != nil {
-		p.notice = view.PlanClients(p.in, p.body, p.body.W, weakened,
-			func(*view.Action) bool { return false })
+		p.notice.H = max(p.notice.H, p.in.Notice(s.weakened()).Height(p.in.Theme, p.body.W))
 	}
 }
 
 func (p *planner) placeRows(plan fit.Plan[*scene]) {
-	p.shortage, p.notice.Notice = plan.Shortage, plan.Size(rowNotice)
-	p.body.Y += p.notice.Notice
+	p.shortage, p.notice.H = plan.Shortage, plan.Size(rowNotice)
+	p.body.Y += p.notice.H
 	top := p.body.Y
 	for site := range p.seats {
 		if site > 0 {

@@ -7,7 +7,7 @@ import (
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -35,12 +35,12 @@ func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
 func (s *scene) drawCells(l *lane, row *logrow.Row) {
 	row.Draw(logrow.Painter{
 		Record: func(r *view.Record, b draw.Box) { s.record(l, row, r, b) },
-		Absent: func(c strip.Column, b draw.Box) { s.absent(l, row, c, b) },
+		Absent: func(c stage.Column, b draw.Box) { s.absent(l, row, c, b) },
 	})
 }
 
 // absent draws a record that compaction has removed, or that was truncated.
-func (s *scene) absent(l *lane, row *logrow.Row, c strip.Column, b draw.Box) {
+func (s *scene) absent(l *lane, row *logrow.Row, c stage.Column, b draw.Box) {
 	var was *view.Record
 	if c.Single() {
 		was = logrow.Held(s.in, &l.Log, c.From)

@@ -3,13 +3,13 @@ package mirror
 import (
 	"highwater/sim/world"
 	"highwater/viz/parts/logrow"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/view"
 )
 
 // goneFrom lists the lost records that no site has, and their offsets. They are shown where they
 // were truncated, or else in the cluster that lost them.
-func (s *scene) goneFrom(l *lane) (list []world.DamagedRecord, offsets strip.Column) {
+func (s *scene) goneFrom(l *lane) (list []world.DamagedRecord, offsets stage.Column) {
 	showsLosses := !s.in.Cue.Question && s.in.Cue.Parts.Shows(partLosses) && !s.divergenceAhead()
 	if !showsLosses || l.source != nil || s.in.Machine != nil { // whose card counts them
 		return nil, offsets
@@ -18,7 +18,7 @@ func (s *scene) goneFrom(l *lane) (list []world.DamagedRecord, offsets strip.Col
 	for _, lost := range logrow.Lost(s.in, s.topic, s.part) {
 		for _, r := range lost.Records {
 			if s.siteOfLoss(&lost, r.Offset) == l.at {
-				m.extend(strip.Column{From: max(r.Offset, 0), To: r.Offset + 1})
+				m.extend(stage.Column{From: max(r.Offset, 0), To: r.Offset + 1})
 				list = append(list, r)
 			}
 		}
@@ -97,7 +97,7 @@ func (s *scene) doomedMarks(l *lane) []mark {
 	for _, lost := range logrow.Lost(s.in, s.topic, s.part) {
 		for _, r := range lost.Records {
 			if lost.Covers(l.Node, l.Before, r.Offset) {
-				m.extend(strip.Column{From: r.Offset, To: r.Offset + 1})
+				m.extend(stage.Column{From: r.Offset, To: r.Offset + 1})
 			}
 		}
 	}

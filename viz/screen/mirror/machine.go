@@ -12,7 +12,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/invite"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -148,7 +148,7 @@ func (s *scene) priceMark(l *lane) (m mark, aimed bool) {
 		return s.matchMark(l, transitions[i])
 	}
 	m = mark{id: "price", tone: view.ToneState, text: s.in.Say("sites.deletes-nothing")}
-	m.extend(strip.Column{From: l.After.LogStart, To: l.After.EndOffset})
+	m.extend(stage.Column{From: l.After.LogStart, To: l.After.EndOffset})
 	if transitions[i].verb != "start" {
 		return m, true
 	}
@@ -157,7 +157,7 @@ func (s *scene) priceMark(l *lane) (m mark, aimed bool) {
 		d := s.in.After.MirrorWouldDelete(from, to, tp)
 		records, lost = records+d.Records*s.scale(), lost+d.Lost*s.scale()
 		if tp == l.partition() && d.Records > 0 {
-			m.Column, m.shape = strip.Column{From: d.From, To: d.To}, crossedOut
+			m.Column, m.shape = stage.Column{From: d.From, To: d.To}, crossedOut
 		}
 	}
 	if records > 0 {
@@ -182,7 +182,7 @@ func (s *scene) matchMark(l *lane, t transition) (m mark, shown bool) {
 	}
 	d := s.in.After.MirrorWouldDelete(from, to, l.partition())
 	m = mark{id: "match", shape: bracketed, tone: view.ToneState,
-		Column: strip.Column{From: l.After.LogStart, To: d.From},
+		Column: stage.Column{From: l.After.LogStart, To: d.From},
 		text:   s.in.Say("sites.match-known", "site", cluster.Letter(from))}
 	if d.From <= s.lanes[to].After.LogStart {
 		m.To, m.tone = s.ends.Offset, view.ToneGone

@@ -28,7 +28,7 @@ func (s *scene) flags(l *lane, row *logrow.Row, b draw.Box) {
 	free := b
 	if list := row.Watermarks(false); l.copy != nil && len(list) > 0 {
 		row.DrawWatermarks(list, b)
-		free.W = list[0].X - b.X - flagRoom
+		free.W = row.Axis.XOf(list[0].At) - b.X - flagRoom
 	}
 	logview.Part(s.Kit, partFollowers, free, func() {
 		for _, text := range s.troubles(l) {

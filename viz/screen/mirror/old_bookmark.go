@@ -6,7 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/sim/world"
 	"highwater/viz/cluster"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/view"
 )
 
@@ -23,7 +23,7 @@ func (s *scene) withOldBookmark(l *lane, marks []mark) []mark {
 	for _, stop := range s.in.Stops() {
 		if stop.Step.N < s.in.Step.N && l.at < cluster.Clusters(stop.After) &&
 			slices.ContainsFunc(stop.After.Pointers(l.at, tp), isThere) {
-			return append(marks, mark{Column: strip.Column{From: offset, To: offset},
+			return append(marks, mark{Column: stage.Column{From: offset, To: offset},
 				id: "old-bookmark", shape: committedPointer, tone: view.ToneFlight,
 				text: s.in.Say("sites.old-bookmark"), short: s.in.Say("sites.old-bookmark-short")})
 		}

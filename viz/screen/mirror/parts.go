@@ -134,7 +134,7 @@ func (p *planner) table() table {
 		gapLeast = copiersGapLeast
 	}
 	rows := table{
-		{Name: rowNotice, Size: p.notice.Notice, Priority: keepNotice, Named: p.in.Name == ""},
+		{Name: rowNotice, Size: p.notice.H, Priority: keepNotice, Named: p.in.Name == ""},
 		onlyIf(len(p.seats) > 1, part{Name: rowGap, Size: p.gapHeight(), Least: gapLeast,
 			Count: len(p.seats) - 1, Priority: fit.Essential}),
 	}

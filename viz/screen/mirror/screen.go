@@ -11,6 +11,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -34,7 +35,7 @@ type scene struct {
 	relays []cluster.Relay
 	ends   *ended
 	play   strip.Play
-	ax     strip.Axis
+	ax     stage.Axis
 	room   *layout
 }
 
@@ -187,7 +188,8 @@ func (s *scene) draw(area draw.Box) {
 	if !wanted { // a figure grows to the height of its diagram, and not of this substitute
 		s.in.Report(y.shortage)
 	}
-	y.notice.Around(s.in, y.body, s.weakened()).Draw(s.Kit, nil)
+	s.in.Notice(s.weakened()).Draw(s.Kit,
+		draw.B(y.notice.X, y.body.Y-y.notice.H, y.notice.W, y.notice.H))
 	for site := range s.lanes {
 		if s.drawSite(site); s.in.Steps != nil {
 			s.declareWires(site)

@@ -12,7 +12,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -34,7 +34,7 @@ const (
 // mark is something said about a stretch of a log, in the row under it. A pointer moves from the
 // start of its stretch to the end.
 type mark struct {
-	strip.Column
+	stage.Column
 	id    string
 	shape markShape
 	// tone is plain for the colour of the site.
@@ -188,7 +188,7 @@ func (s *scene) conflictAt(l *lane, offset int64) string {
 }
 
 // extend makes a mark reach over further offsets.
-func (m *mark) extend(c strip.Column) {
+func (m *mark) extend(c stage.Column) {
 	if m.To == 0 {
 		m.From = c.From
 	}
@@ -197,7 +197,7 @@ func (m *mark) extend(c strip.Column) {
 
 // gather extends a mark that counts some records, and returns how many of those it still covers. A
 // machine marks only the latest stretch, because sound records lie between its accidents.
-func (s *scene) gather(m *mark, c strip.Column, records int64) int64 {
+func (s *scene) gather(m *mark, c stage.Column, records int64) int64 {
 	if s.in.Machine != nil && c.From != m.To {
 		m.Column = c
 		return 0
@@ -215,7 +215,7 @@ func (s *scene) markerMark(l *lane) (m mark, found bool) {
 		if s.play.Comes(&l.Log, offset) < 1 && offset >= l.Before.EndOffset {
 			continue
 		}
-		m = mark{Column: strip.Column{From: offset, To: offset + 1}, id: "marker", shape: ticked,
+		m = mark{Column: stage.Column{From: offset, To: offset + 1}, id: "marker", shape: ticked,
 			tone: view.ToneState, text: s.in.Say("sites.marker")}
 		if logrow.RecordAt(s.in, l.After, offset).Kind == view.KindReset {
 			m.text, m.short = s.in.Say("sites.stop-marker"), s.in.Say("sites.stop-marker-short")
@@ -261,7 +261,7 @@ func (s *scene) readMarks(l *lane) (list []mark) {
 		for _, damage := range logrow.Damage(s.in, l.Topic, l.Part) {
 			if string(damage.Kind) == m.id && damage.Cluster == l.at &&
 				damage.To > l.After.LogStart {
-				records = s.gather(&m, strip.Column{From: damage.From, To: damage.To}, records)
+				records = s.gather(&m, stage.Column{From: damage.From, To: damage.To}, records)
 				records += damage.Count * s.scale()
 				all += damage.Count * s.scale()
 			}
@@ -285,7 +285,7 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 		return nil
 	}
 	for _, r := range l.readers {
-		m := mark{Column: strip.Column{From: r.From, To: r.Offset}, shape: committedPointer,
+		m := mark{Column: stage.Column{From: r.From, To: r.Offset}, shape: committedPointer,
 			id: fmt.Sprint("pointer ", r.Group, r.Client), tone: view.ToneFlight, short: r.Group}
 		member := slices.IndexFunc(s.clients, func(c client) bool { return c.group == r.Group })
 		reading := func(other logrow.Reader) bool {

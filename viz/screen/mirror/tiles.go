@@ -13,7 +13,7 @@ import (
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -55,7 +55,7 @@ func (s *scene) shownRuns(l *lane) []run {
 	return l.runs
 }
 
-func (s *scene) tileBox(l *lane, c strip.Column) draw.Box {
+func (s *scene) tileBox(l *lane, c stage.Column) draw.Box {
 	return s.tileIn(s.stretch(l, c))
 }
 
@@ -72,7 +72,7 @@ func (s *scene) tileIn(b draw.Box) draw.Box {
 }
 
 // arrivingTile draws a tile whose offsets from kept on are new in the step that plays.
-func (s *scene) arrivingTile(row *logrow.Row, l *lane, r run, c strip.Column, kept int64) {
+func (s *scene) arrivingTile(row *logrow.Row, l *lane, r run, c stage.Column, kept int64) {
 	if s.room.copiers != nil && l.at > 0 {
 		s.declareParcel(row, l, r, c)
 		return
@@ -86,7 +86,7 @@ func (s *scene) arrivingTile(row *logrow.Row, l *lane, r run, c strip.Column, ke
 		}
 		return
 	}
-	if old := (strip.Column{From: c.From, To: kept}); old.From < old.To {
+	if old := (stage.Column{From: c.From, To: kept}); old.From < old.To {
 		s.tile(l, l.After, r, old, s.tileBox(l, old))
 		c.From = kept
 	}
@@ -111,7 +111,7 @@ func inTurn(t float32, place, count int64) float32 {
 }
 
 // wayTo lists the places that a new tile passes: from its producer, or through the link.
-func (s *scene) wayTo(l *lane, r run, c strip.Column) []draw.Box {
+func (s *scene) wayTo(l *lane, r run, c stage.Column) []draw.Box {
 	end := s.tileBox(l, c)
 	at := func(p draw.Pt) draw.Box { return end.Shift(p.X-end.Mid().X, p.Y-end.Mid().Y) }
 	if card := s.senderOf(l, c.From); !card.Empty() {
@@ -147,7 +147,7 @@ func along(way []draw.Box, t float32) draw.Box {
 }
 
 // tile draws a piece of a run, as a log holds it.
-func (s *scene) tile(l *lane, held *log.Log, r run, c strip.Column, b draw.Box) {
+func (s *scene) tile(l *lane, held *log.Log, r run, c stage.Column, b draw.Box) {
 	if !s.room.tiles.named {
 		s.length(r, c, b)
 		return
@@ -180,7 +180,7 @@ func (s *scene) tile(l *lane, held *log.Log, r run, c strip.Column, b draw.Box) 
 }
 
 // length draws a piece of a run as one bar. It has a number unless it begins out of view.
-func (s *scene) length(r run, c strip.Column, b draw.Box) {
+func (s *scene) length(r run, c stage.Column, b draw.Box) {
 	key, tint := "sites.run", s.T.Site(r.site)
 	if r.duplicate {
 		key, tint = "sites.run-duplicates", s.T.Gone
@@ -280,7 +280,7 @@ func (s *scene) drawMarkers(l *lane, kept int64) {
 		if offset >= kept {
 			shown = s.play.Comes(&l.Log, offset)
 		}
-		b := s.tileBox(l, strip.Column{From: offset, To: offset + 1})
+		b := s.tileBox(l, stage.Column{From: offset, To: offset + 1})
 		group := draw.Group{ID: fmt.Sprint("marker ", offset), Role: draw.RoleRecord, Box: b,
 			Names: subject.NameMarker + " " + subject.OffsetName(offset)}
 		s.Faded(shown, func() {

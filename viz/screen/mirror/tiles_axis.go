@@ -6,7 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/viz/draw"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 )
 
@@ -28,7 +28,7 @@ type tileAxis struct {
 	// named is set if each record has a tile. Otherwise a number of records is a length.
 	named bool
 	// families have adjoining columns.
-	families map[int][]strip.Column
+	families map[int][]stage.Column
 	// gaps are the offsets whose columns are only gapPitch wide.
 	gaps     []int64
 	gapPitch float32
@@ -39,12 +39,12 @@ func (s *scene) needsTiles() bool { return s.in.Cue.Parts.Names(partTiles) || le
 
 // tilesFor chooses the finest scale at which all that the stops need fits a width.
 func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
-	spans := map[int]strip.Column{}
+	spans := map[int]stage.Column{}
 	for _, s := range stops {
 		for _, l := range s.logs {
 			span := s.needed(l)
 			if known, ok := spans[l.family]; ok {
-				span = strip.Column{From: min(span.From, known.From), To: max(span.To, known.To)}
+				span = stage.Column{From: min(span.From, known.From), To: max(span.To, known.To)}
 			}
 			if l.made {
 				spans[l.family] = span
@@ -52,7 +52,7 @@ func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
 		}
 	}
 	first := stops[0]
-	a := &tileAxis{left: logs.X, per: 1, families: map[int][]strip.Column{}}
+	a := &tileAxis{left: logs.X, per: 1, families: map[int][]stage.Column{}}
 	count := max(int64(logs.W/tilePitchMachine), columnsLeast)
 	switch {
 	case first.in.Machine != nil:
@@ -90,7 +90,7 @@ func (a *tileAxis) narrowGaps(gaps []int64, columns int, width float32) {
 }
 
 // spread gives all families one scale, and returns their number of columns.
-func (a *tileAxis) spread(spans map[int]strip.Column, most int64, scrolls bool) (count int64) {
+func (a *tileAxis) spread(spans map[int]stage.Column, most int64, scrolls bool) (count int64) {
 	for _, span := range spans {
 		a.per = max(a.per, offsetsPerTile(span.To-span.From, most))
 	}
@@ -107,7 +107,7 @@ func (a *tileAxis) spread(spans map[int]strip.Column, most int64, scrolls bool) 
 	}
 	for family, first := range firsts {
 		for i := first; i < first+count; i++ {
-			column := strip.Column{From: i * a.per, To: (i + 1) * a.per}
+			column := stage.Column{From: i * a.per, To: (i + 1) * a.per}
 			a.families[family] = append(a.families[family], column)
 		}
 	}
@@ -128,7 +128,7 @@ func offsetsPerTile(offsets, tiles int64) int64 {
 
 // needed is the stretch of a log that must be in view, on the axis of its family. In the sandbox,
 // that is the recent traffic, and whatever no other site has.
-func (s *scene) needed(l *lane) strip.Column {
+func (s *scene) needed(l *lane) stage.Column {
 	from, to := l.After.LogStart, max(l.After.EndOffset, l.cutFrom)
 	if s.isLive() && s.in.Machine == nil {
 		from = to - s.recentOffsets()
@@ -138,7 +138,7 @@ func (s *scene) needed(l *lane) strip.Column {
 			}
 		}
 	}
-	return strip.Column{From: from + l.shift, To: to + l.shift}
+	return stage.Column{From: from + l.shift, To: to + l.shift}
 }
 
 // recentOffsets is about how many offsets the traffic adds to a partition in a minute, the usual
@@ -153,20 +153,20 @@ func (s *scene) recentOffsets() (n int64) {
 }
 
 // visible is the part of a log's offsets that is in view. It ends where it begins if none is.
-func (a *tileAxis) visible(l *lane, from, to int64) strip.Column {
+func (a *tileAxis) visible(l *lane, from, to int64) stage.Column {
 	columns := a.families[l.family]
 	if len(columns) == 0 {
-		return strip.Column{}
+		return stage.Column{}
 	}
 	from = max(from, columns[0].From-l.shift)
-	return strip.Column{From: from, To: max(min(to, columns[len(columns)-1].To-l.shift), from)}
+	return stage.Column{From: from, To: max(min(to, columns[len(columns)-1].To-l.shift), from)}
 }
 
 // columnsOf yields the columns in a log's own offsets.
-func (a *tileAxis) columnsOf(l *lane) iter.Seq[strip.Column] {
-	return func(yield func(strip.Column) bool) {
+func (a *tileAxis) columnsOf(l *lane) iter.Seq[stage.Column] {
+	return func(yield func(stage.Column) bool) {
 		for _, c := range a.families[l.family] {
-			if !yield(strip.Column{From: c.From - l.shift, To: c.To - l.shift}) {
+			if !yield(stage.Column{From: c.From - l.shift, To: c.To - l.shift}) {
 				return
 			}
 		}
@@ -174,7 +174,7 @@ func (a *tileAxis) columnsOf(l *lane) iter.Seq[strip.Column] {
 }
 
 // singles lists those of some offsets that have a column of their own.
-func (a *tileAxis) singles(l *lane, from, to int64) (list []strip.Column) {
+func (a *tileAxis) singles(l *lane, from, to int64) (list []stage.Column) {
 	for c := range a.columnsOf(l) {
 		if c.Single() && from <= c.From && c.From < to {
 			list = append(list, c)
@@ -184,16 +184,16 @@ func (a *tileAxis) singles(l *lane, from, to int64) (list []strip.Column) {
 }
 
 // split returns the pieces in which some offsets are drawn: their tiles, or one length.
-func (a *tileAxis) split(l *lane, from, to int64) []strip.Column {
+func (a *tileAxis) split(l *lane, from, to int64) []stage.Column {
 	if c := a.visible(l, from, to); !a.named && c.From < c.To {
-		return []strip.Column{c}
+		return []stage.Column{c}
 	}
 	return a.singles(l, from, to)
 }
 
 // columns is the first family's axis, for the parts that all screens share.
-func (a *tileAxis) columns() strip.Axis {
-	return strip.Axis{X: a.left, Pitch: a.pitch, Cols: a.families[0]}
+func (a *tileAxis) columns() stage.Axis {
+	return stage.Axis{X: a.left, Pitch: a.pitch, Cols: a.families[0]}
 }
 
 // x is where an offset of a log begins, or else the nearer edge.
@@ -214,7 +214,7 @@ func (s *scene) x(l *lane, offset int64) float32 {
 }
 
 // stretch is the box of some offsets in a log's row.
-func (s *scene) stretch(l *lane, c strip.Column) draw.Box {
+func (s *scene) stretch(l *lane, c stage.Column) draw.Box {
 	b := s.room.logRow(l, partRecords)
 	b.X, b.W = s.x(l, c.From), s.x(l, c.To)-s.x(l, c.From)
 	return b

@@ -3,15 +3,15 @@ package mirror
 import (
 	"testing"
 
+	"highwater/viz/stage"
+
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
-
-	"highwater/viz/parts/strip"
 )
 
-func someSpan(t *rapid.T) strip.Column {
+func someSpan(t *rapid.T) stage.Column {
 	from := rapid.Int64Range(0, 100_000).Draw(t, "from")
-	return strip.Column{From: from, To: from + rapid.Int64Range(1, 5000).Draw(t, "offsets")}
+	return stage.Column{From: from, To: from + rapid.Int64Range(1, 5000).Draw(t, "offsets")}
 }
 
 func TestALengthHoldsEveryOffset(t *testing.T) {
@@ -19,11 +19,11 @@ func TestALengthHoldsEveryOffset(t *testing.T) {
 		span := someSpan(t)
 		copied := &lane{shift: rapid.Int64Range(0, 1000).Draw(t, "shift")}
 		most := rapid.Int64Range(columnsLeast, 40).Draw(t, "columns")
-		a := tileAxis{per: 1, families: map[int][]strip.Column{}}
-		spans := map[int]strip.Column{0: span}
+		a := tileAxis{per: 1, families: map[int][]stage.Column{}}
+		spans := map[int]stage.Column{0: span}
 		require.LessOrEqual(t, a.spread(spans, most, rapid.Bool().Draw(t, "scrolls")), most)
-		own := strip.Column{From: span.From - copied.shift, To: span.To - copied.shift}
-		require.Equal(t, []strip.Column{own}, a.split(copied, own.From, own.To))
+		own := stage.Column{From: span.From - copied.shift, To: span.To - copied.shift}
+		require.Equal(t, []stage.Column{own}, a.split(copied, own.From, own.To))
 	})
 }
 
@@ -41,7 +41,7 @@ func TestFoldingKeepsEveryOffsetAndTheMostNotableTiles(t *testing.T) {
 		}
 		require.GreaterOrEqual(t, next, span.To)
 		for _, offset := range notable[:2] {
-			require.Contains(t, columns, strip.Column{From: offset, To: offset + 1})
+			require.Contains(t, columns, stage.Column{From: offset, To: offset + 1})
 		}
 	})
 }

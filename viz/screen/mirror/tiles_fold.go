@@ -6,7 +6,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 )
 
@@ -40,7 +40,7 @@ func (s *scene) notableOffsets(family int) (offsets []int64) {
 
 // foldAround divides a span into at most count columns. As many notable offsets as possible get
 // their own, and then the newest.
-func foldAround(notable []int64, span strip.Column, count int) []strip.Column {
+func foldAround(notable []int64, span stage.Column, count int) []stage.Column {
 	span.To = max(span.To, span.From+int64(count))
 	for i := range int64(count) {
 		notable = append(notable, span.To-1-i)
@@ -50,7 +50,7 @@ func foldAround(notable []int64, span strip.Column, count int) []strip.Column {
 	for _, offset := range notable {
 		fold.Keep(offset)
 	}
-	return logview.Columns[strip.Column](&fold)
+	return logview.Columns[stage.Column](&fold)
 }
 
 // drawPiles draws the records of a log that have no room for a tile.
@@ -72,7 +72,7 @@ func (s *scene) drawPiles(l *lane) {
 	}
 }
 
-func recordsIn(runs []run, c strip.Column) (n int64) {
+func recordsIn(runs []run, c stage.Column) (n int64) {
 	for _, r := range runs {
 		n += max(min(r.To, c.To)-max(r.From, c.From), 0)
 	}

@@ -10,7 +10,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -93,7 +93,7 @@ func (s *scene) translationMarks(l *lane) []mark {
 	if !ok {
 		return nil
 	}
-	return []mark{{Column: strip.Column{From: t.Upstream, To: t.Upstream}, id: partTranslation,
+	return []mark{{Column: stage.Column{From: t.Upstream, To: t.Upstream}, id: partTranslation,
 		shape: committedPointer, tone: view.ToneState,
 		text:  s.in.Say("sites.synced-commit", "n", t.Upstream),
 		short: s.in.Say("sites.earlier-commit-short")}}

@@ -8,10 +8,10 @@ import (
 	"highwater/sim/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/parts/actor"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
 	"highwater/viz/parts/planner"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 )
 
@@ -64,7 +64,7 @@ func (f *flow) writeLink(card *planner.Card, l *shownLog) {
 		whole.Box = whole.Box.Join(around(point, planner.Arrowhead, planner.Arrowhead))
 	}
 	f.Group(whole, func() {
-		actor.DrawLink(f.Kit, id, subject.AnyRequest, route, f.T.Wood, f.reaches(p.ID, l.id))
+		stage.DrawLink(f.Kit, id, subject.AnyRequest, route, f.T.Wood, f.reaches(p.ID, l.id))
 	})
 }
 
@@ -76,7 +76,7 @@ func (f *flow) electionLink(card *planner.Card, l *shownLog) {
 		return
 	}
 	_, lower := l.linked().CutTop(l.linked().H/2, 0)
-	actor.DrawLink(f.Kit, "elects>"+l.object, subject.PartPrefix+"election",
+	stage.DrawLink(f.Kit, "elects>"+l.object, subject.PartPrefix+"election",
 		f.Route(card, lower), f.T.State.Edge, true)
 }
 
@@ -91,9 +91,9 @@ func (f *flow) copyLink(l *shownLog) {
 	if f.carries(leader.id.String(), l, route) {
 		return
 	}
-	pen := draw.Edge(f.T.Wood, actor.LinkStroke)
+	pen := draw.Edge(f.T.Wood, stage.LinkStroke)
 	if !f.reaches(l.id, leader.id) {
-		pen = draw.Edge(f.T.Gone.Edge, actor.LinkStroke).Dashed(4, 4)
+		pen = draw.Edge(f.T.Gone.Edge, stage.LinkStroke).Dashed(4, 4)
 	}
 	group := draw.Group{ID: "copy>" + l.object, Role: draw.RoleMessage,
 		Names: subject.PartPrefix + "fetch",
@@ -119,7 +119,7 @@ func (f *flow) readLinks(p *panel, card *planner.Card) {
 	if len(f.logs) == 1 && f.logs[0].leads && f.in.Cue.Parts.Names(partFreshTable) {
 		route := f.Route(card, f.logs[0].linked())
 		slices.Reverse(route)
-		actor.DrawLink(f.Kit, "table>"+card.Client.Name, "", route, f.T.Flight.Edge, true)
+		stage.DrawLink(f.Kit, "table>"+card.Client.Name, "", route, f.T.Flight.Edge, true)
 		return
 	}
 	if f.live != nil && keepsTable(m) && f.byBroker() && len(f.hosts) > 1 {
@@ -163,7 +163,7 @@ func (f *flow) fetch(id string, path []draw.Pt, p *panel, m *world.Member, logs 
 		})
 	}
 	if !works || !refused {
-		actor.DrawLink(f.Kit, id, subject.PartPrefix+"fetch", path, f.groupInk(f.T, p), works)
+		stage.DrawLink(f.Kit, id, subject.PartPrefix+"fetch", path, f.groupInk(f.T, p), works)
 		return
 	}
 	from, to := path[len(path)-2], path[len(path)-1]
@@ -172,7 +172,7 @@ func (f *flow) fetch(id string, path []draw.Pt, p *panel, m *world.Member, logs 
 		from, end = path[0], draw.P(draw.Lerp(path[0].X, to.X, stopsAt), path[0].Y)
 	} else if len(path) > 2 {
 		f.At(draw.Links, func() {
-			f.Line(draw.Edge(f.T.Flight.Edge, actor.LinkStroke), path[:len(path)-1]...)
+			f.Line(draw.Edge(f.T.Flight.Edge, stage.LinkStroke), path[:len(path)-1]...)
 		})
 	}
 	group := draw.Group{ID: id, Role: draw.RoleMessage, Box: around(end, flowGap, flowGap),

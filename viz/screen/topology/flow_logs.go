@@ -16,7 +16,7 @@ import (
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/node"
 	"highwater/viz/parts/nodeview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -314,7 +314,7 @@ func (l *shownLog) cellIn(column draw.Box) draw.Box { return column.Pad(l.gap/2,
 
 // boxOf is the cell of an offset. It is empty if the offset is not in view, or the log is nil.
 func (l *shownLog) boxOf(offset int64) draw.Box {
-	if l == nil || !slices.Contains(l.window.Cols, strip.Column{From: offset, To: offset + 1}) {
+	if l == nil || !slices.Contains(l.window.Cols, stage.Column{From: offset, To: offset + 1}) {
 		return draw.Box{}
 	}
 	w := l.window
@@ -338,7 +338,7 @@ func (f *flow) drawRecords(l *shownLog, role logview.Role, ink draw.RGBA) {
 			}
 			f.drawRecord(row, l, record, b)
 		},
-		Absent: func(c strip.Column, b draw.Box) {
+		Absent: func(c stage.Column, b draw.Box) {
 			if f.live != nil {
 				f.drawAbsent(l, c, b)
 				return

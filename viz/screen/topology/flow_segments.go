@@ -7,7 +7,8 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
+	"highwater/viz/stage/layers"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
@@ -39,7 +40,7 @@ func (f *flow) freePlaces(l *log.Log) int {
 }
 
 // fileOf is the index of the segment that has a whole column.
-func (f *flow) fileOf(l *log.Log, c strip.Column) int {
+func (f *flow) fileOf(l *log.Log, c stage.Column) int {
 	switch index := l.SegmentIndex(c.From); {
 	case c.To <= l.Segments[0].BaseOffset:
 		return deletedFiles
@@ -92,7 +93,9 @@ func (f *flow) drawSegment(k ui.Kit, l *shownLog, index int, b draw.Box) {
 		words = words.In(k.T.Wait.Edge)
 	} else {
 		file.Segment, file.Base = true, l.log.Segments[index].BaseOffset
-		file.ID, labels = "segment-"+number(file.Base), f.segmentLabels(l.log, index)
+		file.ID = "segment-" + number(file.Base)
+		// In a machine, nothing but the age shows that a wait has passed.
+		labels = layers.SegmentLabels(f.in, l.log, index, l.log.Config.Delete || f.live != nil)
 	}
 	if index == len(l.log.Segments)-1 {
 		file.Edge, words = k.T.Ink, words.Bold().In(k.T.Ink)
@@ -104,30 +107,6 @@ func (f *flow) drawSegment(k ui.Kit, l *shownLog, index int, b draw.Box) {
 	file.Draw(f.Kit, b, func() {
 		logview.Whole(k, draw.B(b.X, l.row.segments.Y, b.W, segmentsRow), words, labels...)
 	})
-}
-
-// segmentLabels name a segment, the fullest first. Its age is told where retention goes by it, and
-// in a machine, where nothing else shows that a wait has passed.
-func (f *flow) segmentLabels(l *log.Log, index int) []string {
-	segment := &l.Segments[index]
-	long, short := f.in.Say("flow.rolled-segment"), f.in.Say("flow.rolled")
-	if segment == l.ActiveSegment() {
-		long, short = f.in.Say("flow.active-segment"), f.in.Say("flow.active")
-	}
-	var age api.Span
-	if n := len(segment.Batches); n > 0 && (l.Config.Delete || f.live != nil) {
-		age = api.Span(f.World.Now - api.FromMS(segment.Batches[n-1].MaxTimestamp))
-	}
-	if age < api.Hour {
-		return []string{long, short}
-	}
-	ms := (age - age%api.Hour).MS()
-	old, time := f.in.Say("flow.age", "ms", ms), f.in.Say("flow.age-short", "ms", ms)
-	labels := []string{sentence(long, old), sentence(short, old), sentence(short, time)}
-	if segment == l.ActiveSegment() {
-		return append(labels, short)
-	}
-	return append(labels, old, time)
 }
 
 // drawWatermark draws the leader's high watermark through all replicas, and names it under them.

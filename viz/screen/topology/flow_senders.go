@@ -16,6 +16,7 @@ import (
 	"highwater/viz/parts/node"
 	"highwater/viz/parts/nodeview"
 	"highwater/viz/parts/planner"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -97,7 +98,7 @@ func (f *flow) drawProducer(card *planner.Card) {
 // drawRemark writes a producer's remark, and takes it from the notes over the screen.
 func (f *flow) drawRemark(card *planner.Card) {
 	remark, b := card.Client.Lines[1], card.Lines[1]
-	rows, boxes := actor.WrapIn(remark.Texts[0], remark.Words, b)
+	rows, boxes := stage.WrapIn(remark.Texts[0], remark.Words, b)
 	if rows == nil {
 		return
 	}

@@ -15,7 +15,7 @@ import (
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
 	"highwater/viz/parts/planner"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -187,7 +187,7 @@ func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 		offsets, w.Cols = nil, f.keptColumns(tp, w.end, w.count-ahead)
 	}
 	for _, offset := range slices.Backward(offsets) {
-		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
+		w.Cols = append(w.Cols, stage.Column{From: offset, To: offset + 1})
 	}
 	if len(offsets) > 1 && f.isLevel() {
 		// A promise is about all records, so a pile counts those out of view.
@@ -197,7 +197,7 @@ func (f *flow) liveWindow(tp api.TP, b draw.Box) *window {
 		}
 	}
 	for offset := w.end; len(w.Cols) < w.count && offset < w.end+int64(ahead); offset++ {
-		w.Cols = append(w.Cols, strip.Column{From: offset, To: offset + 1})
+		w.Cols = append(w.Cols, stage.Column{From: offset, To: offset + 1})
 	}
 	named := f.namedOffsets(tp)
 	hidesNamed := len(offsets) > 0 && len(named) > 0 && slices.Min(named) < slices.Min(offsets)

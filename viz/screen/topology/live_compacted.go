@@ -11,7 +11,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -20,11 +20,11 @@ import (
 // have no room, and the outline of a removed one. Only removed offsets are ever left out.
 
 // keptColumns chooses up to count columns for the offsets before an end.
-func (f *flow) keptColumns(tp api.TP, end int64, count int) []strip.Column {
+func (f *flow) keptColumns(tp api.TP, end int64, count int) []stage.Column {
 	const searched = 64
 	if i := slices.IndexFunc(f.logs, func(l *shownLog) bool { return l.tp == tp }); i >= 0 {
 		return slices.DeleteFunc(slices.Clone(f.logs[i].window.Cols),
-			func(c strip.Column) bool { return c.From >= end })
+			func(c stage.Column) bool { return c.From >= end })
 	}
 	kept := f.survivors(tp, searched)
 	telling, removed := f.tellingOffsets(tp, kept)
@@ -48,11 +48,11 @@ func (f *flow) keptColumns(tp api.TP, end int64, count int) []strip.Column {
 
 // columnsOf gives each single offset a column, and one to the kept ones between two of them. Both
 // lists ascend.
-func columnsOf(singles, kept []int64) []strip.Column {
-	columns := make([]strip.Column, 0, 2*len(singles)+1)
+func columnsOf(singles, kept []int64) []stage.Column {
+	columns := make([]stage.Column, 0, 2*len(singles)+1)
 	pile := func(count int) {
 		if count > 0 {
-			columns = append(columns, strip.Column{From: kept[0], To: kept[count-1] + 1})
+			columns = append(columns, stage.Column{From: kept[0], To: kept[count-1] + 1})
 		}
 	}
 	for _, offset := range singles {
@@ -62,7 +62,7 @@ func columnsOf(singles, kept []int64) []strip.Column {
 		if isKept {
 			kept = kept[1:]
 		}
-		columns = append(columns, strip.Column{From: offset, To: offset + 1})
+		columns = append(columns, stage.Column{From: offset, To: offset + 1})
 	}
 	pile(len(kept))
 	return columns
@@ -186,7 +186,7 @@ func writtenRecord(r world.DamagedRecord) *view.Record {
 }
 
 // drawAbsent draws a column of a machine's log that has no record of its own.
-func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
+func (f *flow) drawAbsent(l *shownLog, c stage.Column, b draw.Box) {
 	if c.From >= l.log.EndOffset {
 		return
 	}
@@ -233,7 +233,7 @@ func (f *flow) drawAbsent(l *shownLog, c strip.Column, b draw.Box) {
 }
 
 // recordsIn counts a log's records in a column.
-func (f *flow) recordsIn(l *log.Log, c strip.Column) (count int) {
+func (f *flow) recordsIn(l *log.Log, c stage.Column) (count int) {
 	for i := range l.Segments {
 		f.in.Cache.Each(&l.Segments[i], c.From, c.To, func(*view.Record) { count++ })
 	}

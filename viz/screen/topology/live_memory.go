@@ -8,6 +8,7 @@ import (
 	"highwater/sim/world"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
+	"highwater/viz/stage/layers"
 	"highwater/viz/theme"
 )
 
@@ -69,10 +70,7 @@ func (f *flow) memoryTitles(p *world.Producer, l *log.Log) []string {
 	case known.Count == 0:
 		return []string{f.in.Say("flow.remembers-old")}
 	}
-	numbers := number(int64(known.LastSequence()))
-	if first := known.Batches[0].FirstSequence(); first != known.LastSequence() {
-		numbers = number(int64(first)) + "–" + numbers
-	}
+	numbers := layers.Remembered(&known)
 	short := f.in.Say("flow.remembers", "n", numbers)
 	return []string{f.in.Say("flow.remembers-of", "n", numbers, "pid", known.ID), short}
 }

@@ -16,6 +16,7 @@ import (
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/nodeview"
 	"highwater/viz/parts/planner"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -240,7 +241,7 @@ func (f *flow) drawResponse(m *network.Message, l *shownLog, card *planner.Card)
 		text, tint = f.in.Say("cluster.error"), f.T.Gone
 	}
 	at := from.Lerp(to, f.progressOf(m))
-	paint := func() { view.Token(f.Kit, at.Mid(), text, tint, theme.Body) }
+	paint := func() { stage.DrawToken(f.Kit, at.Mid(), text, tint, theme.Body) }
 	if f.takesDetours() { // it goes back along the producer's arrow
 		sign := text
 		if f.signWords(tint).Width(text) > detourWidth {

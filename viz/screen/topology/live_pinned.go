@@ -5,12 +5,12 @@ import (
 
 	"highwater/core/api"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 )
 
 // pinnedColumns keeps in view what matters in a machine's log, and then its newest records. Those
 // between them share a column, which counts them.
-func (f *flow) pinnedColumns(tp api.TP, w *window) []strip.Column {
+func (f *flow) pinnedColumns(tp api.TP, w *window) []stage.Column {
 	const aheadMost = 2
 	ahead := min(f.expected(tp, nil), aheadMost)
 	fold := logview.Fold{To: w.end + int64(ahead), Most: w.count}
@@ -26,10 +26,10 @@ func (f *flow) pinnedColumns(tp api.TP, w *window) []strip.Column {
 			break
 		}
 	}
-	if columns := logview.Columns[strip.Column](&fold); len(columns) > 0 {
+	if columns := logview.Columns[stage.Column](&fold); len(columns) > 0 {
 		return columns
 	}
-	return []strip.Column{{From: w.end, To: w.end + 1}}
+	return []stage.Column{{From: w.end, To: w.end + 1}}
 }
 
 // namedOffsets are those of the records that the words under the picture speak of, and then

@@ -13,9 +13,9 @@ import (
 	"highwater/viz/parts/nodeview"
 	"highwater/viz/parts/planner"
 	"highwater/viz/parts/stepview"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
-	"highwater/viz/view"
 )
 
 // With the part "requests", a machine has the marks of the screen "producer": each batch stays in
@@ -233,7 +233,7 @@ func (f *flow) drawUnderWay(a *world.Attempt, pen draw.Style, from, to draw.Pt) 
 func (f *flow) drawToken(m *network.Message, from, to draw.Pt, text string, tint theme.Pair) {
 	const starts, ends = 0.2, 0.74
 	share := draw.Lerp(starts, ends, theme.Clamp(f.progressOf(m)))
-	view.Token(f.Kit, between(from, to, share), text, tint, theme.Tiny)
+	stage.DrawToken(f.Kit, between(from, to, share), text, tint, theme.Tiny)
 }
 
 // drawBroken ends the way of a message in a cross, and writes a text in the rest of that way.

@@ -11,7 +11,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/view"
 	"highwater/viz/words/damage"
 )
@@ -200,7 +200,7 @@ func (s *scene) lost(tp api.TP) []world.DamagedRun {
 
 // fateOf returns what has happened to all records of a column, or nil. A column stands for a record
 // that is in no log, for one offset, or for several offsets.
-func (g *gridRow) fateOf(c strip.Column) *pin {
+func (g *gridRow) fateOf(c stage.Column) *pin {
 	damage := g.damageIn(g.r.tp)
 	switch {
 	case c.From >= g.w.end:

@@ -11,6 +11,7 @@ import (
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/node"
 	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -139,7 +140,7 @@ func (w *window) underGhost(b draw.Box) (ghost, successor draw.Box) {
 }
 
 // absent draws the number of offsets that are left out, or the place of a removed record.
-func (g *gridRow) absent(c strip.Column, b draw.Box) {
+func (g *gridRow) absent(c stage.Column, b draw.Box) {
 	fate, ink := g.fateAt(c.From), g.T.Mute
 	switch {
 	case c.From >= g.reach:
@@ -189,7 +190,7 @@ func (g *gridRow) simplify(c *logview.Cell) {
 }
 
 // annotate draws what a column has besides the log's own record: a ghost, and the offset.
-func (g *gridRow) annotate(c strip.Column, fate *pin) {
+func (g *gridRow) annotate(c stage.Column, fate *pin) {
 	b, ruler := g.w.at(c.From)
 	g.drawSegmentStart(c, b)
 	switch {
@@ -222,7 +223,7 @@ func (g *gridRow) annotate(c strip.Column, fate *pin) {
 }
 
 // drawSegmentStart draws a wall before the cell with which a later segment begins.
-func (g *gridRow) drawSegmentStart(c strip.Column, cell draw.Box) {
+func (g *gridRow) drawSegmentStart(c stage.Column, cell draw.Box) {
 	const width, overhang = 2.5, 3
 	i := g.r.log.SegmentIndex(c.From)
 	if !g.in.Cue.Parts.Shows(partSegments) || i <= 0 || g.r.log.Segments[i].BaseOffset != c.From {

@@ -12,7 +12,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
-	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
 	"highwater/viz/theme"
 )
 
@@ -37,7 +37,7 @@ type replica struct {
 
 // window is the room for a log's axis: a number of equal places in a row or, upright, in a column.
 type window struct {
-	strip.Axis
+	stage.Axis
 	box, pointers draw.Box
 	words         draw.Box // the line for the words above damaged records
 	count         int
@@ -108,7 +108,7 @@ func (w *window) choose(sets [][]int64, bounds, newest []int64) {
 		}
 	}
 	start, length := w.along()
-	w.Cols = logview.Columns[strip.Column](&fold)
+	w.Cols = logview.Columns[stage.Column](&fold)
 	sliding := max(len(newest)-w.count, 0)
 	w.X, w.Pitch = start, length/float32(max(w.count, len(w.Cols)-sliding))
 }

@@ -1,0 +1,88 @@
+package layers
+
+import (
+	"slices"
+
+	"highwater/viz/stage"
+	"highwater/viz/view"
+)
+
+// layer is one idea of Kafka with the marks that show it. It knows of no other layer, so any of
+// them combine.
+type layer struct {
+	// parts are the names in show= and hide= that belong to it.
+	parts []string
+	// isImplied is set if it can have something to show although no stop asks for its parts.
+	isImplied bool
+	// onLog adds the marks of one replica, and onPartition those above or between all of them.
+	onLog       func(*draft)
+	onPartition func(*partition, *stage.Model)
+	// marks reports whether one of them stands before an offset, so that no pile hides that place.
+	marks func(*partition, int64) bool
+}
+
+// layers is in the order in which their marks are drawn.
+var layers = []layer{
+	{parts: []string{partWatermarks, partAcks, partFetches, partPageCache}, isImplied: true,
+		onLog: (*draft).addReplication, onPartition: (*partition).addReplication},
+	{parts: []string{partEpochs}, onLog: (*draft).addEpochs},
+	{parts: []string{partSequences}, onLog: (*draft).addSequences},
+	{parts: []string{partTransactions, partProducerEpochs, partProducerTimer, partCoordinator},
+		onLog: (*draft).addTransactions},
+	{parts: []string{partCleaner}, isImplied: true, onLog: (*draft).addCleaner},
+	{parts: []string{partMTRO, partMXRO, partReports}, onLog: (*draft).addBounds,
+		onPartition: (*partition).addBounds},
+	{parts: []string{partPositions}, isImplied: true, onLog: (*draft).addPointers},
+	{parts: []string{partSegments}, onLog: (*draft).addSegments,
+		marks: (*partition).beginsSegment},
+	{parts: []string{partTable}, onLog: (*draft).addTable},
+}
+
+// The optional parts, by their names in show= and hide=.
+const (
+	partAcks           = "acks"
+	partCleaner        = "cleaner"
+	partConfigs        = "configs"
+	partCoordinator    = "coordinator"
+	partEpochs         = "epochs"
+	partFetches        = "fetches"
+	partISR            = "isr"
+	partLeader         = "leader"
+	partMTRO           = "mtro"
+	partMXRO           = "mxro"
+	partPageCache      = "page-cache"
+	partPartitions     = "partition-names"
+	partPositions      = "positions"
+	partProducerEpochs = "producer-epochs"
+	partProducerTimer  = "producer-id-timer"
+	partRecords        = "records"
+	partRemovalTimer   = "removal-timer"
+	partReports        = "reports"
+	partSegments       = "segments"
+	partSequences      = "producer-state"
+	partTable          = "table"
+	partTombstones     = "tombstones"
+	partTransactions   = "transactions"
+	partWatermarks     = "watermarks"
+)
+
+// layersOf lists those that a stop may draw.
+func layersOf(cue *view.Cue) []layer {
+	return slices.DeleteFunc(slices.Clone(layers), func(l layer) bool {
+		return !l.isImplied && !slices.ContainsFunc(l.parts, cue.Parts.Shows)
+	})
+}
+
+// stepsImply reports whether steps draw a part unasked. Those of a picture of everything, such as
+// a reader's history, may name anything.
+func (s *partition) stepsImply(part string) bool {
+	return s.in.InSteps && s.in.Cue.Subject.HasAll() &&
+		!slices.Contains(s.in.Cue.Parts.Hidden, part)
+}
+
+// isCloseUp reports whether the logs are drawn only as far as the subject. A compacted log needs
+// later records to roll its segments, and a scene with large records has no use for them.
+func (s *partition) isCloseUp() bool {
+	return slices.Contains(s.in.Cue.Scene.Large, partRecords) && !s.in.Cue.Subject.HasAll() &&
+		s.lanes[0].After.Config.Compact
+}

@@ -1,0 +1,81 @@
+package layers
+
+import (
+	"slices"
+
+	"highwater/viz/cluster"
+	"highwater/viz/parts/logrow"
+	"highwater/viz/stage"
+)
+
+// The layer of consumers' offsets: their positions and commits, and where any of them has to wait.
+
+var pointerRow = stage.Row{Name: "pointers", Shape: stage.Pointers, Rank: 80,
+	Keep: stage.KeepPointers}
+
+func (b *draft) addPointers() {
+	var pointers []stage.Mark
+	for _, r := range b.readers(b.lane) {
+		pointers = append(pointers, r.Mark(b.in, b.play.Settled(&b.lane.Log)))
+	}
+	if pointers != nil {
+		row := pointerRow
+		row.Named = b.in.Cue.Parts.Wants(partPositions)
+		b.add(row, pointers...)
+	}
+}
+
+// pointers are those under a lane: the ones of its broker and, under the leader or else the first
+// lane, the ones whose broker has no lane.
+func (s *partition) pointers(l *lane) []logrow.Reader {
+	isDefault := s.laneAt(l.Node) == max(s.laneAt(s.leader), 0)
+	return slices.DeleteFunc(logrow.Readers(s.in, s.at, s.topic, s.part),
+		func(r logrow.Reader) bool {
+			return r.Broker != l.Node && (!isDefault || s.laneAt(r.Broker) >= 0) || !s.follows(r)
+		})
+}
+
+// follows reports whether a pointer is drawn. A single read has its card instead, unless the
+// picture has every client.
+func (s *partition) follows(r logrow.Reader) bool {
+	subject := s.in.Cue.Subject
+	if logrow.FollowsAll(s.in) || s.in.Cue.Parts.Names(partPositions) {
+		return true
+	}
+	isNamedMember := func() bool {
+		return !r.Committed() && subject.HasClient(s.in.After.Name(r.Client))
+	}
+	return r.Group != "" && (subject.HasClient(r.Group) || isNamedMember())
+}
+
+// readers adds to a lane's pointers the place where consumers wait, unless the scene is about the
+// cleaner that waits there.
+func (s *partition) readers(l *lane) []logrow.Reader {
+	if waiting, ok := s.blocked(l); ok && l.state == leads && !s.watchesCleaner(l) {
+		return append(s.pointers(l), waiting)
+	}
+	return s.pointers(l)
+}
+
+// blocked says where and why consumers stop before the end of the leader's log.
+func (s *partition) blocked(l *lane) (logrow.Reader, bool) {
+	now, say := l.Now, s.in.Say
+	if !s.in.Cue.Parts.Shows(partWatermarks) {
+		return logrow.Reader{}, false
+	}
+	if s.in.Cue.Question || now.LastStableOffset() >= now.EndOffset {
+		return logrow.Reader{}, false
+	}
+	label, short := say("reader.copying"), say("reader.waits")
+	p := cluster.PartitionIn(s.in.After, s.at, s.topic, s.part)
+	switch needs, held := cluster.HeldByMinISR(s.in.After, l.Node, s.topic, s.part); {
+	case now.LastStableOffset() < now.HW:
+		label = say("reader.open", "level", "read_committed")
+		short = say("reader.open-short", "level", "read_committed")
+	case held:
+		short = say("reader.few", "n", len(p.ISR), "min", needs)
+		label = say("reader.waits") + ": " + short
+	}
+	from, to := l.Before.LastStableOffset(), l.After.LastStableOffset()
+	return logrow.Waiting(from, to, label, short), true
+}

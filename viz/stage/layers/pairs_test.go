@@ -1,0 +1,142 @@
+package layers_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/assets"
+	"highwater/tests/support/stagecheck"
+	"highwater/viz/app"
+	"highwater/viz/draw"
+)
+
+// layer is asked for by a part, and has drawn its fact if some group's ID begins with a mark.
+type layer struct{ part, mark string }
+
+var layers = []layer{
+	{part: "watermarks", mark: "LSO"},
+	{part: "epochs", mark: "epoch 0"},
+	{part: "producer-state", mark: "seq-"},
+	{part: "transactions", mark: "transaction "},
+	{part: "cleaner", mark: "cleaner"},
+	{part: "mtro", mark: "MCCO"},
+	{part: "positions", mark: "pointer "},
+	{part: "segments", mark: "segment-"},
+	{part: "table", mark: "table"},
+}
+
+// cluster is one on which every pair of layers is drawn.
+type cluster struct {
+	name                string
+	brokers, partitions int
+}
+
+var clusters = []cluster{
+	{name: "one broker", brokers: 1, partitions: 1},
+	{name: "three replicas", brokers: 3, partitions: 1},
+	{name: "two partitions", brokers: 2, partitions: 2},
+}
+
+// lesson gives every layer something to show: a rolled and compacted segment, a committed and an
+// open transaction, and a group that has read up to that one.
+func (c cluster) lesson(parts ...string) string {
+	compaction := "kafka"
+	if slices.Contains(parts, "mtro") {
+		compaction = "coordinated"
+	}
+	if c.partitions > 1 {
+		parts = append(parts, "partition-names")
+	}
+	return fmt.Sprintf(`lesson id=pair screen=replicas
+en: Two layers
+ru: Два слоя
+
+scene both
+en: Both
+ru: Оба
+
+cluster brokers=%d compaction=%s
+topic orders partitions=%d replicas=%d cleanup.policy=compact segment.ms=10000 \
+  min.cleanable.dirty.ratio=0.01
+producer shop
+producer bank transactional.id=bank
+consumer billing orders group=billing isolation.level=read_committed auto.offset.reset=earliest
+produce shop orders partition=0 records=(alice=1, alice=2)
+produce shop orders partition=%d key=carol value=3
+wait 11s
+
+say at=written subject=all show=(%s) why=none
+en: Written.
+ru: Записано.
+
+txn bank init
+txn bank begin
+produce bank orders partition=0 key=bob value=1
+wait 30s
+
+say at=open why=none
+en: Open.
+ru: Открыта.
+`, c.brokers, compaction, c.partitions, c.brokers, c.partitions-1, strings.Join(parts, ", "))
+}
+
+func open(t *testing.T, text, keys string) *app.Session {
+	t.Helper()
+	s, err := app.New(app.Options{Lessons: []app.Source{{Name: "pair.lesson", Text: text}},
+		Texts: assets.Texts, Chrome: app.Canvas, Motion: "full"})
+	require.NoError(t, err)
+	require.NoError(t, s.OpenLink("#lesson=pair&ui=bare&scene=both&"+keys))
+	return s
+}
+
+func has(f *draw.Frame, test func(draw.Group) bool) bool {
+	return slices.ContainsFunc(f.Groups, test)
+}
+
+func TestEveryPairOfLayersIsDrawnWholeOnEveryCluster(t *testing.T) {
+	looks := []string{"lang=en&theme=light", "lang=ru&theme=dark"}
+	for n, c := range clusters {
+		for i, first := range layers {
+			for j, second := range layers[:i] {
+				t.Run(c.name+"/"+first.part+"+"+second.part, func(t *testing.T) {
+					s := open(t, c.lesson(first.part, second.part), looks[(n+i+j)%2])
+					for _, width := range []float32{320, 720} {
+						checkPair(t, s, width, first, second)
+					}
+				})
+			}
+		}
+	}
+}
+
+func checkPair(t *testing.T, s *app.Session, width float32, pair ...layer) {
+	height := s.FigureHeight(width)
+	moves, err := stagecheck.Moves(s, draw.P(width, height))
+	require.NoError(t, err)
+	assert.Empty(t, moves, "what changes its place at %v", width)
+	require.NoError(t, s.Do("seek stop=written"))
+	assert.Empty(t, draw.Check(s.Frame(width, height)), width)
+	require.NoError(t, s.Do("seek stop=open"))
+	assert.Empty(t, s.DroppedParts(width, height), width)
+
+	f := s.Frame(width, height)
+	assert.Empty(t, draw.Check(f), width)
+	for _, l := range pair {
+		assert.True(t, has(f, func(g draw.Group) bool { return strings.HasPrefix(g.ID, l.mark) }),
+			"%s at %v", l.part, width)
+	}
+	for _, key := range []string{"alice", "bob", "carol"} {
+		assert.True(t, slices.ContainsFunc(f.Ops, func(o draw.Op) bool { return o.Text == key }),
+			"%s is whole at %v", key, width)
+	}
+	paths := map[string]bool{}
+	for i := range f.Groups {
+		assert.False(t, paths[f.Path(i)], "%s has two marks at %v", f.Path(i), width)
+		paths[f.Path(i)] = true
+	}
+}

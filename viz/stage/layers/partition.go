@@ -1,0 +1,187 @@
+package layers
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/core/api"
+	"highwater/viz/cluster"
+	"highwater/viz/parts/strip"
+	"highwater/viz/stage"
+	"highwater/viz/view"
+)
+
+// partitionsMost is how many a picture has.
+const partitionsMost = 12
+
+// partition is one moment of one partition, as the layers read it.
+type partition struct {
+	in          *view.Input
+	play        strip.Play
+	topic, part int32
+	at          int // the cluster
+	leader      api.NodeID
+	// lanes is empty while the partition does not exist.
+	lanes  []lane
+	copies *view.Copies // of this cluster
+	lost   []promise
+	rounds []round
+	// isTransactional says that some replica has had a record of a transaction, and marked that the
+	// picture then has the MXRO.
+	isTransactional, marked bool
+	// forgot is a producer ID whose epoch is shown for each replica, or -1.
+	forgot int64
+	keyComparison
+
+	// The rest is set while a model is built. columns is nil for one that is only planned from.
+	*cast
+	index   int
+	columns *stage.Axis
+}
+
+// read finds the replicas of a partition in a cluster.
+func read(in *view.Input, at int, tp api.TP) *partition {
+	s := &partition{in: in, play: strip.Playing(in), topic: tp.Topic, part: tp.Partition, at: at,
+		copies: in.Copies, forgot: -1}
+	if cluster.Clusters(in.After) > 1 {
+		type key struct {
+			all     *view.Copies
+			cluster int
+		}
+		s.copies = view.Memo(in.Cache, key{all: s.copies, cluster: at},
+			func() *view.Copies { return in.Copies.In(at) })
+	}
+	p := cluster.PartitionIn(in.After, at, s.topic, s.part)
+	if p == nil {
+		return s
+	}
+	s.leader = p.Leader
+	for r := range cluster.AssignedIn(in.After, at, s.topic, s.part) {
+		s.lanes = append(s.lanes, s.laneOf(&r))
+	}
+	if s.lanes == nil {
+		return s
+	}
+	s.lost, s.isTransactional = s.lostRecords(), s.transactional()
+	s.marked = in.Cue.Parts.Shows(partMXRO) && s.isTransactional
+	s.rounds = slices.DeleteFunc([]round{tombstoneRound, markerRound},
+		func(r round) bool { return !r.isShown(s, &s.lanes[0]) })
+	if in.Cue.Parts.Shows(partTable) {
+		s.compare()
+	}
+	if in.Cue.Parts.Shows(partProducerEpochs) {
+		s.forgot = s.forgetful()
+	}
+	return s
+}
+
+// Chosen is the partition that is looked at: that of the selected record, else the first one.
+func Chosen(in *view.Input) api.TP {
+	if q := &in.Select; q.Kind == view.SelectRecord || q.Kind == view.SelectSegment {
+		return api.TP{Topic: q.Topic, Partition: q.Part}
+	}
+	topics := in.Cue.Scene.Cast.Topics
+	topic, part, ok := in.Cue.Partition(in.After)
+	if ok && topics.Allows(cluster.TopicName(in.After, topic)) {
+		return api.TP{Topic: topic, Partition: part}
+	}
+	if topic, ok := cluster.TopicNamed(in.After, cmp.Or(topics...)); ok {
+		return api.TP{Topic: topic}
+	}
+	return api.TP{Topic: cluster.FirstTopic(in.After)}
+}
+
+// shownPartitions are all that the cast's topics have at the end of a scene that asks for them, and
+// otherwise the chosen one.
+func shownPartitions(in *view.Input, at int) (list []api.TP) {
+	stops := in.Stops()
+	if last := stops[len(stops)-1]; last.Cue.Parts.Names(partPartitions) {
+		for id, topic := range cluster.TopicList(last.After, at) {
+			isShown := topic.Exists() && !topic.Internal() &&
+				in.Cue.Scene.Cast.Topics.Allows(cluster.TopicName(last.After, int32(id)))
+			for n := 0; isShown && n < len(topic.Parts) && len(list) < partitionsMost; n++ {
+				list = append(list, api.TP{Topic: int32(id), Partition: int32(n)})
+			}
+		}
+	}
+	if list == nil {
+		return []api.TP{Chosen(in)}
+	}
+	return list
+}
+
+// leading is the lane of the leader, nil if there is none.
+func (s *partition) leading() *lane {
+	for i := range s.lanes {
+		if s.lanes[i].state == leads {
+			return &s.lanes[i]
+		}
+	}
+	return nil
+}
+
+// laneAt is the index of a broker's lane, or -1.
+func (s *partition) laneAt(node api.NodeID) int {
+	for i := range s.lanes {
+		if s.lanes[i].Node == node {
+			return i
+		}
+	}
+	return -1
+}
+
+// span is the offsets that some replica has, or has had a moment ago, or that a producer was told.
+func (s *partition) span() (lo, hi int64) {
+	lo = -1
+	for i := range s.lanes {
+		l := &s.lanes[i]
+		hi = max(hi, l.Before.EndOffset, l.After.EndOffset)
+		if start := l.After.LogStart; lo < 0 || start < lo {
+			lo = start
+		}
+	}
+	for i := range s.copies.Acks {
+		a := &s.copies.Acks[i]
+		if a.Step <= s.in.Step.N && a.Topic == s.topic && a.Part == s.part {
+			hi = max(hi, a.Offset+1)
+		}
+	}
+	for _, p := range s.lost {
+		hi = max(hi, p.offset+1)
+	}
+	return max(lo, hi-strip.RecordsMost, 0), hi
+}
+
+// offsets is what a stop asks of the axis.
+func (s *partition) offsets() stage.Offsets {
+	if s.lanes == nil {
+		return stage.Offsets{HasSubject: !s.in.Cue.Subject.HasAll()}
+	}
+	shown := layersOf(&s.in.Cue)
+	y := strip.Layout{In: s.in, Keep: s.unfolded(), CloseUp: s.isCloseUp(),
+		Bound: func(o int64) bool {
+			return s.bound(o) ||
+				slices.ContainsFunc(shown,
+					func(l layer) bool { return l.marks != nil && l.marks(s, o) })
+		}}
+	y.Lo, y.Hi = s.span()
+	for i := range s.lanes {
+		l := &s.lanes[i]
+		y.Logs = append(y.Logs, &l.Log)
+		for _, r := range l.Has {
+			if r.Kind == view.KindTombstone && s.in.Cue.About(s.topic, s.part, r) {
+				y.Notes = append(y.Notes, s.fate(l, r))
+			}
+		}
+	}
+	return y.Offsets()
+}
+
+// Elapsed is the share of the simulated time between two stops that has passed.
+func Elapsed(in *view.Input) float32 {
+	start, end := in.Cue.Start, in.Cue.End
+	if start == nil || end == nil || end.Now <= start.Now {
+		return 1
+	}
+	return float32(max(in.Clock()-start.Now, 0)) / float32(end.Now-start.Now)
+}

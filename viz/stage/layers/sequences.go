@@ -1,0 +1,71 @@
+package layers
+
+import (
+	"fmt"
+	"slices"
+
+	"highwater/core/log"
+	"highwater/core/record"
+	"highwater/explain/subject"
+	"highwater/viz/stage"
+)
+
+// The layer of sequence numbers: those of each batch, and which of them a replica remembers.
+
+var sequenceRow = stage.Row{Name: partSequences, Shape: stage.Tags, Rank: 8, Keep: stage.KeepSpans}
+
+func (b *draft) addSequences() {
+	if !b.in.Cue.Parts.Names(partSequences) {
+		return
+	}
+	var chips []stage.Mark
+	for i := 0; b.columns != nil && i < len(b.columns.Cols); i++ {
+		if chip, has := b.sequenceChip(b.columns.Cols[i]); has {
+			chips = append(chips, chip)
+		}
+	}
+	b.add(sequenceRow, chips...)
+	known := b.lane.Now.Producers.Entries
+	if len(known) == 1 && known[0].Count > 0 && b.lane.state != down &&
+		len(b.seat.partitions) == 1 {
+		b.host.Memory = stage.Text{ID: "memory", Tone: stage.State,
+			Forms: []string{b.in.Say("flow.remembers", "n", Remembered(&known[0]))}}
+	}
+}
+
+// sequenceChip has the number of a record whose batch has one. It is pale once the replica no
+// longer remembers that batch, and so would not recognise its retry.
+func (b *draft) sequenceChip(c stage.Column) (chip stage.Chip, has bool) {
+	l := b.lane.Now
+	segment := l.Holding(c.From)
+	if !c.Single() || segment == nil || b.lane.Has.At(c.From) == nil {
+		return chip, false
+	}
+	i := slices.IndexFunc(segment.Batches, func(batch record.Batch) bool {
+		return batch.BaseOffset <= c.From && c.From <= batch.LastOffset()
+	})
+	if i < 0 || segment.Batches[i].BaseSequence < 0 {
+		return chip, false
+	}
+	batch := &segment.Batches[i]
+	number := fmt.Sprint(int64(batch.BaseSequence) + c.From - batch.BaseOffset)
+	text := b.in.Say("requests.seq", "n", number)
+	chip = stage.Chip{Offset: c.From, Labels: []string{text, number}, Tone: stage.Muted,
+		IsBare: true,
+		Tag: stage.Tag{ID: fmt.Sprint("seq-", c.From), Say: text,
+			Names: subject.NameSequence + " " + subject.NameSequence + ":" + number}}
+	known, _ := l.Producers.Producer(batch.ProducerID)
+	if slices.ContainsFunc(known.Cached(),
+		func(cached log.CachedBatch) bool { return cached.LastOffset == batch.LastOffset() }) {
+		chip.Tone = stage.State
+	}
+	return chip, true
+}
+
+// Remembered is the sequence numbers of the batches that a replica keeps of a producer.
+func Remembered(p *log.Producer) string {
+	if first := p.Batches[0].FirstSequence(); first != p.LastSequence() {
+		return fmt.Sprint(first, "–", p.LastSequence())
+	}
+	return fmt.Sprint(p.LastSequence())
+}

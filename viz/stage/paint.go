@@ -1,0 +1,396 @@
+package stage
+
+import (
+	"slices"
+
+	"highwater/explain/subject"
+	"highwater/viz/draw"
+	"highwater/viz/parts/logview"
+	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/verdict"
+	"highwater/viz/theme"
+	"highwater/viz/ui"
+)
+
+// Painted is what only the painter has found out, and the picture around the stage needs.
+type Painted struct {
+	// Legend explains the marks whose words have found no room.
+	Legend []Symbol
+	// Outcome is the room of the latest outcome that an actor has taken.
+	Outcome draw.Box
+	// Handle is the track on which a span's end can be dragged. It may be empty.
+	Handle draw.Box
+}
+
+// CutLegend is the symbol of a cut link that has no room for its names.
+const CutLegend Symbol = -1
+
+// painter draws one model.
+type painter struct {
+	ui.Kit
+	*Layout
+	Painted
+	model    *Model
+	hasChips bool
+}
+
+// Paint draws a model that has the hosts and the logs of its layout.
+func Paint(k ui.Kit, l *Layout, m *Model) Painted {
+	p := &painter{Kit: k, Layout: l, model: m, hasChips: m.hasChips()}
+	m.Notice.Draw(k, l.Row(rowNotice))
+	m.Header.drawParagraph(k, l.Row(m.Header.ID))
+	for i := range m.Partitions {
+		p.paintShared(i, false)
+	}
+	for i := range m.Hosts {
+		p.paintHost(i)
+	}
+	for i := range m.Partitions { // a limit follows from the logs, and so is told after them
+		p.paintShared(i, true)
+	}
+	p.paintTies()
+	p.paintMessages()
+	p.paintWires()
+	p.paintCuts()
+	for i := range m.Clients {
+		p.paintClient(&m.Clients[i])
+	}
+	return p.Painted
+}
+
+// rowPainter draws the marks of one row. In a row of the partition, it has no host and no log.
+type rowPainter struct {
+	*painter
+	// words writes on the host's own ground, which is dark while it is offline.
+	words     ui.Kit
+	partition int
+	axis      *Axis
+	host      *Host
+	place     *hostPlace
+	log       *Log
+	logPlace  *logPlace
+	box       draw.Box
+}
+
+// paintShared draws above all logs of a partition either its lines, or everything else.
+func (p *painter) paintShared(partition int, areLines bool) {
+	r := rowPainter{painter: p, words: p.Kit, partition: partition, axis: &p.Axes[partition]}
+	for i := range p.model.Hosts {
+		h := &p.model.Hosts[i]
+		has := slices.ContainsFunc(h.Logs, func(l Log) bool { return l.Partition == partition })
+		if has && len(p.Axes) > 1 { // they stand inside it
+			r.words = h.kit(p.Kit)
+			break
+		}
+	}
+	places, id := p.shared[partition], "heading"
+	if areLines {
+		id = "lines"
+	}
+	r.inPartition(id, func() {
+		for i := range p.model.Partitions[partition].Rows {
+			row := &p.model.Partitions[partition].Rows[i]
+			if (row.Shape == Flags) == areLines {
+				r.paintRow(row, find(places, row.Name, row.Index))
+			}
+		}
+		if !areLines {
+			r.paintRuler(find(places, rowRuler, 0))
+		}
+	})
+}
+
+// inPartition keeps the marks of several partitions apart, since those have the same IDs.
+func (r *rowPainter) inPartition(id string, paint func()) {
+	if len(r.Axes) == 1 {
+		paint()
+		return
+	}
+	name := r.model.Partitions[r.partition].Name
+	r.Group(draw.Group{ID: id + " of " + name, Partition: name}, paint)
+}
+
+// paintRuler writes the heading of every column: the partition, the offsets and the table.
+func (r *rowPainter) paintRuler(row draw.Box) {
+	if row.H == 0 {
+		return
+	}
+	r.axis.Ruler(r.words, row, theme.Body)
+	side, _ := row.CutLeft(r.Name, 0)
+	if len(r.Axes) > 1 {
+		side.W = max(r.title-sideGap, 0)
+	}
+	forms := r.model.Partitions[r.partition].Ruler
+	if len(r.axis.Cols) > 0 || len(forms) > 1 {
+		logview.Whole(r.words, side, r.T.Words(theme.Body).In(r.words.T.Mute).At(draw.End),
+			forms...)
+	}
+	var table Table
+	r.model.eachMark(func(_ *Log, mark Mark) {
+		if own, isTable := mark.(Table); isTable {
+			table = own
+		}
+	})
+	if r.table > 0 && table.Headings != nil {
+		table.paintHeadings(r.Kit, r.tableBox(row))
+	}
+}
+
+func (r *rowPainter) paintRow(row *Row, box draw.Box) {
+	if box.H == 0 && (row.Shape != Tables || r.table == 0) {
+		return
+	}
+	r.box = box
+	if row.Title.Forms != nil {
+		r.paintTitle(row.Title)
+	}
+	var lines []Line
+	var pointers []Pointer
+	for _, mark := range row.Marks {
+		switch mark := mark.(type) {
+		case Line:
+			lines = append(lines, mark)
+		case Pointer:
+			pointers = append(pointers, mark)
+		default:
+			mark.paint(r)
+		}
+	}
+	r.paintLines(lines)
+	r.paintPointers(pointers)
+}
+
+// paintTitle writes before the columns or, where there is no room, in a line above the marks.
+func (r *rowPainter) paintTitle(title Text) {
+	row, text := r.box, title.styled(r.words.T)
+	var heading draw.Box
+	r.box, heading = row.CutBottom(flagRow, 0)
+	if heading.H == 0 {
+		heading, _ = row.CutLeft(r.axis.X-row.X-narrowEdge, 0)
+	} else {
+		heading.W = max(r.end()-heading.X, text.Words.Width(text.Forms[0]))
+	}
+	logview.Whole(r.words, heading, text.Words.At(draw.End), text.Forms...)
+}
+
+// paintHost draws a host with all that it holds.
+func (p *painter) paintHost(i int) {
+	// Half the height of a name with its state, and the height from which four lines fit.
+	const halfLabel, fourLines, memoryLine = 25, 76, 16
+	h, place := &p.model.Hosts[i], &p.hosts[i]
+	label := h.Label
+	if h.Memory.Forms != nil && (p.Name == 0 || place.Box.H < fourLines) {
+		label.Note.Forms = nil
+	}
+	if place.NameInLine && p.hasChips { // the chip takes their place
+		label.Note.Forms, label.Shape = nil, nodeview.NoShape
+	}
+	y := place.logs[0].records.Mid().Y
+	if p.Name > 0 {
+		y = min(y, place.Name.Bottom()-p.nameLines-halfLabel)
+	}
+	h.DrawBroker(p.Kit, place.Broker, label, y, func(words ui.Kit, afterName draw.Box) {
+		memory := afterName
+		if !place.NameInLine {
+			memory.H = min(memory.H, memoryLine)
+		}
+		if p.Name > 0 || !p.hasChips {
+			h.Memory.write(words, memory)
+		}
+		for j := range h.Logs {
+			log := &h.Logs[j]
+			r := rowPainter{painter: p, words: words, partition: log.Partition,
+				axis: &p.Axes[log.Partition], host: h, place: place, log: log,
+				logPlace: &place.logs[j]}
+			r.inPartition("log", r.paintLog)
+		}
+		p.paintChip(&h.Chip, place, afterName)
+		p.paintOutcome(words, &h.Actor, place.Outcome)
+	})
+}
+
+func (p *painter) paintOutcome(k ui.Kit, a *Actor, room draw.Box) {
+	if a.Outcome.Owner != "" && !room.Empty() {
+		verdict.Draw(k, a.Outcome, room)
+		p.Painted.Outcome = room
+	}
+}
+
+// records is the row of the log's cells, from its first column up to the table.
+func (r *rowPainter) records() draw.Box { return r.spanning(r.logPlace.records) }
+
+func (r *rowPainter) spanning(row draw.Box) draw.Box {
+	return draw.B(r.axis.X, row.Y, row.Right()-r.table-r.axis.X, row.H)
+}
+
+// tableBox is the part of a row that the column of the tables takes.
+func (p *painter) tableBox(row draw.Box) draw.Box {
+	left := p.hosts[0].logs[0].records.Right() - p.table + sideGap
+	return draw.B(left, row.Y, p.table-sideGap, row.H)
+}
+
+// widened adds to the row the column after the log, while that is empty.
+func (r *rowPainter) widened() draw.Box {
+	row := r.box
+	if r.host.Outcome.Text == "" && !r.hasChips && r.table == 0 {
+		row.W += r.Columns.Outcome
+	}
+	return row
+}
+
+// x is where a place stands. One beyond the columns stands at their end.
+func (r *rowPainter) x(at Place) float32 { return min(r.axis.XOf(at), r.end()) }
+
+// end is the right edge of the last column.
+func (r *rowPainter) end() float32 { return r.axis.Left(r.axis.End()) }
+
+// column is the part of a row that an offset has.
+func (r *rowPainter) column(offset int64, row draw.Box) draw.Box {
+	return draw.B(r.axis.Left(offset), row.Y, r.axis.Width(offset), row.H)
+}
+
+func (r *rowPainter) paintLog() {
+	if r.log.Absent.Forms != nil {
+		r.log.Absent.write(r.words, r.records())
+		return
+	}
+	rows := r.log.Rows
+	first := slices.IndexFunc(rows, func(row Row) bool { return row.Rank > 0 })
+	if first < 0 {
+		first = len(rows)
+	}
+	paint := func(rows []Row) {
+		for i := range rows {
+			box := r.spanning(find(r.logPlace.rows, rows[i].Name, rows[i].Index))
+			if rows[i].Shape == Tables || rows[i].Shape == Pointers { // their words need the room
+				box.X, box.W = box.X-r.title, box.W+r.title
+			}
+			r.paintRow(&rows[i], box)
+		}
+	}
+	paint(rows[:first])
+	r.paintRecords()
+	paint(rows[first:])
+}
+
+// paintRecords draws the log's ground and its cells.
+func (r *rowPainter) paintRecords() {
+	const margin, widthLeast = 3, 90
+	b, name := r.records(), r.model.Partitions[r.partition].Name
+	ground := draw.B(b.X-r.title, b.Y, r.title+max(r.end()-b.X, min(widthLeast, b.W)), b.H).
+		Pad(-margin, 0)
+	log := logview.Log{ID: name, Partition: name}
+	if r.log.IsOff {
+		log.Role = logview.Offline
+	} else if r.log.Leads && r.title > 0 {
+		log.Edge = r.T.Ink
+	}
+	log.Draw(r.Kit, ground, func() {
+		if r.title > 0 {
+			words := r.T.Data(theme.Body).In(r.words.T.Ink)
+			short, _ := logview.Shorten(words, name, "", r.title-narrowEdge)
+			logview.Whole(r.words, draw.B(ground.X+narrowEdge, b.Y, r.title-narrowEdge, b.H), words,
+				short)
+		}
+		for i := range r.log.Cells {
+			r.paintCell(&r.log.Cells[i])
+		}
+	})
+	if r.log.Select != "" {
+		r.Hit(draw.Hit{Box: ui.Target(ground), Line: r.log.Select, Say: name})
+	}
+	if asked := &r.log.Asked; asked.Labels != nil {
+		PointAt(r.Kit, r.column(asked.Offset, b), asked.Labels[0], theme.Body)
+	}
+	if r.log.Visit.Label != "" {
+		r.paintVisit(&r.log.Visit)
+	}
+	for _, offset := range r.log.Clashes {
+		r.At(draw.Back, func() { r.Rect(r.column(offset, b).Pad(0, 1), draw.Fill(r.T.Gone.Fill)) })
+	}
+	_, rest := ground.CutLeft(r.axis.After(r.log.End)-b.X+r.title, sideGap)
+	r.log.Rest.write(r.words, rest)
+}
+
+func (r *rowPainter) paintCell(c *Cell) {
+	const clearance, widthLeast = 4, 16 // a cell leaves room for the pole that stops a cleaner
+	column := r.column(c.From, r.records())
+	s := Slot{Column: column, Px: theme.Body, IsOff: r.log.IsOff,
+		Box: CellIn(column, r.model.Partitions[r.partition].HasSubject, r.isCompact)}
+	poles := r.poles[r.partition]
+	if r.Name > 0 && s.Box.W >= widthLeast && slices.Contains(poles, c.From) {
+		_, s.Box = s.Box.CutLeft(clearance, 0)
+	}
+	if r.Name > 0 && s.Box.W >= widthLeast && slices.Contains(poles, c.To) {
+		s.Box.W -= clearance
+	}
+	if c.Motion.Kind == Arrives && c.Motion.Done < 1 {
+		if card := r.card(c.Motion.From); card != nil {
+			s.Sender = card.Box
+		} else if source := r.logOn(c.Motion.From, r.partition); source != nil {
+			s.Fall = source.records.Y - column.Y
+		}
+	}
+	if c.Timer.Labels == nil {
+		c.Draw(r.Kit, s, nil)
+		return
+	}
+	c.Draw(r.Kit, s, func(b draw.Box) { r.paintTimer(c, b) })
+}
+
+// logOn returns the place of a partition's log on a host, or nil.
+func (p *painter) logOn(host string, partition int) *logPlace {
+	i := p.model.host(host)
+	for j := 0; i >= 0 && j < len(p.model.Hosts[i].Logs); j++ {
+		if p.model.Hosts[i].Logs[j].Partition == partition {
+			return &p.hosts[i].logs[j]
+		}
+	}
+	return nil
+}
+
+// chipBox is the place of a host's chip, after its logs.
+func (p *painter) chipBox(place *hostPlace) draw.Box {
+	box := place.Aside
+	box.H = logview.MarkerHeight
+	return box.Shift(0, sizeIf(p.Name > 0, 3))
+}
+
+// paintChip draws a host's chip after its logs, or after its name.
+func (p *painter) paintChip(c *Chip, place *hostPlace, afterName draw.Box) {
+	box, badge := p.chipBox(place), c.marker(p.T)
+	if place.NameInLine {
+		box.X, box.W = afterName.X, afterName.W
+	}
+	for _, badge.Label = range c.Labels {
+		if width := badge.Width(p.T); width <= box.W {
+			badge.Badge(p.Kit, draw.P(box.X+sizeIf(p.Name == 0, box.W-width)+width/2, box.Mid().Y))
+			return
+		}
+	}
+}
+
+// styled gives the text the size and the colour of its tone.
+func (text Text) styled(t *theme.Theme) nodeview.Text {
+	words := t.Words(theme.Body).In(text.Tone.Pair(t).Edge)
+	if text.IsBold {
+		words = words.Bold()
+	}
+	words.Strike = text.IsStruck
+	return nodeview.Text{Forms: text.Forms, Words: words}
+}
+
+// write writes the first form that fits, and returns its width.
+func (text Text) write(k ui.Kit, b draw.Box) (width float32) {
+	switch {
+	case text.Forms == nil:
+	case text.ID == "":
+		width = text.styled(k.T).Write(k, b)
+	default:
+		logview.Note(k, text.ID, b, func() { width = text.styled(k.T).Write(k, b) })
+	}
+	return width
+}
+
+// PartName is the name by which prose points at a part.
+func PartName(part string) string { return subject.PartPrefix + part }

@@ -1,0 +1,313 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+
+	"highwater/viz/draw"
+	"highwater/viz/parts/logview"
+	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/planner"
+	"highwater/viz/parts/verdict"
+	"highwater/viz/theme"
+)
+
+// The widths of the picture, in points.
+const (
+	logLeast   = 260 // what a short log keeps for the words around it
+	logPointed = 400 // the same, with pointers under it
+	logLegible = 440 // the most that a log takes from the clients and the names
+	sideGap    = 10
+	narrowEdge = 6 // between a narrow broker's edge and its columns
+
+	chipWidth                  = 176
+	tableWidth, headingWidth   = 200, 190
+	cleanerWidth, cleanerLeast = logview.CleanerWidth, logview.CleanerLeast
+)
+
+// Scene is what a layout is planned from.
+type Scene struct {
+	planner.Stage
+	// Cast has what the clients need at any stop.
+	Cast planner.Cast
+	// Apart has a model for each stop, all with the same hosts. Merged has the same stops with
+	// fewer hosts, and is used where room is short. It may be nil.
+	Apart, Merged []*Model
+	// IsCompact spends little height on air.
+	IsCompact bool
+	// IsCentred is set if the picture will have free room on both sides.
+	IsCentred bool
+}
+
+// Layout is where everything stands throughout a scene.
+type Layout struct {
+	*planner.Layout
+	// IsMerged says which of the scene's models it is for.
+	IsMerged bool
+	// Axes has one for each partition.
+	Axes []Axis
+
+	hosts  []hostPlace
+	shared [][]rowPlace // the rows of each partition, and last its ruler
+	// poles has, for each partition, the offsets at which a cleaner is stopped.
+	poles [][]int64
+	// table is the width of one after the logs. Where it is 0, a table has a row.
+	table float32
+	// title is the width of a partition's name, if there are several.
+	title float32
+	// nameLines is the height of the most words under a broker's state.
+	nameLines            float32
+	isCompact, isCentred bool
+}
+
+// hostPlace is the place of a host and of its logs.
+type hostPlace struct {
+	*planner.Broker
+	logs []logPlace
+}
+
+// logPlace has the rows of a log, from the top.
+type logPlace struct {
+	rows    []rowPlace
+	records draw.Box
+}
+
+// rowPlace is empty if its row has found no room.
+type rowPlace struct {
+	Row
+	box draw.Box
+}
+
+// planning is a layout in the making.
+type planning struct {
+	*Scene
+	offsets []Stops // by partition
+	legible float32 // the width of a log in which all named records can be read
+	title   float32
+	// headings is the most that a table has, and 0 without any.
+	headings              int
+	hasPointers, hasSweep bool
+}
+
+// Plan gives replicas that are alike one host, before records get low or a named row is dropped.
+func Plan(s Scene) *Layout {
+	const phoneWidth = 480
+	if s.Merged == nil {
+		s.Merged = s.Apart
+	}
+	s.Area, s.Cast.Dense = s.Area.Pad(0, 2), s.IsCompact
+	s.Demands.Large = slices.DeleteFunc(slices.Clone(s.Demands.Large),
+		func(name string) bool { return name == rowRecords }) // they grow along the axis
+	p := &planning{Scene: &s}
+	p.survey()
+	apart, merged := newSeating(s.Apart), newSeating(s.Merged)
+	width := p.logWidth(apart)
+	tight, cramped := p.brokers(merged, width, false), p.brokers(merged, width, true)
+	l := &Layout{Layout: planner.Plan(s.Stage, s.Cast, p.brokers(apart, width, false), tight,
+		cramped), title: p.title, isCompact: s.IsCompact, isCentred: s.IsCentred}
+	chosen := merged
+	isNarrow := l.Name == 0 || s.Area.W < phoneWidth // squeezed, it has side names
+	if isNarrow && s.Grows && len(merged.hosts) < len(apart.hosts) {
+		l.Layout = planner.Plan(s.Stage, s.Cast, tight, cramped) // or it would outgrow a phone
+	} else if l.Choice == 0 {
+		chosen = apart
+	}
+	l.IsMerged = chosen == merged
+	_, l.nameLines = p.measureNames(chosen)
+	l.table = p.tableBeside(l.Columns)
+	l.place(chosen)
+	p.addAxes(l)
+	return l
+}
+
+// survey reads what the stops ask of the width.
+func (p *planning) survey() {
+	partitions := p.Apart[0].Partitions
+	p.offsets = make([]Stops, len(partitions))
+	for _, m := range p.Apart {
+		for i := range m.Partitions {
+			p.offsets[i].List = append(p.offsets[i].List, &m.Partitions[i].Offsets)
+		}
+		m.eachMark(func(log *Log, mark Mark) {
+			switch mark := mark.(type) {
+			case Table:
+				p.headings = max(p.headings, len(mark.Headings))
+			case Pointer:
+				p.hasPointers = p.hasPointers || log.Leads
+			case Cleaner:
+				p.hasSweep = p.hasSweep || !mark.HasLimit
+			}
+		})
+	}
+	for i := range p.offsets {
+		p.offsets[i].Theme = p.Theme
+		legible, _ := p.offsets[i].Widths()
+		p.legible = max(p.legible, legible)
+		if len(partitions) > 1 {
+			name := p.Theme.Data(theme.Body).Width(partitions[i].Name) + sideGap
+			p.title = max(p.title, min(name, p.Area.W/3))
+		}
+	}
+}
+
+// addAxes leaves room before a log for a cleaner that is stopped at its start.
+func (p *planning) addAxes(l *Layout) {
+	l.poles = make([][]int64, len(p.offsets))
+	var indent float32
+	for _, m := range p.Apart {
+		m.eachMark(func(log *Log, mark Mark) {
+			c, _ := mark.(Cleaner)
+			if !c.IsStopped {
+				return
+			}
+			if !m.hasChips() || m.Partitions[log.Partition].Offsets.IsCloseUp {
+				l.poles[log.Partition] = append(l.poles[log.Partition], c.Limit)
+			}
+			if l.Name == 0 && c.Limit <= m.Partitions[log.Partition].Offsets.From {
+				indent = cleanerLeast
+			}
+		})
+	}
+	indent = max(indent, l.title)
+	for _, stops := range p.offsets {
+		l.Axes = append(l.Axes,
+			stops.Axis(l.Brokers[0].Rows[0].X+indent, max(l.Rows-l.table-indent, 1)))
+	}
+}
+
+func (p *planning) legibleWidth() float32 {
+	return min(max(p.legible+p.title, logLeast), logLegible)
+}
+
+// brokers describes a seating to the planner.
+func (p *planning) brokers(s *seating, width planner.Width, cramped bool) planner.Brokers {
+	// A name with its state and a remark, with its state and some air, and with its state alone.
+	const usualHeight, compactHeight, leastHeight, leastWidth = 59, 47, 43, 84
+	nameWidth, lines := p.measureNames(s)
+	b := planner.Brokers{Width: width, Name: draw.P(nameWidth, usualHeight),
+		NameLeast: draw.P(leastWidth, leastHeight), NameRow: sizeIf(p.IsCompact, flagRow+1),
+		Rows: func(c planner.Columns) planner.Rows { return p.rows(s, c, cramped) }}
+	if s.anyHost(func(h *Host) bool { return h.Memory.Forms != nil }) {
+		b.NameLeast.Y = usualHeight
+	} else if p.IsCompact && lines == 0 {
+		b.Name.Y = compactHeight
+	}
+	// Above the logs, each name would add a row that is mostly empty to that of a resting cleaner.
+	savesRows := p.IsCompact && p.hasSweep && leastWidth+p.legible+2*narrowEdge <= p.Area.W
+	if slices.ContainsFunc(s.stops, (*Model).hasChips) {
+		b.Note = draw.P(chipWidth, flagRow)
+	} else if savesRows {
+		b.Names = planner.NamesBeside
+	}
+	for i := range s.hosts {
+		b.Owners = append(b.Owners, s.stops[0].Hosts[i].Owners)
+	}
+	return b
+}
+
+// measureNames returns the width of the widest label, and the height of the most words under a
+// state.
+func (p *planning) measureNames(s *seating) (width, linesHeight float32) {
+	const noteLine = 16
+	for _, m := range s.stops {
+		for i := range m.Hosts {
+			label, lines := m.Hosts[i].Label, float32(0)
+			for _, text := range []nodeview.Text{label.Note, m.Hosts[i].Memory.styled(p.Theme)} {
+				label.Note = text
+				lines += sizeIf(text.Forms != nil, noteLine)
+				width = max(width, label.Width(p.Theme))
+			}
+			linesHeight = max(linesHeight, lines)
+		}
+	}
+	return width, linesHeight
+}
+
+// logWidth is that of a log with its table. A figure grows, and so never narrows its logs.
+func (p *planning) logWidth(s *seating) planner.Width {
+	const leastShare, besideLog = 0.75, 140
+	legible := p.legibleWidth()
+	width := planner.Width{Least: legible, Usual: legible}
+	if p.hasPointers { // their words go on in the column of the outcomes
+		var outcome float32
+		for _, o := range p.Cast.Outcomes {
+			if s.anyHost(func(h *Host) bool { return slices.Contains(h.Owners, o.Owner) }) {
+				outcome = max(outcome, verdict.Size(p.Theme, o, logPointed-logLeast).X)
+			}
+		}
+		width.Usual = max(legible, logPointed-outcome)
+	}
+	width.Most = width.Usual
+	for _, stops := range p.offsets {
+		axis := stops.Axis(p.title, p.Area.W)
+		width.Most = max(width.Most, axis.Left(axis.End()))
+	}
+	if !p.Grows {
+		width.Least = max(float32(leastShare*legible), logLeast)
+	}
+	table := p.tableBeside(planner.Columns{Name: 1, Rows: p.Area.W - besideLog})
+	if table > 0 {
+		width.Usual, width.Most = legible+table, width.Most+table
+	}
+	return width
+}
+
+// tableBeside is the width of the table after a log. It is 0 if the log would not be legible, and
+// with several logs.
+func (p *planning) tableBeside(c planner.Columns) float32 {
+	width := tableWidth + float32(headingWidth*float32(p.headings-1))
+	hasRoom := c.Name > 0 && p.legibleWidth()+width <= c.Rows
+	return sizeIf(p.headings > 0 && hasRoom && len(p.offsets) == 1, width)
+}
+
+// place takes the boxes of all rows from the planner, in the order in which rows has listed them.
+func (l *Layout) place(s *seating) {
+	l.shared = make([][]rowPlace, len(s.shared))
+	for i, logs := range s.hosts {
+		host, boxes := hostPlace{Broker: &l.Brokers[i]}, l.Brokers[i].Rows
+		take := func(rows []Row) (places []rowPlace) {
+			for _, row := range rows {
+				places, boxes = append(places, rowPlace{Row: row, box: boxes[0]}), boxes[1:]
+			}
+			return places
+		}
+		for _, log := range logs {
+			if log.hasShared {
+				l.shared[log.partition] = take(s.shared[log.partition])
+			}
+			place := logPlace{rows: take(log.rows)}
+			place.records = find(place.rows, rowRecords, 0)
+			host.logs = append(host.logs, place)
+		}
+		l.hosts = append(l.hosts, host)
+	}
+	if len(s.shared) == 1 {
+		for _, row := range s.shared[0] {
+			l.shared[0] = append(l.shared[0], rowPlace{Row: row, box: l.Row(row.Name)})
+		}
+	}
+}
+
+// find returns the box of a row, which is empty if the layout has none.
+func find(rows []rowPlace, name string, index int) draw.Box {
+	for i := range rows {
+		if rows[i].Name == name && rows[i].Index == index {
+			return rows[i].box
+		}
+	}
+	return draw.Box{}
+}
+
+// Middle is the x of an offset's column in a partition.
+func (l *Layout) Middle(partition int, offset int64) float32 {
+	return l.Axes[partition].Left(offset) + l.Axes[partition].Width(offset)/2
+}
+
+func sizeIf(shown bool, size float32) float32 {
+	if shown {
+		return size
+	}
+	return 0
+}
+
+func byRank(a, b Row) int { return cmp.Or(a.Rank-b.Rank, a.Index-b.Index) }

@@ -1,0 +1,151 @@
+package stage
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+)
+
+// String has a line for each thing in the model, with its fullest words. It leaves out rows that
+// only keep room.
+func (m *Model) String() string {
+	var text strings.Builder
+	add := func(depth int, items ...string) {
+		if line := join(items...); line != "" {
+			text.WriteString(strings.Repeat("  ", depth) + line + "\n")
+		}
+	}
+	addRows := func(depth int, rows []Row) {
+		for _, row := range rows {
+			add(depth, row.Title.String())
+			for _, mark := range row.Marks {
+				add(depth, mark.String())
+			}
+		}
+	}
+	add(0, m.Header.String())
+	add(0, m.Notice.Rules...)
+	for _, p := range m.Partitions {
+		add(0, "partition", p.Name)
+		addRows(1, p.Rows)
+	}
+	for _, h := range m.Hosts {
+		add(0, h.Say, h.Memory.String(), quoted(h.Chip.Labels), h.Cut.String(), h.outcome())
+		for _, log := range h.Logs {
+			line := []string{m.Partitions[log.Partition].Name + ":", log.Absent.String()}
+			for i := range log.Cells {
+				line = append(line, log.Cells[i].String())
+			}
+			add(1, append(line, log.Rest.String(), quoted(log.Asked.Labels))...)
+			addRows(2, log.Rows)
+			if log.Visit.Label != "" {
+				add(2, log.Visit.String())
+			}
+		}
+	}
+	for _, c := range m.Clients {
+		line := []string{c.Say}
+		for _, held := range c.Tray {
+			line = append(line, "["+held.Words()+"]")
+		}
+		add(0, append(line, labelled("→", c.Link.Host), c.Request.Label, c.outcome())...)
+	}
+	for _, tie := range m.Ties {
+		add(0, "tie", tie.From, "→", tie.To)
+	}
+	for _, message := range m.Messages {
+		add(0, "message", message.From, "→", message.To, quoted([]string{message.Label}))
+	}
+	return text.String()
+}
+
+func (a *Actor) outcome() string { return labelled("⇒", join(a.Outcome.Note, a.Outcome.Text)) }
+
+func (c *Cell) String() string {
+	text := "…"
+	if c.Count > 0 {
+		text = fmt.Sprint("×", c.Count)
+	} else if c.Forms != nil {
+		text = cmp.Or(c.Forms[0].Say, c.Forms[0].Words())
+	}
+	return "[" + join(fmt.Sprint(c.From), text, quoted(c.Timer.Labels)) + "]"
+}
+
+func (p Place) String() string {
+	text := fmt.Sprint(p.Offset)
+	for _, leg := range p.Legs {
+		text += fmt.Sprint("→", leg.To)
+	}
+	return text
+}
+
+func (l Line) String() string {
+	return join("line", l.At.String(), quoted(l.Labels), labelled("untold", join(l.Untold...)))
+}
+
+func (s Span) String() string {
+	if s.Look == Status {
+		return join("status", quoted(s.Labels))
+	}
+	return join("span", s.From.String()+".."+s.To.String(), quoted(s.Labels), s.After.String())
+}
+
+func (c Chip) String() string {
+	text := join("chip", fmt.Sprint(c.Offset), quoted(c.Labels))
+	if c.Tone == Muted {
+		return text + " pale"
+	}
+	return text
+}
+
+func (p Pointer) String() string {
+	return join("pointer", p.At.String(), quoted([]string{p.Label}))
+}
+
+func (c Cleaner) String() string {
+	kind := "cleaner"
+	if c.IsLock {
+		kind = "lock"
+	}
+	return join(kind, strings.Replace(c.Way.String(), fmt.Sprint(Home), "home", 1),
+		c.Beyond.String())
+}
+
+func (t Table) String() string {
+	items := []string{"table", t.Instead.String()}
+	for _, e := range t.Entries {
+		items = append(items, e.Key+"="+strings.Join(e.Values, "/"))
+	}
+	return join(items...)
+}
+
+func (w Words) String() string {
+	var items []string
+	for _, text := range w.Texts {
+		items = append(items, text.String())
+	}
+	return join(items...)
+}
+
+func (text Text) String() string { return quoted(text.Forms) }
+
+// quoted is the fullest of some forms, or empty without any.
+func quoted(forms []string) string {
+	if first := cmp.Or(forms...); first != "" {
+		return `"` + first + `"`
+	}
+	return ""
+}
+
+// labelled is empty without a text.
+func labelled(label, text string) string {
+	if text == "" {
+		return ""
+	}
+	return label + " " + text
+}
+
+// join leaves out the empty items.
+func join(items ...string) string {
+	return strings.Join(strings.Fields(strings.Join(items, " ")), " ")
+}
