@@ -51,7 +51,8 @@ var partsByScreen = []struct {
 			"and the minimum that the leader takes of them"},
 		{"tombstones", "† every tombstone as a record of its own, never folded into a pile"},
 		{"page-cache", "† the records that are not flushed"},
-		{"segments", "‡ an outline around the records of each segment, with its age"},
+		{"segments", "‡ an outline around the records of each segment, with an age of an " +
+			"hour or more"},
 		{"cleaner", "‡ the cleaner of a compacted log, and how far that is compacted"},
 		{"producer-state", "‡ each record's sequence number, which is pale once the replica no " +
 			"longer remembers its batch"},

@@ -9,10 +9,7 @@ import (
 
 // Mark is one of the shapes in this file. A layer needs no other, so every layer combines with
 // every other.
-type Mark interface {
-	fmt.Stringer
-	paint(*rowPainter)
-}
+type Mark fmt.Stringer
 
 // Tag is how terms, menus, tests and screen readers find a mark.
 type Tag struct {
@@ -55,7 +52,8 @@ type Span struct {
 	// Shade tells Bands apart.
 	Shade            int
 	IsSolid, IsFaint bool
-	// Holes are offsets inside it that do not belong to it.
+	// Holes are offsets inside it that do not belong to it. Each piece has its first offset in its
+	// ID.
 	Holes []int64
 
 	// Spills writes a label that it has no room for after it. Legend then explains it.

@@ -53,6 +53,8 @@ type Log struct {
 	Partition int
 	// Absent takes the place of a replica that the host does not have at present.
 	Absent Text
+	// State stands under the partition's name, in a picture of several.
+	State Text
 	// Select is the command that a click gives, if the log has no record to click.
 	Select       string
 	Leads, IsOff bool
@@ -108,12 +110,6 @@ const (
 	Countdown // likewise
 	Air       // for a note, which can also use a Wire
 )
-
-// With returns the row with some more marks.
-func (r Row) With(marks ...Mark) Row {
-	r.Marks = append(r.Marks[:len(r.Marks):len(r.Marks)], marks...)
-	return r
-}
 
 // Place is a boundary between two offsets, or a point on the way from one to others.
 type Place struct {

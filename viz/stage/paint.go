@@ -69,7 +69,9 @@ type rowPainter struct {
 	place     *hostPlace
 	log       *Log
 	logPlace  *logPlace
-	box       draw.Box
+	// row is the name of the one in box.
+	row string
+	box draw.Box
 }
 
 // paintShared draws above all logs of a partition either its lines, or everything else.
@@ -140,7 +142,7 @@ func (r *rowPainter) paintRow(row *Row, box draw.Box) {
 	if box.H == 0 && (row.Shape != Tables || r.table == 0) {
 		return
 	}
-	r.box = box
+	r.row, r.box = row.Name, box
 	if row.Title.Forms != nil {
 		r.paintTitle(row.Title)
 	}
@@ -152,7 +154,7 @@ func (r *rowPainter) paintRow(row *Row, box draw.Box) {
 			lines = append(lines, mark)
 		case Pointer:
 			pointers = append(pointers, mark)
-		default:
+		case interface{ paint(*rowPainter) }:
 			mark.paint(r)
 		}
 	}
@@ -251,6 +253,7 @@ func (r *rowPainter) column(offset int64, row draw.Box) draw.Box {
 
 func (r *rowPainter) paintLog() {
 	if r.log.Absent.Forms != nil {
+		r.paintName()
 		r.log.Absent.write(r.words, r.records())
 		return
 	}
@@ -286,12 +289,7 @@ func (r *rowPainter) paintRecords() {
 		log.Edge = r.T.Ink
 	}
 	log.Draw(r.Kit, ground, func() {
-		if r.title > 0 {
-			words := r.T.Data(theme.Body).In(r.words.T.Ink)
-			short, _ := logview.Shorten(words, name, "", r.title-narrowEdge)
-			logview.Whole(r.words, draw.B(ground.X+narrowEdge, b.Y, r.title-narrowEdge, b.H), words,
-				short)
-		}
+		r.paintName()
 		for i := range r.log.Cells {
 			r.paintCell(&r.log.Cells[i])
 		}
@@ -310,6 +308,23 @@ func (r *rowPainter) paintRecords() {
 	}
 	_, rest := ground.CutLeft(r.axis.After(r.log.End)-b.X+r.title, sideGap)
 	r.log.Rest.write(r.words, rest)
+}
+
+// paintName writes the partition and the replica's state before a log, in a picture of several.
+func (r *rowPainter) paintName() {
+	if r.title == 0 {
+		return
+	}
+	const inset = 3
+	b, words := r.records(), r.T.Data(theme.Body).In(r.words.T.Ink)
+	name := draw.B(b.X-r.title+inset, b.Y, r.title-narrowEdge, b.H)
+	if r.log.State.Forms != nil {
+		var state draw.Box
+		name, state = name.Pad(0, max(b.H/2-textRow, 0)).CutTop(min(textRow, b.H/2), 0)
+		r.log.State.write(r.words, state)
+	}
+	short, _ := logview.Shorten(words, r.model.Partitions[r.partition].Name, "", name.W)
+	logview.Whole(r.words, name, words, short)
 }
 
 func (r *rowPainter) paintCell(c *Cell) {

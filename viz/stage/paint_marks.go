@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"highwater/text/sorting"
 	"highwater/viz/draw"
@@ -14,8 +15,6 @@ import (
 
 // statusWidth is the most that a span takes if it stands for no offsets, in points.
 const statusWidth = 340
-
-func (l Line) paint(r *rowPainter) { r.paintLines([]Line{l}) }
 
 // Flag has the fullest label that fits a width.
 func (l *Line) Flag(t *theme.Theme, x, width float32) logview.Flag {
@@ -75,8 +74,8 @@ func (r *rowPainter) explain(l *Line, flag logview.Flag) {
 	row := r.box
 	row.H = logview.MarkerHeight
 	left := min(flag.X, row.Right()-flag.Width(r.T))
-	before, after := row.CutLeft(max(left-sideGap-row.X, 0), 0)
-	_, after = row.CutLeft(left+flag.Width(r.T)-row.X, 0)
+	before, _ := row.CutLeft(max(left-sideGap-row.X, 0), 0)
+	_, after := row.CutLeft(left+flag.Width(r.T)-row.X, 0)
 	words := r.T.Words(theme.Body).In(l.Tone.Pair(r.words.T).Edge)
 	if l.Before != "" && logview.Whole(r.words, before, words.At(draw.End), l.Before) == 0 {
 		_, rest := after.CutLeft(sideGap, 0)
@@ -117,7 +116,8 @@ func (r *rowPainter) paintPole(l *Line) {
 // poleIn is the part of a pole that belongs to a log of a host.
 func (r *rowPainter) poleIn(host, log int, x float32) (top, bottom float32) {
 	place, isJudged := &r.hosts[host], r.model.Hosts[host].Outcome.Text != ""
-	if rows := place.logs[log].rows; len(r.Axes) > 1 {
+	if len(r.Axes) > 1 {
+		rows := place.logs[log].rows
 		return rows[0].box.Y, rows[len(rows)-1].box.Bottom()
 	}
 	top, bottom = place.Box.Y, place.Box.Bottom()
@@ -134,21 +134,22 @@ func (r *rowPainter) poleIn(host, log int, x float32) (top, bottom float32) {
 	return top, bottom
 }
 
-// crossings are the places of the lines that pass through a row of the log, from the left.
-func (r *rowPainter) crossings(row string) (list []float32) {
-	add := func(rows []Row, passes func(*Line) bool) {
-		for i := range rows {
-			for _, mark := range rows[i].Marks {
-				if line, isLine := mark.(Line); isLine && passes(&line) {
-					list = append(list, r.x(line.At))
-				}
+// crossings are the places of the lines in some rows that go Through a row, from the left.
+func (r *rowPainter) crossings(rows []Row, through string) (list []float32) {
+	for i := range rows {
+		for _, mark := range rows[i].Marks {
+			if line, isLine := mark.(Line); isLine && line.Through == through {
+				list = append(list, r.x(line.At))
 			}
 		}
 	}
-	add(r.model.Partitions[r.partition].Rows, func(*Line) bool { return true })
-	add(r.log.Rows, func(l *Line) bool { return l.Through != "" && l.Through == row })
 	slices.Sort(list)
 	return list
+}
+
+// sharedPoles are the places of the lines that run through all logs of the partition.
+func (r *rowPainter) sharedPoles() []float32 {
+	return r.crossings(r.model.Partitions[r.partition].Rows, "")
 }
 
 // barBox is the place of a bar in the row, from one x to another.
@@ -160,11 +161,15 @@ func (r *rowPainter) barBox(from, to float32) draw.Box {
 func (s Span) paint(r *rowPainter) {
 	const capMargin = 4
 	from, to := r.x(s.From), r.x(s.To)
+	if s.Look != Rail { // it covers whole columns
+		from, to = r.axis.Along(0, s.From), r.axis.Along(0, s.To)
+	}
 	bar := logview.Bar{ID: s.ID, Say: s.Say, Names: s.Names, Labels: s.Labels,
 		Tint: s.Tone.Pair(r.T), Solid: s.IsSolid, Foreseen: s.IsFaint}
 	switch s.Look {
 	case Band:
-		s.paintBand(r, draw.B(from, r.box.Y, to-from, r.box.H).Inset(1))
+		s.DrawBand(r.Kit, draw.B(from, r.box.Y, to-from, r.box.H).Inset(1),
+			r.crossings(r.log.Rows, r.row))
 	case File:
 		s.paintFile(r, from, to)
 	case Status:
@@ -186,7 +191,7 @@ func (s Span) paint(r *rowPainter) {
 				r.Line(draw.Edge(bar.Tint.Edge, 1).Dashed(2, 3), draw.P(gap.X, gap.Mid().Y),
 					draw.P(gap.Right(), gap.Mid().Y))
 			})
-			from, bar.ID = gap.Right(), fmt.Sprint(s.ID, " after ", hole)
+			from, bar.ID = gap.Right(), fmt.Sprint(strings.TrimRight(s.ID, "0123456789"), hole+1)
 		}
 		s.paintBar(r, bar, r.barBox(from+1, to-1))
 	}
@@ -220,7 +225,7 @@ func (s *Span) paintBar(r *rowPainter, bar logview.Bar, box draw.Box) {
 		} else {
 			after = r.barBox(box.Right()+narrowEdge, r.box.Right())
 		}
-		for _, x := range r.crossings("") {
+		for _, x := range r.sharedPoles() {
 			if x > after.X && x < after.X+plain.Width(s.Labels[0]) {
 				_, after = after.CutLeft(x-after.X, sideGap)
 			}
@@ -236,7 +241,7 @@ func (s *Span) paintBar(r *rowPainter, bar logview.Bar, box draw.Box) {
 
 // besidePoles is the side of a pole on which a row has more room.
 func (r *rowPainter) besidePoles(row draw.Box) draw.Box {
-	for _, x := range r.crossings("") {
+	for _, x := range r.sharedPoles() {
 		if x > row.X {
 			before, after := row.CutLeft(min(x-row.X, row.W), sideGap)
 			row = after
@@ -246,16 +251,6 @@ func (r *rowPainter) besidePoles(row draw.Box) draw.Box {
 		}
 	}
 	return row
-}
-
-func (s *Span) paintBand(r *rowPainter, band draw.Box) {
-	var row string
-	for _, place := range r.logPlace.rows {
-		if place.box.Y == r.box.Y && place.box.H > 0 {
-			row = place.Name
-		}
-	}
-	s.DrawBand(r.Kit, band, r.crossings(row))
 }
 
 // DrawBand draws a band, and names it on both sides of each pole that crosses it.
@@ -285,8 +280,11 @@ func (s *Span) paintFile(r *rowPainter, from, to float32) {
 	const radius, apart = 8, 0.5
 	records, ink := r.records(), s.Tone.Pair(r.words.T).Edge
 	box := draw.B(from, records.Y, to-from, records.H).Pad(apart, 1)
-	if box.Empty() {
-		return
+	row := draw.B(from, r.box.Y, to-from, r.box.H)
+	if box.Empty() { // it has no record yet
+		box.W = max(min(cleanerLeast, r.box.Right()-box.X), 1)
+		row.W = max(min(r.words.T.Words(theme.Body).Bold().Width(s.Labels[len(s.Labels)-1])+sideGap,
+			r.widened().Right()-row.X), 0)
 	}
 	label := Text{Forms: s.Labels, Tone: s.Tone, IsBold: s.IsSolid}.styled(r.words.T)
 	label.Words = label.Words.At(draw.Middle)
@@ -294,7 +292,7 @@ func (s *Span) paintFile(r *rowPainter, from, to float32) {
 	group := draw.Group{ID: s.ID, Role: draw.RoleBar, Say: s.Labels[0], Names: s.Names, Box: box}
 	r.Group(group, func() {
 		r.At(draw.Links, func() { r.Rect(box, pen) })
-		label.Write(r.words, draw.B(from, r.box.Y, to-from, r.box.H).Pad(2, 0))
+		label.Write(r.words, row.Pad(0.5, 0))
 	})
 }
 

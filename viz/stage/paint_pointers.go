@@ -22,8 +22,6 @@ type PlacedPointer struct {
 	X float32
 }
 
-func (p Pointer) paint(r *rowPainter) { r.paintPointers([]Pointer{p}) }
-
 func (r *rowPainter) paintPointers(pointers []Pointer) {
 	if pointers == nil {
 		return

@@ -145,9 +145,20 @@ func (p *planning) survey() {
 		p.legible = max(p.legible, legible)
 		if len(partitions) > 1 {
 			name := p.Theme.Data(theme.Body).Width(partitions[i].Name) + sideGap
-			p.title = max(p.title, min(name, p.Area.W/3))
+			p.title = max(p.title, name)
 		}
 	}
+	for _, m := range p.Apart {
+		for _, h := range m.Hosts {
+			for _, log := range h.Logs {
+				if state := log.State.styled(p.Theme); state.Forms != nil {
+					p.title = max(p.title,
+						state.Words.Width(state.Forms[len(state.Forms)-1])+sideGap)
+				}
+			}
+		}
+	}
+	p.title = min(p.title, p.Area.W/3)
 }
 
 // addAxes leaves room before a log for a cleaner that is stopped at its start.

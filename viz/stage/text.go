@@ -32,7 +32,8 @@ func (m *Model) String() string {
 	for _, h := range m.Hosts {
 		add(0, h.Say, h.Memory.String(), quoted(h.Chip.Labels), h.Cut.String(), h.outcome())
 		for _, log := range h.Logs {
-			line := []string{m.Partitions[log.Partition].Name + ":", log.Absent.String()}
+			line := []string{m.Partitions[log.Partition].Name + ":", log.State.String(),
+				log.Absent.String()}
 			for i := range log.Cells {
 				line = append(line, log.Cells[i].String())
 			}

@@ -21,8 +21,14 @@ func (b *draft) addBounds() {
 				Keep: stage.KeepRails}, b.rail(r))
 		}
 	}
-	if b.lead() != nil && b.lane.agreed != nil && b.hasReports() && b.host.Chip.Labels == nil {
-		b.host.Chip = b.report(b.lead(), b.lane, b.roundShown())
+	if b.lead() == nil || b.lane.agreed == nil || !b.hasReports() {
+		return
+	}
+	report := b.report(b.lead(), b.lane, b.roundShown())
+	if b.isOneOfMany {
+		b.remember(stage.Text{ID: report.ID, Forms: report.Labels, Tone: report.Tone})
+	} else {
+		b.host.Chip = report
 	}
 }
 

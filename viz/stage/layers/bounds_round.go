@@ -61,7 +61,7 @@ func (s *partition) addRound(m *stage.Model) {
 			continue
 		}
 		switch {
-		case !s.hasReports() || s.index > 0:
+		case !s.hasReports() || s.isOneOfMany:
 		case s.justTold(lead, l, r):
 			m.Ties = append(m.Ties, stage.Tie{From: leader, To: follower, Tone: stage.State})
 		default:

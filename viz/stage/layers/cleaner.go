@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/eventview"
+	"highwater/core/log"
 	"highwater/core/why"
 	"highwater/explain/subject"
 	"highwater/viz/cluster"
@@ -59,6 +60,8 @@ func (b *draft) compacted() stage.Span {
 	}
 	return span
 }
+
+func areCompactedOtherwise(a, b *log.Log) bool { return a.CleanerCheckpoint != b.CleanerCheckpoint }
 
 func (b *draft) newCleaner() stage.Cleaner {
 	return stage.Cleaner{Label: b.in.Say("replicas.cleaner"), Way: stage.At(stage.Home)}

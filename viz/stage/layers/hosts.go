@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"highwater/viz/cluster"
+	"highwater/viz/draw"
 	"highwater/viz/parts/actor"
 	"highwater/viz/parts/node"
 	"highwater/viz/parts/nodeview"
@@ -14,13 +15,15 @@ import (
 )
 
 // nameHost gives a seat its box and its label. With several partitions a broker has no one role, so
-// its logs show which of them lead.
+// each log has its own.
 func (m moment) nameHost(seat *seat, host *stage.Host) {
 	s := m[seat.partitions[0]]
 	l, a := s.laneIn(seat), s.actorOf(seat)
 	host.Label = s.label(seat)
-	if len(m) > 1 && (l == nil || !l.state.Halted()) {
+	if s.isOneOfMany && !a.Down() && (l == nil || !l.state.Halted()) {
 		host.Label.State, l = nil, nil
+		host.Label.Note = node.Replica{ID: seat.nodes[0],
+			Condition: node.Condition(s.in.Current(), seat.nodes[0])}.Remark(s.in, theme.Body)
 	}
 	a.ID, a.Say, a.Owners = seat.names[0], sentenceOf(host.Label), seat.names
 	var shown []string
@@ -32,6 +35,21 @@ func (m moment) nameHost(seat *seat, host *stage.Host) {
 	a.Follows = l != nil && !a.Leads && !a.Down()
 	a.Selected = slices.ContainsFunc(seat.names, s.in.Selects)
 	host.Actor = a.Model()
+}
+
+// stateOf is the role of one of a broker's several replicas. That of a healthy follower is a part.
+func (s *partition) stateOf(l *lane) stage.Text {
+	switch role := l.status.Role; {
+	case l.deposed:
+		return stage.Text{Forms: node.Deposed.Text(s.in, draw.Words{}).Forms, Tone: stage.Bad}
+	case role == node.OutOfSync:
+		return stage.Text{Forms: []string{s.in.Say(role.Key())}, Tone: stage.Waiting, IsBold: true}
+	case role == node.Leader && !slices.Contains(s.in.Cue.Parts.Hidden, partLeader):
+		return stage.Text{Forms: []string{s.in.Say(role.Key())}, IsBold: true}
+	case role == node.InSync && s.in.Cue.Parts.Shows(partISR):
+		return stage.Text{Forms: []string{s.in.Say(role.Key())}, Tone: stage.Muted}
+	}
+	return stage.Text{}
 }
 
 // actorOf is the broker whose replica a seat shows.

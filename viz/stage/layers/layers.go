@@ -3,6 +3,7 @@ package layers
 import (
 	"slices"
 
+	"highwater/core/log"
 	"highwater/viz/stage"
 	"highwater/viz/view"
 )
@@ -19,6 +20,9 @@ type layer struct {
 	onPartition func(*partition, *stage.Model)
 	// marks reports whether one of them stands before an offset, so that no pile hides that place.
 	marks func(*partition, int64) bool
+	// differs reports whether two logs with the same records get other marks, and so need a host
+	// each.
+	differs func(a, b *log.Log) bool
 }
 
 // layers is in the order in which their marks are drawn.
@@ -26,15 +30,16 @@ var layers = []layer{
 	{parts: []string{partWatermarks, partAcks, partFetches, partPageCache}, isImplied: true,
 		onLog: (*draft).addReplication, onPartition: (*partition).addReplication},
 	{parts: []string{partEpochs}, onLog: (*draft).addEpochs},
-	{parts: []string{partSequences}, onLog: (*draft).addSequences},
+	{parts: []string{partSequences}, onLog: (*draft).addSequences, differs: rememberOtherwise},
 	{parts: []string{partTransactions, partProducerEpochs, partProducerTimer, partCoordinator},
 		onLog: (*draft).addTransactions},
-	{parts: []string{partCleaner}, isImplied: true, onLog: (*draft).addCleaner},
+	{parts: []string{partCleaner}, isImplied: true, onLog: (*draft).addCleaner,
+		differs: areCompactedOtherwise},
 	{parts: []string{partMTRO, partMXRO, partReports}, onLog: (*draft).addBounds,
 		onPartition: (*partition).addBounds},
 	{parts: []string{partPositions}, isImplied: true, onLog: (*draft).addPointers},
 	{parts: []string{partSegments}, onLog: (*draft).addSegments,
-		marks: (*partition).beginsSegment},
+		marks: (*partition).beginsSegment, differs: rollOtherwise},
 	{parts: []string{partTable}, onLog: (*draft).addTable},
 }
 

@@ -30,18 +30,28 @@ func (b *draft) add(row stage.Row, marks ...stage.Mark) {
 	b.log.Rows = append(b.log.Rows, row)
 }
 
+// remember says what the replica knows: after its broker's name or, if that has several, in a row.
+func (b *draft) remember(text stage.Text) {
+	if !b.isOneOfMany && b.host.Memory.Forms == nil {
+		b.host.Memory = text
+		return
+	}
+	b.add(stage.Row{Name: text.ID, Shape: stage.Tags, Rank: 95, Keep: stage.KeepDetail},
+		stage.Words{ID: text.ID, Texts: []stage.Text{{Forms: text.Forms, Tone: text.Tone}}})
+}
+
 // model has the hosts of a cast with their logs and marks. Without axes it has no cells, and serves
 // only for planning.
 func (m moment) model(c *cast, axes []stage.Axis) *stage.Model {
 	in := m[0].in
 	model := &stage.Model{Hosts: make([]stage.Host, len(c.seats)), HasWires: in.InSteps,
-		Notice: in.Notice(cluster.Weakened(in.After, m[0].at)), Header: m[0].header()}
+		Notice: in.Notice(cluster.Weakened(in.After, m[0].at))}
 	for i, s := range m {
-		s.cast, s.index, s.columns = c, i, nil
+		s.cast, s.columns = c, nil
 		if axes != nil {
 			s.columns = &axes[i]
 		}
-		model.Partitions = append(model.Partitions, s.heading(len(m) > 1))
+		model.Partitions = append(model.Partitions, s.heading())
 	}
 	shown := layersOf(&in.Cue)
 	for i := range c.seats {
@@ -59,21 +69,22 @@ func (m moment) model(c *cast, axes []stage.Axis) *stage.Model {
 			}
 		}
 	}
-	model.Gaps = append(model.Gaps, roomForNotes(in)...)
+	model.Header, model.Gaps = m.header(c), append(model.Gaps, roomForNotes(in)...)
 	return model
 }
 
 // heading names the partition over its offsets, unless each of its logs does.
-func (s *partition) heading(isOneOfMany bool) stage.Partition {
+func (s *partition) heading() stage.Partition {
 	offset := s.in.Say("replicas.offset")
 	p := stage.Partition{Ruler: []string{offset}, HasSubject: !s.in.Cue.Subject.HasAll()}
-	stops := s.in.Stops()
-	for _, w := range []*cluster.World{stops[len(stops)-1].After, s.in.After} {
-		if cluster.PartitionIn(w, s.at, s.topic, s.part) != nil {
-			p.Name = w.PartName(s.topic, s.part)
+	for _, in := range append([]*view.Input{s.in}, s.in.Stops()...) {
+		if s.at < cluster.Clusters(in.After) &&
+			cluster.PartitionIn(in.After, s.at, s.topic, s.part) != nil {
+			p.Name = in.After.PartName(s.topic, s.part)
+			break
 		}
 	}
-	if !p.HasSubject && !isOneOfMany {
+	if !p.HasSubject && !s.isOneOfMany {
 		p.Ruler = []string{p.Name + " · " + offset, p.Name}
 	}
 	return p
@@ -86,10 +97,16 @@ func (s *partition) fill(seat *seat, host *stage.Host, log *stage.Log, shown []l
 	if l == nil {
 		log.Absent = stage.Text{ID: "absent", Forms: []string{s.in.Say("replicas.none")},
 			Tone: stage.Muted}
+		if s.lanes == nil { // the partition does not exist
+			log.Absent.Forms = []string{"–"}
+		}
 		return
 	}
 	b := &draft{partition: s, seat: seat, lane: l, row: s.rowOf(l), host: host, log: log}
 	log.Leads, log.IsOff, log.End = l.state == leads, l.state.Halted(), l.After.EndOffset
+	if s.isOneOfMany {
+		log.State = s.stateOf(l)
+	}
 	if s.columns != nil {
 		b.addCells()
 	}
@@ -115,17 +132,37 @@ func roomForNotes(in *view.Input) (gaps []stage.Row) {
 
 var airRow = stage.Row{Name: "room for notes", Shape: stage.Air, Rank: 2}
 
-// header has the topic's name, and what decides the fate of a record: the rules of compaction in a
-// compacted topic, and otherwise those of replication.
-func (s *partition) header() stage.Words {
-	header := stage.Words{ID: partConfigs, Names: stage.PartName(partConfigs)}
-	if !s.in.Cue.Parts.ShowsHere(partConfigs) || s.in.Name != "" || s.lanes == nil {
+// header has the configs of each topic, and counts the partitions that have no log in the picture.
+func (m moment) header(c *cast) stage.Words {
+	header, in := stage.Words{ID: partConfigs, Names: stage.PartName(partConfigs)}, m[0].in
+	var drawn int
+	for i, s := range m {
+		isDrawn := func(x seat) bool { return slices.Contains(x.partitions, i) }
+		if s.lanes != nil && slices.ContainsFunc(c.seats, isDrawn) {
+			drawn++
+		}
+		if s.lanes != nil && (i == 0 || s.topic != m[i-1].topic) &&
+			in.Cue.Parts.ShowsHere(partConfigs) && in.Name == "" {
+			header.Texts = append(header.Texts, s.configs()...)
+		}
+	}
+	if !m[0].isOneOfMany {
 		return header
 	}
+	if more := len(partitionsOfCast(in, m[0].at)) - drawn; more > 0 {
+		header.Texts = append(header.Texts, stage.Text{Tone: stage.Muted,
+			Forms: []string{in.Say("stage.partitions-left-out", "n", more)}})
+	}
+	return header
+}
+
+// configs has the topic's name, and what decides the fate of a record: the rules of compaction in a
+// compacted topic, and otherwise those of replication.
+func (s *partition) configs() []stage.Text {
 	name := s.in.Say("object.topic", "name", cluster.TopicName(s.in.After, s.topic))
-	header.Texts = []stage.Text{{Forms: []string{name}, IsBold: true}}
+	texts := []stage.Text{{Forms: []string{name}, IsBold: true}}
 	add := func(text string) {
-		header.Texts = append(header.Texts, stage.Text{Forms: []string{text}, Tone: stage.Accent})
+		texts = append(texts, stage.Text{Forms: []string{text}, Tone: stage.Accent})
 	}
 	config := s.lanes[0].After.Config
 	switch {
@@ -143,5 +180,5 @@ func (s *partition) header() stage.Words {
 	if !config.TransactionVerification {
 		add("transaction.partition.verification.enable=false")
 	}
-	return header
+	return texts
 }

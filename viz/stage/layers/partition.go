@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/text/sorting"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/strip"
 	"highwater/viz/stage"
@@ -33,9 +34,11 @@ type partition struct {
 	forgot int64
 	keyComparison
 
+	// index is its place among the partitions of the picture.
+	index       int
+	isOneOfMany bool
 	// The rest is set while a model is built. columns is nil for one that is only planned from.
 	*cast
-	index   int
 	columns *stage.Axis
 }
 
@@ -91,21 +94,38 @@ func Chosen(in *view.Input) api.TP {
 	return api.TP{Topic: cluster.FirstTopic(in.After)}
 }
 
-// shownPartitions are all that the cast's topics have at the end of a scene that asks for them, and
-// otherwise the chosen one.
+// shownPartitions are the first that the cast's topics have at some stop of a scene that asks for
+// them, and otherwise the chosen one.
 func shownPartitions(in *view.Input, at int) (list []api.TP) {
-	stops := in.Stops()
-	if last := stops[len(stops)-1]; last.Cue.Parts.Names(partPartitions) {
-		for id, topic := range cluster.TopicList(last.After, at) {
-			isShown := topic.Exists() && !topic.Internal() &&
-				in.Cue.Scene.Cast.Topics.Allows(cluster.TopicName(last.After, int32(id)))
-			for n := 0; isShown && n < len(topic.Parts) && len(list) < partitionsMost; n++ {
-				list = append(list, api.TP{Topic: int32(id), Partition: int32(n)})
-			}
+	if asksForPartitions(in) {
+		for _, stop := range in.Stops() {
+			list = append(list, partitionsOfCast(stop, at)...)
 		}
 	}
 	if list == nil {
 		return []api.TP{Chosen(in)}
+	}
+	sorting.Stable(list, api.TP.Compare)
+	list = slices.Compact(list)
+	return list[:min(len(list), partitionsMost)]
+}
+
+func asksForPartitions(in *view.Input) bool {
+	return slices.ContainsFunc(in.Stops(),
+		func(stop *view.Input) bool { return stop.Cue.Parts.Names(partPartitions) })
+}
+
+// partitionsOfCast lists those that the cast's topics have at a moment.
+func partitionsOfCast(in *view.Input, at int) (list []api.TP) {
+	if at >= cluster.Clusters(in.After) {
+		return nil
+	}
+	for id, topic := range cluster.TopicList(in.After, at) {
+		isShown := topic.Exists() && !topic.Internal() &&
+			in.Cue.Scene.Cast.Topics.Allows(cluster.TopicName(in.After, int32(id)))
+		for n := 0; isShown && n < len(topic.Parts); n++ {
+			list = append(list, api.TP{Topic: int32(id), Partition: int32(n)})
+		}
 	}
 	return list
 }

@@ -15,8 +15,10 @@ import (
 type moment []*partition
 
 func readAll(in *view.Input, at int, partitions []api.TP) (m moment) {
-	for _, tp := range partitions {
-		m = append(m, read(in, at, tp))
+	for i, tp := range partitions {
+		s := read(in, at, tp)
+		s.index, s.isOneOfMany = i, len(partitions) > 1
+		m = append(m, s)
 	}
 	return m
 }
@@ -87,8 +89,7 @@ func (m moment) planIn(area draw.Box) *plan {
 func (m moment) stops() (list []moment) {
 	at, names := m[0].at, m.names()
 	for _, in := range m[0].in.Stops() {
-		if in.Cue.Cluster(in.Select) != at || len(m) == 1 && Chosen(in) != names[0] &&
-			!in.Cue.Parts.Names(partPartitions) {
+		if in.Cue.Cluster(in.Select) != at || Chosen(in) != names[0] && !asksForPartitions(in) {
 			continue
 		}
 		if stop := readAll(in, at, names); stop.exists() {

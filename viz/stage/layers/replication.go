@@ -1,6 +1,7 @@
 package layers
 
 import (
+	"slices"
 	"strings"
 
 	"highwater/core/api"
@@ -78,20 +79,26 @@ func (s *partition) addReplication(m *stage.Model) {
 	}
 }
 
-// addCuts names each cut link once, on a follower if it has one. It reports whether there is any.
+// addCuts names each cut link once: on a follower, or else on the lower of its hosts. It reports
+// whether there is any.
 func (s *partition) addCuts(m *stage.Model) (hasCuts bool) {
+	leader := s.leader
+	if s.isOneOfMany {
+		leader = 0
+	}
 	for i := range s.seats {
 		var links []string
 		for _, id := range s.seats[i].nodes {
-			own, cut := s.laneAt(id), cluster.CutFrom(s.in.After, id)
-			hasCuts = hasCuts || own >= 0 && len(cut) > 0
 			var peers []string
-			for _, peer := range cut {
-				if j := s.laneAt(peer); j < 0 || peer == s.leader || id != s.leader && j < own {
+			for _, peer := range cluster.CutFrom(s.in.After, id) {
+				j := slices.IndexFunc(s.seats,
+					func(x seat) bool { return slices.Contains(x.nodes, peer) })
+				if j < 0 || peer == leader || id != leader && (j < i || j == i && peer < id) {
 					peers = append(peers, s.nodeName(peer))
 				}
+				hasCuts = true
 			}
-			if own >= 0 && peers != nil {
+			if peers != nil {
 				links = append(links, s.nodeName(id)+" – "+strings.Join(peers, ", "))
 			}
 		}
@@ -162,20 +169,11 @@ func (s *partition) nodeName(node api.NodeID) string {
 	return s.in.After.Name(node)
 }
 
-func (s *partition) leaderAt() int {
-	for i := range s.lanes {
-		if s.lanes[i].Node == s.leader {
-			return i
-		}
-	}
-	return 0
-}
-
 func (s *partition) fetches(w *cluster.World, l *lane) []cluster.Fetch {
 	var out []cluster.Fetch
-	follower, leader := l.After, s.lanes[s.leaderAt()].After
+	follower, leader := l.After, s.lanes[max(s.laneAt(s.leader), 0)].After
 	if w == s.in.Before { // a message is news until the end of the step in which it arrives
-		follower, leader = l.Before, s.lanes[s.leaderAt()].Before
+		follower, leader = l.Before, s.lanes[max(s.laneAt(s.leader), 0)].Before
 	}
 	for _, f := range cluster.Fetches(w, s.topic, s.part) {
 		news := f.Last >= 0 || f.HW > follower.HW

@@ -91,6 +91,9 @@ func (s *partition) disagreeing(seats []seat) (parted []api.NodeID) {
 // through the moment that a record takes to reach them all, but a step rests on it.
 func (s *partition) shownIn(seat *seat) []api.NodeID {
 	shown := s.laneIn(seat)
+	if shown == nil {
+		return seat.nodes
+	}
 	return slices.DeleteFunc(slices.Clone(seat.nodes), func(id api.NodeID) bool {
 		i := s.laneAt(id)
 		return i >= 0 &&
@@ -154,7 +157,12 @@ func alike(stops []*partition, a, b api.NodeID) bool {
 			return false
 		}
 		lanesLookAlike := i >= 0 && j >= 0 && s.lanes[i].looksLike(&s.lanes[j])
-		if !lanesLookAlike || s.reportsDiffer(a, b) ||
+		differs := func(l layer) bool {
+			return l.differs != nil && slices.ContainsFunc(l.parts, s.in.Cue.Parts.Names) &&
+				l.differs(s.lanes[i].After, s.lanes[j].After)
+		}
+		if !lanesLookAlike || slices.ContainsFunc(layersOf(&s.in.Cue), differs) ||
+			s.reportsDiffer(a, b) ||
 			!s.copies.Outline.Alike(a, b, s.topic, s.part, step, step) {
 			return false
 		}
@@ -195,6 +203,9 @@ func (c *cast) hostOf(id api.NodeID) string {
 // laneIn is the replica that a seat shows: the leader's, or else the first. It is nil while the
 // seat's brokers have none.
 func (s *partition) laneIn(seat *seat) (shown *lane) {
+	if !slices.Contains(seat.partitions, s.index) { // no stop has kept room for it
+		return nil
+	}
 	for _, id := range seat.nodes {
 		if i := s.laneAt(id); i >= 0 && (shown == nil || id == s.leader) {
 			shown = &s.lanes[i]

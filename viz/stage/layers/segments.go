@@ -21,20 +21,29 @@ func (b *draft) addSegments() {
 	}
 	l := b.lane.Now
 	var files []stage.Mark
-	for i := range l.Segments {
-		base, end := l.Segments[i].BaseOffset, l.EndOffset
+	for first, i := 0, 0; b.columns != nil && i < len(l.Segments); i++ {
+		base, end := l.Segments[first].BaseOffset, l.EndOffset
 		file := stage.Span{Look: stage.File, Tone: stage.Plain, IsSolid: true,
 			Tag: stage.Tag{ID: fmt.Sprint("segment-", base), Names: subject.SegmentNames(base)}}
 		if i+1 < len(l.Segments) {
 			end, file.Tone, file.IsSolid = l.Segments[i+1].BaseOffset, stage.Muted, false
+			if !b.beginsColumn(end) { // those that share a pile share an outline
+				continue
+			}
 		}
-		if b.columns != nil && b.beginsColumn(base) && b.beginsColumn(end) {
-			file.From, file.To = stage.At(max(base, l.LogStart)), stage.At(end)
-			file.Labels = SegmentLabels(b.in, l, i, l.Config.Delete)
-			files = append(files, file)
+		file.From, file.To = stage.At(max(base, l.LogStart)), stage.At(end)
+		file.Labels = SegmentLabels(b.in, l, i, true)
+		if n := i - first + 1; n > 1 {
+			file.Labels = []string{b.in.Say("stage.segments", "n", n), view.Times(n)}
 		}
+		files, first = append(files, file), i+1
 	}
 	b.add(segmentRow, files...)
+}
+
+func rollOtherwise(a, b *log.Log) bool {
+	return !slices.EqualFunc(a.Segments, b.Segments,
+		func(x, y log.Segment) bool { return x.BaseOffset == y.BaseOffset })
 }
 
 // beginsColumn is false for an offset inside a pile, where no outline can end.
@@ -46,7 +55,7 @@ func (s *partition) beginsColumn(offset int64) bool {
 func (s *partition) beginsSegment(offset int64) bool {
 	return s.in.Cue.Parts.Names(partSegments) && slices.ContainsFunc(s.lanes, func(l lane) bool {
 		segment := l.After.Holding(offset)
-		return segment != nil && segment.BaseOffset == offset
+		return offset == l.After.LogStart || segment != nil && segment.BaseOffset == offset
 	})
 }
 

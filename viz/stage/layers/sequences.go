@@ -26,11 +26,17 @@ func (b *draft) addSequences() {
 	}
 	b.add(sequenceRow, chips...)
 	known := b.lane.Now.Producers.Entries
-	if len(known) == 1 && known[0].Count > 0 && b.lane.state != down &&
-		len(b.seat.partitions) == 1 {
-		b.host.Memory = stage.Text{ID: "memory", Tone: stage.State,
-			Forms: []string{b.in.Say("flow.remembers", "n", Remembered(&known[0]))}}
+	if len(known) == 1 && known[0].Count > 0 && b.lane.state != down {
+		b.remember(stage.Text{ID: "memory", Tone: stage.State,
+			Forms: []string{b.in.Say("flow.remembers", "n", Remembered(&known[0]))}})
 	}
+}
+
+func rememberOtherwise(a, b *log.Log) bool {
+	return !slices.EqualFunc(a.Producers.Entries, b.Producers.Entries,
+		func(x, y log.Producer) bool {
+			return x.ID == y.ID && x.Count == y.Count && x.LastDataOffset() == y.LastDataOffset()
+		})
 }
 
 // sequenceChip has the number of a record whose batch has one. It is pale once the replica no

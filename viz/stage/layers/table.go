@@ -176,7 +176,8 @@ func (s *partition) disagree(key string) bool {
 			return true
 		}
 		if s.abreast(l) {
-			if first = cmp.Or(first, l); !first.reads.agrees(l.reads, key) {
+			first = cmp.Or(first, l)
+			if !first.reads.agrees(l.reads, key) {
 				return true
 			}
 		}

@@ -121,11 +121,12 @@ func (b *draft) addProducerEpochs() {
 		return
 	}
 	if epoch, less, known := b.lane.remembered(b.forgot); known {
-		b.host.Memory = stage.Text{ID: "producer epoch",
+		memory := stage.Text{ID: "producer epoch",
 			Forms: []string{b.in.Say("replicas.remembers", "pid", b.forgot, "epoch", int(epoch))}}
 		if less {
-			b.host.Memory.Tone, b.host.Memory.IsBold = stage.Bad, true
+			memory.Tone, memory.IsBold = stage.Bad, true
 		}
+		b.remember(memory)
 	}
 	if !b.in.Cue.Parts.Names(partProducerEpochs) {
 		return
