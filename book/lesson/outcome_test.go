@@ -92,6 +92,18 @@ func TestASubjectHoldsUntilTheNextOne(t *testing.T) {
 	assert.ErrorContains(t, run.Warnings[0], `the stage screen has no part "epochs"`)
 }
 
+func TestWhatTheClusterScreenIgnoresGetsAWarning(t *testing.T) {
+	l, err := Parse("x", []byte("lesson id=x screen=cluster\nen: X\n\ncluster\ntopic t\n"+
+		"consumer c t group=g\nwait 5s\n\nscene s cast=(t, __consumer_offsets)\n"+
+		"say at=a show=(ledgers)\nen: A.\n"))
+	require.NoError(t, err)
+	run, err := l.Play("", nil)
+	require.NoError(t, err)
+	require.Len(t, run.Warnings, 2)
+	assert.ErrorContains(t, run.Warnings[0], `only a machine has the part "ledgers"`)
+	assert.ErrorContains(t, run.Warnings[1], "does not draw the internal topic __consumer_offsets")
+}
+
 func TestACaseCanListValues(t *testing.T) {
 	const text = "say at=a\nen: Other.\nwhen value=100|200\nen: A number.\n"
 	for value, want := range map[string]string{"200": "A number.", "*a*": "Other."} {

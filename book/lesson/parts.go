@@ -42,9 +42,18 @@ func (l *Lesson) MissingParts(names []string) (warnings []error) {
 			warnings = append(warnings,
 				fmt.Errorf("the %s screen has no part %.40q, so naming it does nothing",
 					l.Screen, name))
+		} else if l.needsMachineFor(name) {
+			warnings = append(warnings,
+				fmt.Errorf("only a machine has the part %q, so naming it does nothing", name))
 		}
 	}
 	return warnings
+}
+
+// needsMachineFor reports whether the lesson would draw a part only with a running clock.
+func (l *Lesson) needsMachineFor(name string) bool {
+	hasRequests := slices.Contains(append([]string{l.Screen}, l.sceneScreens...), "producer")
+	return !l.IsMachine() && (name == "ledgers" || name == "requests" && !hasRequests)
 }
 
 // hasPart reports whether the lesson's screen has a part, or that of one of its scenes.

@@ -56,7 +56,8 @@ var partsByScreen = []struct {
 		{"cleaner", "‡ the cleaner of a compacted log, and how far that is compacted"},
 		{"producer-state", "‡ each record's sequence number, which is pale once the replica no " +
 			"longer remembers its batch"},
-		{"positions", "‡ every consumer's position and committed offset"},
+		{"positions", "‡ every consumer's position, its committed offset, and one that an open " +
+			"transaction is committing"},
 		{"partition-names",
 			"‡ all partitions of the cast's topics, each under its name; at most 12"},
 	}},
@@ -165,7 +166,7 @@ var partsByScreen = []struct {
 		{"client-details", "the clients' configs, state and lag, and the records that were read " +
 			"twice"},
 		{"positions", "consumers' pointers"},
-		{"commits", "committed offsets"},
+		{"commits", "committed offsets, and those that an open transaction is committing"},
 		{"acks", "acknowledgements. If the part is named, it also marks lost records, and in a " +
 			"machine it shows each record's OK and the ISR"},
 		{"controller", "the controller"},

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"highwater/core/event"
+	"highwater/core/metadata"
 	"highwater/explain/subject"
 	"highwater/sim/line"
 	"highwater/sim/world"
@@ -188,6 +189,12 @@ func (r *runner) resolveCasts() {
 				cast.Clients = append(cast.Clients, name)
 			case slices.Contains(r.names, name), hasTopic(r.player.World(), name):
 				cast.Topics = append(cast.Topics, name)
+				isInternal := name == metadata.ConsumerOffsets || name == metadata.TransactionState
+				if isInternal && cmp.Or(mark.Screen, r.Lesson.Screen) == "cluster" {
+					r.Warnings = append(r.Warnings, &Error{r.Lesson.Name, mark.line,
+						fmt.Errorf("cast=: the cluster screen does not draw the internal topic %s",
+							name)})
+				}
 			default:
 				r.Failed = append(r.Failed, &Error{r.Lesson.Name, mark.line,
 					r.unknownActor("cast", name)})

@@ -24,6 +24,22 @@ func Latest(l *log.Log, group, topic string, partition int32) (last Offset, time
 	return x.Latest(group, topic, partition)
 }
 
+// Pending lists the offsets that open transactions have written to a partition of
+// __consumer_offsets. They count only once those commit.
+func Pending(l *log.Log) (commits []Commit) {
+	if len(l.Producers.Ongoing) == 0 {
+		return nil
+	}
+	x := Ledger{ReadTo: l.Producers.Ongoing[0].FirstOffset}
+	x.Replay(l, l.EndOffset)
+	for _, e := range x.entries {
+		if e.producerID != record.NoProducerID {
+			commits = append(commits, e.Commit)
+		}
+	}
+	return commits
+}
+
 // Ledger is the offsets in a partition of __consumer_offsets up to some offset, so that its reader
 // need not read them all again. Copies share the entries, which never change in place.
 type Ledger struct {

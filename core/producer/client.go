@@ -175,6 +175,9 @@ type Topic struct {
 	staleUntil api.Time
 }
 
+// IsUsed reports whether the application has sent to the topic.
+func (t *Topic) IsUsed() bool { return t.usedAt != 0 }
+
 // Load is the weight of a partition for the adaptive sticky partitioner.
 type Load struct {
 	Partition int32

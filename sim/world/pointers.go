@@ -53,6 +53,31 @@ func (w *World) Pointers(cluster int, tp api.TP) (list []Pointer) {
 	return list
 }
 
+// PendingPointers lists the offsets of a partition that open transactions are committing for
+// groups.
+func (w *World) PendingPointers(cluster int, tp api.TP) (list []Pointer) {
+	c := &w.Clusters[cluster]
+	offsets, partition := c.Image().TopicIndex(metadata.ConsumerOffsets),
+		c.Partition(tp.Topic, tp.Partition)
+	if offsets < 0 || partition == nil {
+		return nil
+	}
+	topics := c.Image().Topics
+	for n := range topics[offsets].Parts {
+		leader := c.LeaderReplica(offsets, int32(n))
+		if leader == nil {
+			continue
+		}
+		for _, commit := range group.Pending(leader.Log) {
+			if commit.Topic == topics[tp.Topic].Name && commit.Partition == tp.Partition {
+				list = append(list, Pointer{Group: commit.Group, Broker: partition.Leader,
+					Offset: commit.Offset.Offset})
+			}
+		}
+	}
+	return list
+}
+
 // groupNames lists the groups that may have committed offsets, in any cluster.
 func (w *World) groupNames() []string {
 	names := w.observed.audit.UsedGroups()

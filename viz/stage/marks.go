@@ -98,6 +98,8 @@ type Pointer struct {
 	// Group is that of its consumer. Pointers in one place share a label, group by group.
 	Group       string
 	IsCommitted bool
+	// IsPending marks a commit that does not count yet.
+	IsPending bool
 	// IsMinor leaves its label out beside that of its group's committed offset.
 	IsMinor bool
 	// Select is the command that a click gives, and Target the name of that click.

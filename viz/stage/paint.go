@@ -323,8 +323,8 @@ func (r *rowPainter) paintName() {
 		name, state = name.Pad(0, max(b.H/2-textRow, 0)).CutTop(min(textRow, b.H/2), 0)
 		r.log.State.write(r.words, state)
 	}
-	short, _ := logview.Shorten(words, r.model.Partitions[r.partition].Name, "", name.W)
-	logview.Whole(r.words, name, words, short)
+	whole := r.model.Partitions[r.partition].Name
+	logview.Whole(r.words, name, words, whole, logview.ShortenPartition(words, whole, name.W))
 }
 
 func (r *rowPainter) paintCell(c *Cell) {

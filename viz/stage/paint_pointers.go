@@ -95,7 +95,8 @@ func drawTogether(k ui.Kit, list []PlacedPointer, room draw.Box, px float32,
 	labelled := slices.IndexFunc(list, func(p PlacedPointer) bool { return p.X == at })
 	hasBookmark := slices.ContainsFunc(list, func(p PlacedPointer) bool { return p.IsCommitted })
 	for i, p := range list {
-		shape := logview.Pointer{X: p.X, Committed: p.IsCommitted, Px: px + 1, Left: prefersLeft}
+		shape := logview.Pointer{X: p.X, Committed: p.IsCommitted, Px: px + 1, Left: prefersLeft,
+			Pending: p.IsPending}
 		if i == labelled {
 			shape.Label, shape.Short = label, short
 		}

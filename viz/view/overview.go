@@ -37,6 +37,8 @@ type Overview struct {
 	Deliveries *Deliveries // what was sent, and what became of it
 	// SharedColours lets keys share a colour, as they do in a run whose keys are not known ahead.
 	SharedColours bool
+	// Renamed are the keys that an author has named, which keep colours of their own.
+	Renamed []string
 }
 
 // weight is the size of batches that were written to a partition.

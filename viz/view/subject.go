@@ -60,7 +60,8 @@ const keySearchMax = 64
 // keyTint is the colour of a key. In a picture with a subject, few keys have any, so none is
 // left neutral for want of colours.
 func (in *Input) keyTint(key string) theme.Pair {
-	if s := in.Cue.Subject; !s.HasAll() && s.OneHue && subject.Series(key) != key {
+	if s := in.Cue.Subject; !s.HasAll() && s.OneHue && subject.Series(key) != key &&
+		!slices.Contains(in.Overview.Renamed, key) {
 		series := max(slices.Index(in.Overview.series, subject.Series(key)), 0)
 		return in.Theme.Key(subject.FirstShared + series)
 	}

@@ -49,7 +49,8 @@ func (r *Run) Overview() *view.Overview {
 	d := &r.derived
 	if d.overview == nil {
 		d.overview = view.NewOverview(r.source(), r.caches.records)
-		d.overview.Prefer(append(r.renamedKeys(d.overview.Keys), r.subjectKeys()...))
+		d.overview.Renamed = r.renamedKeys(d.overview.Keys)
+		d.overview.Prefer(slices.Concat(d.overview.Renamed, r.subjectKeys()))
 		if r.base != nil && !r.Live() {
 			d.overview.KeepColours(r.base.Overview())
 		}

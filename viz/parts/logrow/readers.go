@@ -28,6 +28,8 @@ type Reader struct {
 	Line string
 
 	label, short string
+	// IsPending is set for an offset that an open transaction is committing.
+	IsPending bool
 	// atCommit is set if its group has committed this offset.
 	atCommit bool
 }
@@ -63,6 +65,26 @@ func Readers(in *view.Input, cluster int, topic, part int32) (list []Reader) {
 		}
 		r.label, r.short = labels(in, p)
 		list = append(list, r)
+	}
+	return list
+}
+
+// Pending returns the pointers of the offsets that open transactions are committing.
+func Pending(in *view.Input, cluster int, topic, part int32) (list []Reader) {
+	type key struct {
+		world   *world.World
+		cluster int
+		tp      api.TP
+	}
+	k := key{world: shown(in), cluster: cluster, tp: api.TP{Topic: topic, Partition: part}}
+	if cluster >= len(k.world.Clusters) {
+		return nil
+	}
+	find := func() []world.Pointer { return k.world.PendingPointers(cluster, k.tp) }
+	for _, p := range view.Memo(in.Cache, k, find) {
+		list = append(list, Reader{Pointer: p, From: p.Offset, IsPending: true,
+			label: in.Say("reader.pending", "name", p.Group, "n", p.Offset),
+			short: in.Say("reader.pending-short", "n", p.Offset)})
 	}
 	return list
 }
@@ -159,7 +181,9 @@ func (r Reader) Mark(in *view.Input, done float32) stage.Pointer {
 			Names: subject.PartPrefix + "pointer"},
 		Group: r.Group, IsCommitted: r.Committed(), Select: r.Line, Target: r.label,
 		IsMinor: !FollowsAll(in) && !r.Committed() && r.label == r.short}
-	if r.Committed() {
+	if r.IsPending {
+		p.ID, p.IsPending = "pending "+r.Group, true
+	} else if r.Committed() {
 		p.Names = subject.NameBookmark
 		in.Explain(view.SymbolCommitted)
 	} else if r.atCommit { // it may stand for both

@@ -72,6 +72,7 @@ type Pointer struct {
 	Label     string
 	Short     string  // the label where Label does not fit
 	Committed bool    // hollow
+	Pending   bool    // hollow and dashed
 	Px        float32 // the largest size of the label; 0 for any that fits the row
 	Left      bool    // the label prefers the left side
 }
@@ -80,7 +81,9 @@ type Pointer struct {
 func (p Pointer) Draw(k ui.Kit, row draw.Box) float32 {
 	ink, size := k.T.Flight.Edge, min(row.H-3, 15)
 	style, w := draw.Fill(ink), k.T.Words(min(row.H-4, cmp.Or(p.Px, theme.Head))).In(ink)
-	if p.Committed {
+	if p.Pending {
+		style = draw.Fill(k.T.Card).Edged(k.T.Wait.Edge, 1.5).Dashed(3, 2)
+	} else if p.Committed {
 		style = draw.Fill(k.T.Card).Edged(ink, 1.5)
 	} else {
 		w = w.Bold()

@@ -207,6 +207,15 @@ func Shorten(w draw.Words, s, prefix string, room float32) (string, bool) {
 	return cut, true
 }
 
+// ShortenPartition cuts the topic of a name such as order_events-0 to a width, and keeps its
+// number.
+func ShortenPartition(w draw.Words, name string, room float32) string {
+	topic := strings.TrimSuffix(strings.TrimRight(name, "0123456789"), "-")
+	number := name[len(topic):]
+	w = w.Size(max(w.Least, theme.Tiny))
+	return font.Ellipsis(w.Face, w.Px, topic, room-w.Width(number)-0.01) + number
+}
+
 // Null draws the sign of a record without a value.
 func Null(k ui.Kit, c draw.Pt, r float32) {
 	ink := draw.Edge(k.T.Ink, 1.3)

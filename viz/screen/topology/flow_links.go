@@ -13,6 +13,7 @@ import (
 	"highwater/viz/parts/planner"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
+	"highwater/viz/view"
 )
 
 // drawLinks joins each log to those who write to it, copy it and read it.
@@ -49,9 +50,24 @@ func (l *shownLog) linked() draw.Box {
 	return l.row.box
 }
 
+// writesTo reports whether a producer uses a partition's topic, now or at some stop. With only one
+// topic on stage, every producer is there for it.
+func (f *flow) writesTo(name string, tp api.TP) bool {
+	uses := func(in *view.Input) bool {
+		p := in.After.Producer(name)
+		if p == nil {
+			return false
+		}
+		topic, isKnown := p.Client.Topic(tp.Topic)
+		return isKnown && topic.IsUsed()
+	}
+	hasOneTopic := f.partitions[0].Topic == f.partitions[len(f.partitions)-1].Topic
+	return hasOneTopic || uses(f.in) || slices.ContainsFunc(f.in.Stops(), uses)
+}
+
 func (f *flow) writeLink(card *planner.Card, l *shownLog) {
 	p := f.World.Producer(card.Client.Name)
-	if p == nil {
+	if p == nil || !f.writesTo(card.Client.Name, l.tp) {
 		return
 	}
 	id, route := card.Client.Name+">"+l.object, f.Route(card, l.linked())

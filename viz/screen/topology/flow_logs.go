@@ -278,7 +278,8 @@ func (f *flow) drawLogName(l *shownLog, b draw.Box, ink draw.RGBA) {
 	}
 	if f.draws(partPartitionNames) ||
 		len(f.partitions) > 1 && !slices.Contains(f.in.Cue.Parts.Hidden, partPartitionNames) {
-		f.label(b, f.T.Data(theme.Body).In(ink), name, abbreviated(name))
+		words := f.T.Data(theme.Body).In(ink)
+		f.label(b, words, name, logview.ShortenPartition(words, name, b.W))
 	} else {
 		f.label(b, f.T.Words(nodeview.NameSize).In(ink), f.in.Say("cluster.log"))
 	}
@@ -306,6 +307,13 @@ func (f *flow) windowOf(tp api.TP, b draw.Box) *window {
 		sets = append(sets, []int64{w.end - 1})
 	}
 	w.choose(sets, nil, latest(w.end, w.count))
+	// With the LSO in place of the offsets, only a gap tells that the log begins earlier.
+	_, l := longestLog(f.in.After, tp)
+	if f.in.Cue.Parts.Names(partTransactions) && l != nil && w.startsAfter(l.LogStart) {
+		w.Cols = slices.Insert(w.Cols, 0, stage.Column{From: l.LogStart, To: w.Cols[0].From})
+		w.Pitch = min(w.Pitch, b.W/float32(len(w.Cols)))
+		w.box.W = w.Pitch * float32(len(w.Cols))
+	}
 	return w
 }
 

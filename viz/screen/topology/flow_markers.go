@@ -76,6 +76,9 @@ func (f *flow) drawPointers(k ui.Kit, l *shownLog) {
 	readers, row := f.shownReaders(0, l.tp), l.row.pointers
 	row.H /= float32(len(f.panels))
 	logrow.Explain(f.in, readers)
+	if f.draws(partCommits) {
+		readers = append(readers, logrow.Pending(f.in, 0, l.tp.Topic, l.tp.Partition)...)
+	}
 	for i := range f.panels {
 		p := &f.panels[i]
 		line := pointerLine{Kit: k, in: f.in, window: l.window, ink: f.groupInk(k.T, p),
@@ -100,7 +103,9 @@ func (l *pointerLine) draw(readers []logrow.Reader) {
 			position = r
 		}
 	}
-	if len(readers) > 2 || len(readers) == 2 && (commit == nil || commit.Offset > position.Offset) {
+	hasPending := len(readers) > 0 && readers[len(readers)-1].IsPending
+	if hasPending || len(readers) > 2 || len(readers) == 2 &&
+		(commit == nil || commit.Offset > position.Offset) {
 		logrow.DrawReaders(l.Kit, l.in, readers, l.box, theme.Body, l.place)
 		return
 	}

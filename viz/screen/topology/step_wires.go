@@ -41,7 +41,7 @@ func (f *flow) declareWires() {
 					y += batchesRow
 				}
 				f.declareAttempt(name, draw.P(x, y), draw.P(x, l.host.Box.Y), nil)
-			case f.bypassesLogs():
+			case f.bypassesLogs(), !f.writesTo(name, l.tp): // as when it commits that log's offsets
 				title, _ := l.host.Box.CutTop(titleReach, 0)
 				f.carries(name, l, f.Route(card, title))
 			default:

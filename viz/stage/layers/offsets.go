@@ -29,7 +29,9 @@ func (b *draft) addPointers() {
 // lane, the ones whose broker has no lane.
 func (s *partition) pointers(l *lane) []logrow.Reader {
 	isDefault := s.laneAt(l.Node) == max(s.laneAt(s.leader), 0)
-	return slices.DeleteFunc(logrow.Readers(s.in, s.at, s.topic, s.part),
+	all := append(logrow.Readers(s.in, s.at, s.topic, s.part),
+		logrow.Pending(s.in, s.at, s.topic, s.part)...)
+	return slices.DeleteFunc(all,
 		func(r logrow.Reader) bool {
 			return r.Broker != l.Node && (!isDefault || s.laneAt(r.Broker) >= 0) || !s.follows(r)
 		})

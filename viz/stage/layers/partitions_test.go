@@ -15,7 +15,8 @@ import (
 func twoStops(parts, first, second string) string {
 	lines := strings.NewReplacer("; ", "\n")
 	return fmt.Sprintf("lesson id=pair screen=replicas\nen: T\n\nscene both\nen: S\n\n%s\n\n"+
-		"say at=one subject=all show=(%s) why=none\nen: One.\n\n%s\n\nsay at=two why=none\nen: Two.\n",
+		"say at=one subject=all show=(%s) why=none\nen: One.\n\n%s\n\n"+
+		"say at=two why=none\nen: Two.\n",
 		lines.Replace(first), parts, lines.Replace(second))
 }
 
@@ -50,8 +51,8 @@ func TestThePictureIsTrueOfEachLog(t *testing.T) {
 			second: "wait 1s", has: "2 more partitions are not shown."},
 		{name: "brokers that have rolled otherwise", parts: "segments", at: "two",
 			first: "cluster brokers=3; topic orders replicas=3" + write,
-			second: "configure b3 log.roll.ms=10000; wait 11s; produce shop orders key=c value=1; " +
-				"wait 1s", has: "Brokers 1, 2", lacks: "Brokers 1, 2, 3"},
+			second: "configure b3 log.roll.ms=10000; wait 11s; " +
+				"produce shop orders key=c value=1; wait 1s", has: "Brokers 1, 2", lacks: "Brokers 1, 2, 3"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			const width = 400
