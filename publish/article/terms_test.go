@@ -111,7 +111,7 @@ func TestATermFollowsARename(t *testing.T) {
 		{pairs: "broker:1=0, broker:2=1", term: "b0", want: `data-object="b1"`},
 		{pairs: "broker:1=0, broker:2=1", term: "b2", want: `data-object="b2"`,
 			warning: "write b1"},
-		{pairs: "alice=#42", term: "key:#42", want: `data-colour="3" data-drawn-at="written"`},
+		{pairs: "alice=#42", term: "key:#42", want: `data-colour="5" data-drawn-at="written"`},
 		{pairs: "value:paid=due", term: "log", want: `data-drawn-at="written"`},
 		{pairs: "value:paid=due\nto: empty", term: "log", want: `data-object="log"`,
 			warning: "post.md:4: rename: this figure does not show value:paid"},

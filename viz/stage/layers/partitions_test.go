@@ -52,7 +52,8 @@ func TestThePictureIsTrueOfEachLog(t *testing.T) {
 		{name: "brokers that have rolled otherwise", parts: "segments", at: "two",
 			first: "cluster brokers=3; topic orders replicas=3" + write,
 			second: "configure b3 log.roll.ms=10000; wait 11s; " +
-				"produce shop orders key=c value=1; wait 1s", has: "Brokers 1, 2", lacks: "Brokers 1, 2, 3"},
+				"produce shop orders key=c value=1; wait 1s",
+			has: "Brokers 1, 2", lacks: "Brokers 1, 2, 3"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			const width = 400
