@@ -19,8 +19,7 @@ func (r Run) waits(o *world.Outcome) (list []Finding) {
 	delays := r.delays()
 	for _, m := range []*world.Measure{world.MeasureOf("writes"), world.MeasureOf("reads")} {
 		s := m.Stall(o)
-		hasGivenUp := m.ID == "writes" && o.Pending == 0 && len(r.Errors) > 0
-		if !s.Open || s.Length == 0 || hasGivenUp {
+		if !s.Open || s.Length == 0 || m.ID == "writes" && r.hasGivenUp(s.Client) {
 			continue
 		}
 		f := Finding{Text: r.say("outcome.where-"+m.ID, "client", s.Client,
@@ -51,6 +50,12 @@ func (r Run) waits(o *world.Outcome) (list []Finding) {
 		list = append(list, r.delayed(d))
 	}
 	return list
+}
+
+// hasGivenUp reports whether a producer has no record left to write, after errors that tell why.
+func (r Run) hasGivenUp(producer string) bool {
+	p := r.World.Producer(producer)
+	return len(r.Errors) > 0 && (p == nil || p.Pending() == 0)
 }
 
 // offline names the partitions that end without a leader, unless a client's wait tells of them.

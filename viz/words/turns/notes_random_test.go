@@ -381,6 +381,14 @@ var claims = map[string]func(v *evidence, text string, m []string){
 	`^Writes of producer (\w) to .* stopped at`: func(v *evidence, text string, m []string) {
 		assert.Positive(v, v.world.Producer(m[1]).Pending(), text)
 	},
+	`^(\S+) has no running leader`: func(v *evidence, text string, m []string) {
+		i := slices.IndexFunc(v.table.Sections, func(s fate.Section) bool {
+			return v.world.PartName(s.Logs[0].Topic, s.Logs[0].Partition) == m[1]
+		})
+		require.GreaterOrEqual(v, i, 0, text)
+		leader, _ := v.world.ActiveLeader(0, v.table.Sections[i].Logs[0].TP)
+		assert.Zero(v, leader, text)
+	},
 	`^Producer (\w) waited about (.+) to write to .*, from (\S+) on`: func(v *evidence, _ string,
 		m []string) {
 		v.checkWait(m[2], m[3], func(e timedEvent) bool {
