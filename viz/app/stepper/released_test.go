@@ -1,6 +1,7 @@
 package stepper
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strings"
@@ -48,6 +49,8 @@ func family(name string) string {
 }
 
 func TestAReleasedAddressOpensItsMessageOrDecision(t *testing.T) {
+	// A step that today's history lacks leads to the next one. Here mail-2 finds no committed offset.
+	instead := map[string]string{"partitions/readers 21.0.0.1": "member-fetched"}
 	for _, release := range []string{"8a5aeb5a", "a8dde53f"} {
 		eachReleased(t, release+"/addresses.txt", func(s *Stepper, scene, address, want string) {
 			place := migrated(t, scene, "steps", address)
@@ -57,6 +60,7 @@ func TestAReleasedAddressOpensItsMessageOrDecision(t *testing.T) {
 			if p.Message != nil {
 				got = fmt.Sprint(p.From, ">", p.Message.API)
 			}
+			want = cmp.Or(instead[scene+" "+address], want)
 			assert.Equal(t, family(want), family(got), "%s %s", scene, address)
 			if place == address {
 				assert.Equal(t, address, p.Address.String(), scene)
