@@ -52,7 +52,9 @@ func (h history) mirrorings(Name) []Interval {
 	return slices.DeleteFunc(all, func(v Interval) bool { return v.Cancelled.Step == v.From.Step })
 }
 
+// offsetSyncs leaves out those within one step of the clock, whose length the trace does not show.
 func (h history) offsetSyncs(name Name) []Interval {
-	return h.pair(pairing{starts: h.at(name, event.OffsetCommitted),
+	all := h.pair(pairing{starts: h.at(name, event.OffsetCommitted),
 		ends: h.at(name, event.GroupOffset), cancels: stopsMirror})
+	return slices.DeleteFunc(all, func(v Interval) bool { return v.To.Step == v.From.Step })
 }

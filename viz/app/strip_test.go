@@ -151,7 +151,7 @@ func TestStillsLabelTheirIntervals(t *testing.T) {
 	}
 	s := openCutover(t)
 	require.NoError(t, s.OpenLink("#ui=bare&at=end"))
-	assert.Equal(t, []string{"50 s", "12 s", "5.1 s"}, labels(s))
+	assert.Equal(t, []string{"47 s", "12 s", "5.1 s"}, labels(s))
 }
 
 func TestASliderOverASteadyChangeHasNoThreshold(t *testing.T) {
