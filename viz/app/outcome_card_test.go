@@ -43,9 +43,9 @@ func TestTheCardNeverReassuresFalsely(t *testing.T) {
 		"a clean rolling restart": {sevenKeys + "wait 5s; rolling-restart async; wait 80s",
 			"no write or read was held up", "", "good"},
 		"a stall has a cause": {sevenKeys + "wait 5s; cut b1 b2; wait 10s; heal b1 b2; wait 80s",
-			"writes waited", "Cause: a follower, broker ., was cut off", "warn"},
-		"the action is named": {"split brokers=(b1); wait 45s",
-			"writes waited", `Your last action before the wait, at 0:\d\d: .*[Ss]plit`, "warn"},
+			"writes waited", "Cause.*: a follower, broker ., was cut off", "warn"},
+		"each cause has its share": {"split brokers=(b1); wait 45s", "writes waited",
+			"7 s of that: broker 1 went silent.*23 s of that: a request got no response", "warn"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			card := operate(t, c.moves+"; pause").Status().Incident.Outcome

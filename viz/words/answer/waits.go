@@ -19,6 +19,9 @@ func (r Run) waits(o *world.Outcome) (list []Finding) {
 	delays := r.delays()
 	for _, m := range []*world.Measure{world.MeasureOf("writes"), world.MeasureOf("reads")} {
 		s := m.Stall(o)
+		if m.ID == "writes" && !s.Open && s.Length > 0 && !slices.ContainsFunc(delays, isOfWrites) {
+			list = append(list, r.slowWrites(s)...)
+		}
 		if !s.Open || s.Length == 0 || m.ID == "writes" && r.hasGivenUp(s.Client) {
 			continue
 		}
@@ -50,6 +53,22 @@ func (r Run) waits(o *world.Outcome) (list []Finding) {
 		list = append(list, r.delayed(d))
 	}
 	return list
+}
+
+func isOfWrites(d delay) bool { return !d.parts[0].Reads }
+
+// slowWrites tells of records that waited long, although acknowledgements kept coming.
+func (r Run) slowWrites(s *world.Stall) []Finding {
+	time := r.roughly(s.Length)
+	f := Finding{Harm: "writes", Cause: r.because(s.Obstacle), client: s.Client,
+		Reason: string(s.Obstacle.Reason), Config: s.Obstacle.Config, topic: r.topicOf(s.Partitions),
+		Short: r.say("outcome.writes-often", "time", time),
+		Text: r.say("cost.slow-writes", "client", s.Client, "time", time,
+			"parts", r.incident().Partitions(s.Partitions))}
+	if s.From.Add(s.Length) <= r.since() || r.isOffStage(f) || len(r.Errors) > 0 {
+		return nil
+	}
+	return []Finding{f}
 }
 
 // hasGivenUp reports whether a producer has no record left to write, after errors that tell why.
