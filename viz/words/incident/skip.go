@@ -67,5 +67,8 @@ func SkipCommand(tl *trace.Timeline, n int, kind world.DeadlineKind) string {
 			break
 		}
 	}
+	if wait.Kind == world.PollTimeout { // the member leaves by a request, which has to arrive
+		left += probe.World().Net.Latency
+	}
 	return "wait " + left.String()
 }
