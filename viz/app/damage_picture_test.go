@@ -33,7 +33,7 @@ var damageMoves = map[string]string{
 		strings.Repeat("6s; jump 1h; ", 3) + "start b3; 60s",
 	"blocked": "variant challenge-lso; txn bank begin; send bank orders records=(alice=1); 60s",
 	"reread":  "10s; poll billing-1 rewind; 60s",
-	"skipped": "10s; poll billing-1 pause; 20s; delete-records orders before=10 " +
+	"skipped": "10s; poll billing-1 pause; 20s; delete-records orders before=14 " +
 		"partition=0; poll billing-1 resume; 60s",
 }
 
@@ -118,7 +118,7 @@ func TestTheSandboxShowsWhatMatters(t *testing.T) {
 			"stop b2; 40s; picture full",
 			`min\.insync\.replicas 2\|UnderRep.*\|unreadable\|`, `\|lost\|`},
 		{"variant restart-eager; compare restart-consumer; 40s",
-			`eager\).*\|(P0: )?3\.4 s\|.*KIP-848.*\|(P0: )?0\|`, `KIP-848.*3\.4 s`},
+			`eager\).*\|(P0: )?5\.8 s\|.*KIP-848.*\|(P0: )?0\|`, `KIP-848.*5\.8 s`},
 	} {
 		text := stageText(operate(t, c.moves+"; pause"), damageStages[0])
 		assert.Regexp(t, c.shown, text, c.moves)

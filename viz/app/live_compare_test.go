@@ -32,7 +32,10 @@ func TestLagChallenges(t *testing.T) {
 	const uniform = "traffic shop orders every=500ms keys=1000"
 	s = operate(t, "variant challenge-hot-key; "+uniform+"; 1s")
 	require.Contains(t, openGoal(t, s).Feedback, "second step")
-	for _, answer := range []string{uniform, "processing-time billing 500ms whole-group"} {
+	s = operate(t, "variant challenge-hot-key"+more+"; wait 2m; 2s; "+
+		"processing-time billing 500ms whole-group; 1s")
+	require.Contains(t, openGoal(t, s).Feedback, "barely keeps up")
+	for _, answer := range []string{uniform, "processing-time billing 0s whole-group"} {
 		s = operate(t, "variant challenge-hot-key"+more)
 		require.Contains(t, openGoal(t, s).Feedback, rightNowWait)
 		perform(t, s, "wait 2m; 2s")
