@@ -44,7 +44,7 @@ func TestTheTableOfFatesIsReadAndARowFollowed(t *testing.T) {
 	p := openHistory(t, setup{w: 1366, h: 500})
 	p.tableOf(slowConsumer)
 	p.awaitText("#fates", "flush.ms")
-	assert.Equal(t, []string{"k1=v", "OK", "offset 1", "read"}, eval[[]string](p,
+	assert.Equal(t, []string{"k1=v", "OK", "offset 1", "read 3 times"}, eval[[]string](p,
 		`[...fates.querySelector("table").rows[2].cells].map((cell) => cell.textContent)`))
 	p.axeInBothThemes("the table of fates")
 

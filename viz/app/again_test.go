@@ -170,9 +170,9 @@ func TestTheTryingIsBoundedAndCanBeStopped(t *testing.T) {
 func TestAgainRefusesWhatItCannotRun(t *testing.T) {
 	s := operate(t, lossInASplit)
 	for command, want := range map[string]string{
-		"again acks=7":                       "all, 1, 0",
+		"again acks=7":                       "all, -1, 0, 1",
 		"again colour=red":                   "min.insync.replicas",
-		"again replication.factor=4":         "1, 2, 3",
+		"again replication.factor=4":         "at most 3",
 		"again acks=1 min.insync.replicas=2": "one setting",
 	} {
 		assert.ErrorContains(t, s.Do(command), want)

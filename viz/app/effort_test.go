@@ -36,8 +36,8 @@ func TestWhatAReaderDoesHasALink(t *testing.T) {
 	s := open(t, Options{Lang: "en"})
 	do(t, s, "lesson stuck-lso", "seek stop=still")
 	var err error
-	for i := 0; i < 20 && err == nil; i++ {
-		err = s.Do("wait 400d")
+	for i := 0; i < 30 && err == nil; i++ {
+		err = s.Do("produce app accounts count=9000")
 	}
 	require.ErrorContains(t, err, "too large")
 	done := s.Status()

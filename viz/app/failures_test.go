@@ -47,7 +47,7 @@ func TestFailuresAreDrawnOnlyWhileTheyLast(t *testing.T) {
 func TestFailuresAreTracedToTheirCommands(t *testing.T) {
 	for _, c := range []struct{ command, then, entry string }{
 		{"rolling-restart async", "10s", "is starting"},
-		{"rolling-restart async", "wait 90s", "rolling restart finished"},
+		{"rolling-restart async", "wait 150s", "rolling restart finished"},
 		{"remove-broker b1 async", "wait 30s", "was unregistered"},
 		{"slow b2 by=50s", "wait 60s", "after lagging"},
 		{"split brokers=(b1)", "wait 15s", "was fenced"},

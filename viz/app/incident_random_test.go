@@ -16,6 +16,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/broker"
 	"highwater/core/event"
+	"highwater/core/group"
 	"highwater/core/metadata"
 	"highwater/core/mirror"
 	"highwater/core/record"
@@ -100,8 +101,9 @@ var claims = map[string]func(claim) bool{
 	},
 	"^Consumer `(.*)` joined group `(.*)`": func(c claim) bool {
 		m := c.Member(c.groups[1])
-		for _, g := range c.Groups { // a classic member gets its epoch when the rebalance ends
-			if m.Config.Classic && g.Name == c.groups[2] && g.Session(m) != nil {
+		for _, g := range c.Groups { // a member learns its ID and epoch from a later response
+			if g.Name == c.groups[2] && slices.ContainsFunc(g.Sessions,
+				func(s group.Session) bool { return s.Client == m.ID }) {
 				return true
 			}
 		}

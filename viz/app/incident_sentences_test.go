@@ -98,7 +98,7 @@ func TestTheHotKeyIsNamed(t *testing.T) {
 	assert.Contains(t, entryAbout(t, s, "began sending").Text, "80% of them with the key `hot`")
 	assert.Contains(t, entryAbout(t, s, "cannot keep up").Text,
 		"the same key, and all go to `orders-0`")
-	assert.Regexp(t, "pile up in `orders-0`. Cause: a hot key", cardOf(s))
+	assert.Regexp(t, "pile up in `orders-0`. .* over each record. Cause: a hot key", cardOf(s))
 	s = operate(t, strings.Replace(hotKeyTraffic, "every=1s keys=7 hot=80", "every=250ms", 1))
 	assert.NotContains(t, entryAbout(t, s, "cannot keep up").Text, "hot")
 }
@@ -109,7 +109,7 @@ func TestSteadyTrafficIsNotSaidToStop(t *testing.T) {
 
 func TestRoutineEventsFold(t *testing.T) {
 	s := operate(t, "rolling-restart async; wait 2m")
-	assert.Len(t, listed(s), 13)
+	assert.Len(t, listed(s), 3*4+3, "four for each broker, the start, the end and one retry")
 	assert.Len(t, saying(s, "joined the ISR of `orders-0`, `orders-1` and `orders-2`."), 3)
 	assert.Equal(t, listed(s), listed(requireLinkReopens(t, s)))
 
@@ -126,12 +126,13 @@ func TestRoutineEventsFold(t *testing.T) {
 }
 
 func TestARebalanceLoopIsOneCardAndEndsItsEntries(t *testing.T) {
-	s := operate(t, rebalanceLoop)
+	// Both members have begun to read before they slow down.
+	s := operate(t, strings.Replace(rebalanceLoop, "; ", "; wait 15s; ", 1))
 	assert.Contains(t, listed(s)[len(listed(s))-1], "is in a rebalance loop")
 	cards := s.Status().Incident.Damage
 	require.Len(t, cards, 1)
 	reread := itoa(int(s.playhead.World().Counters().Reread))
-	assert.Contains(t, cards[0].Text, reread+" repeated reads of orders-0, orders-1 and orders-2")
+	assert.Contains(t, cards[0].Text, reread+" repeated reads of orders-0 and orders-2")
 	assert.Contains(t, cards[0].Cause, "Each of 2 consumers took longer")
 
 	assigned := len(saying(s, "was assigned"))
@@ -140,11 +141,13 @@ func TestARebalanceLoopIsOneCardAndEndsItsEntries(t *testing.T) {
 }
 
 func TestAMemberThatMissesARebalanceHasNotLostItsCoordinator(t *testing.T) {
-	// Two records fill the poll interval exactly, so a rebalance's deadline comes first.
-	s := operate(t, strings.Replace(rebalanceLoop, "billing 6s", "billing 5s", 1))
+	// It takes a record just before it learns of the rebalance, whose deadline then comes first.
+	s := operate(t, "restart-group billing group.protocol=classic max.poll.interval.ms=10000 "+
+		"max.poll.records=1; wait 15s; processing-time billing-1 9900ms; wait 9s; "+
+		"close billing-2; wait 1m")
 	cards := s.Status().Incident.Damage
-	require.Len(t, cards, 2)
-	assert.Contains(t, cards[1].Cause, "had not called `poll` again when the rebalance timed out")
+	require.Len(t, cards, 1)
+	assert.Contains(t, cards[0].Cause, "had not called `poll` again when the rebalance timed out")
 }
 
 func TestTheChartOfAcknowledgementsOutlastsAnOutage(t *testing.T) {

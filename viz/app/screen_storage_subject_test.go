@@ -34,7 +34,7 @@ func TestStorageStopsShowTheirSubjectAndLittleElse(t *testing.T) {
 		{"rolling", "", "future", "5 h ago,50 min ahead,segment.ms=", "retention.ms"},
 		{"rolling", "", "late", "first record: 10 min ago", ".log"},
 		{"index", "", "offset", "scanned 15–17,3 records read", ".timeindex"},
-		{"codecs", "", "small", "97 B with gzip", "segment.bytes"},
+		{"codecs", "", "small", "94 B with gzip", "segment.bytes"},
 		{"codecs", "", "compared", "|uncompressed|,|lz4|,|gzip|,|zstd|", "offset"},
 		{"retention", "", "overdue", "|alice|placed|,9 d", ".log"},
 		{"retention", "", "dropped", "file deleted,stayed for 13 d", " MB|"},
