@@ -94,7 +94,12 @@ func TestGroupsRecoverFromRandomFaults(t *testing.T) {
 			}
 			c := r.W.Counters()
 			require.Equal(t, written, delivered-c.Reread)
-			require.Zero(t, c.Lag+c.Lost+c.Duplicated+c.Reordered, "%+v", c)
+			require.Zero(t, c.Lag+c.Lost+c.Duplicated, "%+v", c)
+			for _, d := range r.W.Damage() {
+				if d.Kind == "reordered" { // idempotence orders only the requests of one process
+					require.EqualValues(t, "late-process", d.Cause.Reason)
+				}
+			}
 		})
 	}
 }
