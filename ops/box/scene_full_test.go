@@ -37,7 +37,7 @@ func TestASceneOpensWithTheReadersValues(t *testing.T) {
 		{"log.cleanup.policy=compact\nlog.cleaner.enable=false", "", "lesson=why-not-compacted"},
 		{"a->b.enabled=true\noffset.lag.max=7", "", "variant=drill.*offset.lag.max%3A7"},
 		{"group.id=billing", "", "lesson=consumer-groups"},
-		{"OutOfOrderSequenceException", "", "lesson=reorder"},
+		{"OutOfOrderSequenceException", "", "OUT_OF_ORDER_SEQUENCE_NUMBER.*lesson=idempotence"},
 	} {
 		require.NoError(t, s.OpenLink(paste(t, c.text).View(amount.EN).Answer.Scene.Link), c.text)
 		assert.Empty(t, s.History().Failed, c.text)
