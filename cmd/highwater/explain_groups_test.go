@@ -24,11 +24,11 @@ func TestExplainConsumerGroupLines(t *testing.T) {
 	lines := strings.Split(strings.TrimSpace(string(text)), "\n")
 	want := []string{
 		`cannot commit or finish a rebalance, so their consumers stop.*group-blocked`,
-		`The group is rebalancing.*rebalance-started.*/en/consumer-groups/`,
+		`The group is rebalancing.*rebalance-started.*/en/basics-partitions/#at=second-reads`,
 		`session has probably expired.*classic-timed-out.*/en/consumer-groups/`,
-		`poll c1 hang.*poll-interval-exceeded.*/en/consumer-groups/`,
+		`poll c1 hang.*poll-interval-exceeded`,
 		`no heartbeat response.*process stalled.*network partition.*/en/consumer-groups/`,
-		`may not have been stored.*read again.*/en/consumer-groups/`,
+		`may not have been stored.*read again`,
 		"`Set\\(2\\)` lists broker IDs.*ISR: 1\\.",
 	}
 	require.Len(t, lines, len(want))
@@ -41,11 +41,11 @@ func TestExplainConsumerGroupLines(t *testing.T) {
 func TestGroupSimulationsFailForTheReasonInTheLine(t *testing.T) {
 	for line, want := range map[string]string{
 		"UNKNOWN_MEMBER_ID":      `1\. A member's heartbeats.*member-left .*classic-timed-out`,
-		"UNRELEASED_INSTANCE_ID": "poll-failed instance-unreleased",
+		"UNRELEASED_INSTANCE_ID": "poll-failed UNRELEASED_INSTANCE_ID instance-unreleased",
 
 		"Group g removed dynamic members who haven't joined":  "member-left .*rebalance-timed-out",
 		"Static member m temporarily left the consumer group": "member-joined .*static-returned",
-		"Removed 3 expired offsets in 1 milliseconds.":        "expired .*#variant=offset-expiry&",
+		"Removed 3 expired offsets in 1 milliseconds.":        "offset-expired g offsets-retention",
 		"Group coordinator lookup failed":                     "group-blocked",
 		"Leaving consumer group (g).":                         "member-left .*consumer-closed",
 		"Found no committed offset for partition t-0":         "none -> 3 .*no-committed-offset",
@@ -55,11 +55,11 @@ func TestGroupSimulationsFailForTheReasonInTheLine(t *testing.T) {
 	require.NotContains(t, explained(t, "FENCED_INSTANCE_ID"), "simulator")
 }
 
-func TestACoordinatorsLessonFollowsTheClient(t *testing.T) {
+func TestACoordinatorsSimulationFollowsTheClient(t *testing.T) {
 	const moved = "] failed: This is not the correct coordinator."
 	require.NotRegexp(t, "To learn more|transaction", explained(t, "[Consumer groupId=g"+moved))
 	require.Contains(t, explained(t, "[Producer transactionalId=group-1"+moved),
-		"/en/transactions/")
+		"txn-coordinator-found")
 }
 
 func TestAFailureOnAnInternalTopicSaysWhatItStops(t *testing.T) {
@@ -149,10 +149,10 @@ func TestAFatalErrorGetsNoPromiseOfRecovery(t *testing.T) {
 func TestARejectedSettingIsNamed(t *testing.T) {
 	for line, want := range map[string]string{
 		"Invalid value  for configuration port: Not a number of type INT": "`port` is empty",
-		"Invalid value 0 for configuration n: Value must be at least 1": "`0` of `n`: " +
-			"`Value must be at least 1`",
+		"Invalid value 0 for configuration retries: Value must be at least 1": "`0` of " +
+			"`retries`: `Value must be at least 1`",
 		"kafka: invalid configuration (Net.MaxOpenRequests must be > 0)": "`Net.MaxOpenRequests",
-		"Invalid value \a{name} for configuration n: x":                  "{name}` of `n`",
+		"Invalid value \a{name} for configuration acks: x":               "{name}` of `acks`",
 	} {
 		text := explained(t, line)
 		require.Contains(t, text, want)

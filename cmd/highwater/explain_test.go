@@ -48,7 +48,7 @@ func TestExplain(t *testing.T) {
 	require.Equal(t, exitOK, status, text)
 	for _, want := range []string{"incoming sequence 9", "--topic my.topic --partition 3",
 		"> raw my.topic pid=7 epoch=0 seq=9", "OUT_OF_ORDER_SEQUENCE_NUMBER sequence-gap (7, 9)",
-		"/en/reorder/#at=rejected"} {
+		"/en/idempotence/#at=gap"} {
 		require.Contains(t, text, want)
 	}
 
@@ -83,7 +83,7 @@ func TestExplainReadsSeveralFilesAndListsUnknownErrorsFirst(t *testing.T) {
 	newer := put(t, dir, "server.log", []byte("FATAL The plugin gave up"))
 	status, text := highwater("explain", older, newer)
 	require.Equal(t, exitOK, status, text)
-	require.Regexp(t, `(?s)server.log:1: FATAL The plugin.*unclean shutdown.*en/power-loss/#at=`,
+	require.Regexp(t, `(?s)server.log:1: FATAL The plugin.*unclean shutdown.*en/recovery/#at=`,
 		text)
 
 	status, text = highwater("explain", older, "missing")

@@ -12,7 +12,7 @@ import (
 func TestLessonsQuery(t *testing.T) {
 	status, out, _ := runWith("lessons", "ProducerFencedException")
 	assert.Equal(t, exitOK, status)
-	assert.Regexp(t, `^transactions `, out)
+	assert.Regexp(t, `(?s)^producer-fenced\s.*\ntransactions `, out)
 	assert.Contains(t, out, "highwater run transactions -until fenced\n")
 
 	_, out, _ = runWith("lessons", "зависшая", "транзакция")

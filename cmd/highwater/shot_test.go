@@ -69,7 +69,7 @@ func TestShotRefuses(t *testing.T) {
 		"segments -ui bare -scene z -o " + out:        "full-file",
 		"segments -hide z -o " + out:                  "`hide=z`. Valid values: acks,",
 		"segments -rename z=y -o " + out:              `no topic, key or client "z"`,
-		"segments -rename a=<b> -o " + out:            "shot: Invalid value: `rename=a=<b>`",
+		"segments -rename a=<b> -o " + out:            `rename "a=<b>": expected OLD=NEW`,
 		"segments -to roll -o " + out:                 "only a GIF or a bare figure",
 		"segments -narrated -o " + out:                "can be narrated",
 		"segments -no-caption -caption x -o " + out:   "not both",

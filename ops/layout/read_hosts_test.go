@@ -52,7 +52,8 @@ func TestOtherLabelsAreNotTakenForHosts(t *testing.T) {
 		"node-a: ssh exited with exit code 1"} {
 		_, err := Read(1, File{Data: []byte(text + "\n" + kcatOutput)})
 		if assert.Error(t, err, text) {
-			assert.Contains(t, Explain(err, speaker(t, i18n.EN)), "Line 1: “"+text+"” is neither")
+			quoted := strings.Replace(text, "=a", "=…", 1) // the value may be a secret
+			assert.Contains(t, Explain(err, speaker(t, i18n.EN)), "Line 1: “"+quoted+"” is neither")
 		}
 	}
 }
