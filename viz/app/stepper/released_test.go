@@ -49,7 +49,7 @@ func family(name string) string {
 }
 
 func TestAReleasedAddressOpensItsMessageOrDecision(t *testing.T) {
-	// A step that today's history lacks leads to the next one. Here mail-2 finds no committed offset.
+	// A step that today's history lacks leads to the next one: mail-2 finds no committed offset.
 	instead := map[string]string{"partitions/readers 21.0.0.1": "member-fetched"}
 	for _, release := range []string{"8a5aeb5a", "a8dde53f"} {
 		eachReleased(t, release+"/addresses.txt", func(s *Stepper, scene, address, want string) {

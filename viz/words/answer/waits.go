@@ -61,8 +61,8 @@ func isOfWrites(d delay) bool { return !d.parts[0].Reads }
 func (r Run) slowWrites(s *world.Stall) []Finding {
 	time := r.roughly(s.Length)
 	f := Finding{Harm: "writes", Cause: r.because(s.Obstacle), client: s.Client,
-		Reason: string(s.Obstacle.Reason), Config: s.Obstacle.Config, topic: r.topicOf(s.Partitions),
-		Short: r.say("outcome.writes-often", "time", time),
+		Reason: string(s.Obstacle.Reason), Config: s.Obstacle.Config,
+		topic: r.topicOf(s.Partitions), Short: r.say("outcome.writes-often", "time", time),
 		Text: r.say("cost.slow-writes", "client", s.Client, "time", time,
 			"parts", r.incident().Partitions(s.Partitions))}
 	if s.From.Add(s.Length) <= r.since() || r.isOffStage(f) || len(r.Errors) > 0 {
