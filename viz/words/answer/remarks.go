@@ -91,8 +91,12 @@ func (r Run) missed(sections []fate.Section) (list, removed []Finding) {
 	for _, s := range sections {
 		for _, by := range s.Readers {
 			missOf := func(row *fate.Row) fate.Miss {
+				hasGot := func(in fate.Reader) bool { // in either cluster
+					return in.Client == by.Client && in.Times(row) > 0
+				}
 				if m := s.Missed(&by, row); row.Step > 0 && !slices.Contains(expected, m.Bar) &&
-					m != (fate.Miss{Bar: fate.NotReached}) {
+					m != (fate.Miss{Bar: fate.NotReached}) &&
+					!slices.ContainsFunc(s.Readers, hasGot) {
 					return m
 				}
 				return fate.Miss{}

@@ -124,3 +124,12 @@ func TestADecisionIsCreditedToTheValueThatWasInForce(t *testing.T) {
 		assert.NotContains(t, said, c.never, c.rule)
 	}
 }
+
+func TestARecordReadBeforeACutoverIsNotMissedInTheCopy(t *testing.T) {
+	text := answerTo(t, i18n.EN, "cluster mirror.version=1; cluster mirror.version=1; topic t; "+
+		"producer p; consumer c t group=g auto.offset.reset=earliest; "+
+		"mirror m start from=1 on=2 topics=(t); produce p t records=(a=1); wait 130s; "+
+		"mirror m stop topics=(t); wait 1s; restart c on=2; wait 10s")
+	assert.NotEmpty(t, text)
+	assert.NotContains(t, text, "has not got")
+}
