@@ -9,8 +9,10 @@ import (
 	"highwater/sim/world"
 )
 
-// mirrored begins with a topic that a second cluster copies.
-var mirrored = Setup{"cluster brokers=1", "cluster brokers=2 mirror.version=1",
+// mirrored begins with a topic that a second cluster copies. Either of its two brokers can store
+// the mirror's state alone, or nothing would happen after a fault.
+var mirrored = Setup{"cluster brokers=1",
+	"cluster brokers=2 mirror.version=1 mirror.state.topic.min.isr=1",
 	"topic t replicas=1", "topic t assignment=(2b2:2b1) on=2", "producer app",
 	"mirror copy create from=1 on=2", "mirror copy start topics=(t)", "wait 10s"}
 
