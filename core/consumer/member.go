@@ -73,12 +73,21 @@ type Batch struct {
 	// Records is 0 unless the application is processing them, from Start to End.
 	Records    int64
 	Start, End api.Time
+	PerRecord  api.Span // as it was at Start
 	// LogEnds is the sum of the owned partitions' end offsets at Start.
 	LogEnds int64
 }
 
 // Busy reports whether the application is processing a batch.
 func (m *Member) Busy() bool { return m.Batch.Records > 0 }
+
+// Unprocessed counts the records of the batch that the application has not finished by a time.
+func (m *Member) Unprocessed(now api.Time) int64 {
+	if !m.Busy() {
+		return 0
+	}
+	return max(m.Batch.Records-int64(api.Span(now-m.Batch.Start)/m.Batch.PerRecord), 0)
+}
 
 // Live reports whether the process runs or is about to.
 func (m *Member) Live() bool { return m.Running || m.StartsAt != 0 }
@@ -225,7 +234,7 @@ func (m *Member) process(now api.Time, polled []Polled) {
 	switch {
 	case polled == nil:
 	case records > 0 && m.Processing > 0:
-		m.Batch = Batch{Records: records, Start: now,
+		m.Batch = Batch{Records: records, Start: now, PerRecord: m.Processing,
 			End: now.Add(api.Span(records)*m.Processing + m.CommitDelay)}
 	case m.Config.CommitSync:
 		m.CommitSync(m.clock(now))
