@@ -48,6 +48,14 @@ func (r *runner) usage() usage {
 			u.rollsBySize = u.rollsBySize || e.Why == why.SegmentFull
 		}
 	}
+	// The first harm matters more than the first write.
+	for _, d := range slices.Backward(w.Damage()) {
+		if p := w.Clusters[0].Partition(d.TP.Topic, d.TP.Partition); p != nil &&
+			u.partitions[d.TP] {
+			u.firstLog = cmp.Or(p.Leader, p.Replicas[0]).String() + "/" +
+				w.PartName(d.TP.Topic, d.TP.Partition)
+		}
+	}
 	seen := map[api.TP]bool{}
 	for b := range w.AllBrokers() {
 		for _, replica := range b.Replicas {

@@ -17,6 +17,7 @@ import (
 	"highwater/sim/trace"
 	"highwater/text/packed"
 	"highwater/viz/draw"
+	"highwater/viz/paint/svg"
 )
 
 const twoValues = `# Why two values?
@@ -219,4 +220,12 @@ func TestAHistorysPictureHasTheClientsThatAct(t *testing.T) {
 		"heir": "producer heir transactional.id=x\ntxn heir init\ntxn old commit"} {
 		assert.Contains(t, withHistory(t, begun+ending).Status().Description, name)
 	}
+}
+
+func TestThePictureOfTwoClustersHasThePartitionThatIsHarmed(t *testing.T) {
+	s := withHistory(t, "cluster brokers=3\ntopic orders partitions=2 replicas=3\n"+
+		"producer app enable.idempotence=false\nadd-mirror mirrormaker\ndrop-response app\n"+
+		"produce app orders records=(alice=v1)\nwait 40s")
+	require.NoError(t, s.Do("steps to=99"))
+	assert.Contains(t, svg.String(s.Frame(900, 600)), "orders-1, one of 2 partitions")
 }
