@@ -65,10 +65,11 @@ func TestTheRulesInsideTheFolders(t *testing.T) {
 			packages:     `viz/(screen|parts)/.*|viz/stage(/.*)?`,
 			mayNotImport: `sim|book/.*|viz/app(/.*)?`},
 		{rule: "The stage's model, planner and painter know no world.",
-			packages:     `viz/stage|viz/parts/(fit|logview|nodeview|planner|verdict)|explain/subject`,
+			packages: `viz/stage|explain/subject|` +
+				`viz/parts/(fit|invite|logview|nodeview|planner|verdict)`,
 			mayNotImport: `(core|sim|explain|viz)(/.*)?`,
 			but: `.* (explain/subject|viz/(draw|font|theme|ui)|` +
-				`viz/parts/(fit|logview|nodeview|planner|verdict))`},
+				`viz/parts/(fit|invite|logview|nodeview|planner|verdict))`},
 		{rule: "Shapes, colours and widgets know no Kafka.",
 			packages: `viz/(draw|font|theme|ui|paint/.*)`, mayNotImport: `(core|sim|book)(/.*)?`},
 	} {

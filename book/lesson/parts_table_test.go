@@ -9,14 +9,15 @@ import (
 )
 
 func TestTheReferenceListsEveryPart(t *testing.T) {
-	table := []byte("| Screen | Part | Draws |\n| --- | --- | --- |\n")
+	table := []byte("| Screen | Part | Shape | Draws |\n| --- | --- | --- | --- |\n")
 	for _, group := range partsByScreen {
 		screens := "all"
 		if group.screens != nil {
 			screens = "`" + strings.Join(group.screens, "`, `") + "`"
 		}
 		for _, p := range group.parts {
-			table = fmt.Appendf(table, "| %s | `%s` | %s |\n", screens, p.name, p.draws)
+			table = fmt.Appendf(table, "| %s | `%s` | %s | %s |\n", screens, p.name, p.shape,
+				p.draws)
 			screens = ""
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"highwater/viz/app/player"
 	"highwater/viz/draw"
 	"highwater/viz/parts/machine"
-	"highwater/viz/screen/topology"
+	"highwater/viz/stage/layers"
 	"highwater/viz/view"
 )
 
@@ -64,16 +64,16 @@ func (s *snapshot) addTwin(in *view.Input, other *player.Run, beat float32) {
 	if !s.replaying() {
 		return
 	}
-	if grid, isGrid := twin.Screen.(topology.Screen); isGrid && twin.Machine == nil {
-		grid.Original = s.run().State(s.playhead.Told()).Summary()
-		twin.Screen = grid
-	}
-	if twin.Machine == nil {
+	kind, records := s.comparison.Replay().Saved(s.replayWorlds())
+	if records == nil {
 		return
 	}
-	if kind, key, value := s.comparison.Replay().Saved(s.replayWorlds()); kind != "" {
-		twin.Machine.Saved = machine.Saved{Label: s.say("damage.intact." + kind),
-			Records: []machine.Record{{Key: key, Value: value}}}
+	label := s.say("damage.intact." + kind)
+	if twin.Machine != nil { // its line names the first
+		twin.Machine.Saved = machine.Saved{Label: label, Records: records[:1]}
+	} else if flow, isFlow := twin.Screen.(layers.Flow); isFlow {
+		flow.Saved = machine.Saved{Label: label, Records: records}
+		twin.Screen = flow
 	}
 }
 

@@ -4,6 +4,7 @@ package app
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -100,7 +101,7 @@ func TestRecordsThatWaitDoNotLookLost(t *testing.T) {
 	s.rest(s.run().Plan.Beat(s.comparison.Replay().Parting)) // by its end, they are saved
 	require.NotZero(t, s.playhead.World().Counters().Lost)
 	f := s.Frame(1040, 700)
-	assert.Contains(t, stageTexts(s, draw.P(f.W, f.H)), "awaiting OK")
+	assert.Contains(t, stageText(s, draw.P(f.W, f.H)), "|awaiting OK: ")
 	assert.False(t, slices.ContainsFunc(f.Ops,
 		func(op draw.Op) bool { return op.Y > f.H*0.55 && op.Flags&draw.Strike != 0 }))
 	for _, size := range []draw.Pt{{X: 1040, Y: 700}, {X: 390, Y: 500}} {
@@ -111,12 +112,12 @@ func TestRecordsThatWaitDoNotLookLost(t *testing.T) {
 func TestTheSandboxShowsWhatMatters(t *testing.T) {
 	for _, c := range []struct{ moves, shown, hidden string }{
 		{"200s; picture full", `\|#20\d\|`, `…`},
-		{"5s; picture full", `min\.insync\.replicas 1\|Colour means`, `unreadable`},
-		{damageMoves["duplicated"], `\|#12\|dave\|#12\|··· 11\|`, `\|#[2-5]\d\||Colour means`},
-		{damageMoves["duplicated"] + "; picture full", `\|#6\d\|`, `unreadable`},
+		{"5s; picture full", `min\.insync\.replicas 1\|Colour means`, `stuck`},
+		{damageMoves["duplicated"], `\|#12\|dave\|#12\|\+9\|`, `\|#[2-4]\d\||Colour means`},
+		{damageMoves["duplicated"] + "; picture full", `\|#6\d\|`, `stuck`},
 		{"alter orders min.insync.replicas=2; restart shop acks=1; 3s; stop b3; 3300ms; " +
 			"stop b2; 40s; picture full",
-			`min\.insync\.replicas 2\|UnderRep.*\|unreadable\|`, `\|lost\|`},
+			`min\.insync\.replicas 2\|UnderRep.*\|stuck\|`, `\|lost\|`},
 		{"variant restart-eager; compare restart-consumer; 40s",
 			`eager\).*\|(P0: )?5\.8 s\|.*KIP-848.*\|(P0: )?0\|`, `KIP-848.*5\.8 s`},
 	} {
@@ -202,6 +203,8 @@ type rowPlace struct {
 	offset, count int64
 }
 
+var pileWords = regexp.MustCompile(`^Offsets.*\D(\d+)\D+records?$`)
+
 // placesIn reads a replica's row from a frame, along the axis that a function measures.
 func placesIn(f *draw.Frame, row draw.Hit, along func(draw.Box) float32) (places []*rowPlace) {
 	place := func(b draw.Box) *rowPlace {
@@ -235,6 +238,11 @@ func placesIn(f *draw.Frame, row draw.Hit, along func(draw.Box) float32) (places
 	for _, h := range f.Hits {
 		if offset, ok := strings.CutPrefix(h.Line, row.Line+"/"); ok {
 			place(h.Box).offset, _ = strconv.ParseInt(offset, 10, 64)
+		}
+	}
+	for _, g := range f.Groups { // a small pile has its count only in its description
+		if pile := pileWords.FindStringSubmatch(g.Say); pile != nil && row.Box.Has(g.Box.Mid()) {
+			place(g.Box).count, _ = strconv.ParseInt(pile[1], 10, 64)
 		}
 	}
 	slices.SortFunc(places, func(a, b *rowPlace) int { return cmp.Compare(a.at, b.at) })

@@ -14,7 +14,6 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/parts/invite"
 	"highwater/viz/parts/machine"
-	"highwater/viz/screen/topology"
 	"highwater/viz/view"
 )
 
@@ -95,7 +94,7 @@ func movePlaces(w *world.World, move *lesson.Move) (places []movePlace) {
 	default:
 		return []movePlace{{object: move.On, argument: move.On}}
 	}
-	for _, tp := range topology.Partitions(w)[:min(len(topology.Partitions(w)), 1)] {
+	for _, tp := range cluster.Partitions(w)[:min(len(cluster.Partitions(w)), 1)] {
 		leader := cluster.LeaderOf(w, tp.Topic, tp.Partition)
 		l := cluster.Log(w, leader, tp.Topic, tp.Partition)
 		if l == nil {

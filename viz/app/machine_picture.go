@@ -11,7 +11,7 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/parts/invite"
 	pictures "highwater/viz/screen/mirror"
-	"highwater/viz/screen/topology"
+	"highwater/viz/stage/layers"
 	"highwater/viz/view"
 )
 
@@ -22,10 +22,10 @@ func (s *snapshot) showsMachine() bool {
 }
 
 // liveInput turns a moment into that of a running picture: the world after the last complete step,
-// at rest, with the messages where they are now. It returns the world that a press would act on.
-func (s *snapshot) liveInput(in *view.Input, r *player.Run, beat float32, how shot) *world.World {
+// at rest, with the messages where they are now.
+func (s *snapshot) liveInput(in *view.Input, r *player.Run, beat float32, how shot) layers.Flow {
 	told, home := r.Complete(beat), r.Home()
-	live := &topology.Live{Now: in.Clock(), ReadAt: func(poll api.Time) api.Time {
+	live := &layers.Live{Now: in.Clock(), ReadAt: func(poll api.Time) api.Time {
 		step := r.Timeline.StepAt(poll)
 		if r.IsTick(step) && !in.Reduced && s.playhead.Playing {
 			return r.Timeline.Step(step).At
@@ -34,7 +34,7 @@ func (s *snapshot) liveInput(in *view.Input, r *player.Run, beat float32, how sh
 	}}
 	live.KeepsHarm = !r.IsMachine()
 	live.Worlds = []*world.World{in.After, r.World(told)}
-	for n := told; n > told-topology.LossTicks && r.IsTick(n); n-- {
+	for n := told; n > told-layers.LossTicks && r.IsTick(n); n-- {
 		live.Recent = append(live.Recent, r.Timeline.Step(n))
 	}
 	shown := r.State(cmp.Or(how.earlierStep, told))
@@ -47,17 +47,23 @@ func (s *snapshot) liveInput(in *view.Input, r *player.Run, beat float32, how sh
 	in.Cue.Start, in.Cue.End, in.Cue.To, in.Cue.Actions = shown.World, shown.World, shown.Step, nil
 	in.Overview = home.Overview()
 	in.Overview.SharedColours = true
-	if cluster.Clusters(shown.World) > 1 {
-		in.Screen, in.Cue.Start = pictures.Screen{}, nil
-	} else {
-		in.Screen = topology.Screen{Before: shown.Summary(), After: shown.Summary(), Live: live}
-	}
-	return live.Worlds[1]
+	return layers.Flow{Before: shown.Summary(), After: shown.Summary(), Live: live}
 }
 
-// machineInput is liveInput with a machine's panel and moves.
+// gameInput is liveInput with the picture of a game. It returns the world that a press would act
+// on.
+func (s *snapshot) gameInput(in *view.Input, r *player.Run, beat float32, how shot) *world.World {
+	picture := s.liveInput(in, r, beat, how)
+	in.Screen = picture
+	if cluster.Clusters(in.After) > 1 {
+		in.Screen, in.Cue.Start = pictures.Screen{}, nil
+	}
+	return picture.Live.Worlds[1]
+}
+
+// machineInput is gameInput with a machine's panel and moves.
 func (s *snapshot) machineInput(in *view.Input, r *player.Run, beat float32, how shot) {
-	now, home := s.liveInput(in, r, beat, how), r.Home()
+	now, home := s.gameInput(in, r, beat, how), r.Home()
 	var goals []Goal
 	if r == s.run() {
 		goals = s.goals()

@@ -14,6 +14,7 @@ import (
 
 	"highwater/sim/trace"
 	"highwater/text/packed"
+	"highwater/viz/draw"
 )
 
 // atSandbox opens the page as its link in the header does.
@@ -345,12 +346,11 @@ wait 30s`)
 }
 
 func TestARowOfTheGridSaysWhereItBeginsIfItLeavesRecordsOut(t *testing.T) {
-	for count, isCut := range map[string]bool{"2": false, "60": true} {
+	for count, first := range map[string]string{"2": "0", "60": "58"} {
 		s := atSandbox(t)
 		edit(t, s, "cluster brokers=1\ntopic orders partitions=3\nproducer shop\n"+
 			"produce shop orders count="+count+" partition=0\nwait 5s")
-		assert.Equal(t, isCut, slices.ContainsFunc(drawnWords(s.Frame(1000, 640)),
-			func(word string) bool { return strings.HasPrefix(word, "from") }), count)
+		assert.Contains(t, stageText(s, draw.P(600, 640)), "|offset|"+first+"|", count)
 	}
 }
 

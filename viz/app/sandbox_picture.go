@@ -37,7 +37,7 @@ func (s *snapshot) offersButtons() bool {
 // flowInput turns a moment in the sandbox into a machine's, with the stage's own buttons.
 func (s *snapshot) flowInput(in *view.Input, stage *sandbox.Stage, r *player.Run, beat float32,
 	how shot) {
-	now := s.liveInput(in, r, beat, how)
+	now := s.gameInput(in, r, beat, how)
 	about := &subject.Subject{All: true}
 	if stage.Key != "" {
 		about.Keys = []subject.Key{{Name: stage.Key}}

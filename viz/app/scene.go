@@ -8,7 +8,7 @@ import (
 	"highwater/viz/app/player"
 	"highwater/viz/app/sandbox"
 	"highwater/viz/draw"
-	"highwater/viz/screen/topology"
+	"highwater/viz/stage/layers"
 	"highwater/viz/view"
 	"highwater/viz/words/turns"
 )
@@ -36,7 +36,7 @@ type sceneKey struct {
 // one, as for two runs or a close-up, a picture is laid out for its own stop.
 func (s *snapshot) addScene(in *view.Input) {
 	r, f := s.run(), s.figure
-	_, isFlow := in.Screen.(topology.Screen) // a machine's sites are laid out for each moment
+	_, isFlow := in.Screen.(layers.Flow) // a machine's sites are laid out for each moment
 	isMachineFlow := in.Machine != nil && isFlow
 	lacksScene := r.Live() && !isMachineFlow || len(r.Stops) == 0 || in.Cue.End == nil
 	if lacksScene || in.Beside != nil || r.OnClusterScreen() && s.zoomLevel() != levelCluster {

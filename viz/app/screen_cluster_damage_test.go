@@ -34,9 +34,13 @@ func TestTheSandboxGridSpeaksTheBooksLanguageAndHasAllItsMenus(t *testing.T) {
 		return len(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w != word }))
 	}
 	assert.Equal(t, 3, count("high watermark"), "one for each partition")
-	assert.Equal(t, 6, count("carol"), "followers name their records too")
+	assert.Equal(t, 8, count("carol"), "on three replicas, and in a consumer")
 	assert.GreaterOrEqual(t, count("OK"), 5)
-	assert.LessOrEqual(t, len(words), 55)
+	f := s.Frame(1040, 640)
+	others := slices.DeleteFunc(slices.Clone(f.Ops), func(op draw.Op) bool {
+		return op.Text == "" || f.Groups[op.Group].Role == draw.RoleRecord
+	})
+	assert.LessOrEqual(t, len(others), 40, "the words beside the records")
 	targets := clickTargets(s.Frame(1040, 640))
 	for object := range strings.FieldsSeq("shop b3 cluster:1 partition:orders-2 orders-0/b2 " +
 		"orders-0/b2/1 group:billing billing-2 link:shop/b1") {

@@ -20,7 +20,7 @@ func TestClusterScreenSaysWhatHappened(t *testing.T) {
 			"MirrorMaker 2: A → B · lag", "mirror A"},
 		{"variant challenge-failover; cut b1 2b1; cut b2 2b2; wait 40s", "link is cut", "behind"},
 		{"kill b1; wait 20s; kill b2; wait 20s; kill b3; wait 20s; start b1; wait 20s", "no leader",
-			"behind"},
+			"|leader|"},
 	} {
 		text := stageText(operate(t, c.moves+"; pause"), draw.P(1440, 620))
 		assert.Contains(t, text, c.shown, c.moves)

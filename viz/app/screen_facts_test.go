@@ -229,7 +229,7 @@ func TestScreensShowBothKindsOfConsumers(t *testing.T) {
 		require.NoError(t, s.OpenLesson(figure(screen, history, "hide=(byte-scale)")))
 		texts := strings.Join(stageTexts(s, draw.P(1440, 900)), "|")
 		labels := cmp.Or(map[string]string{
-			"cluster":  `\|m · position 2\|commit 1\|once · position 1\|`,
+			"cluster":  `\|commit 1\|m · position 2\|once · position 1\|`,
 			"producer": `\|once\|consumer\|.*\|m\|position 2.*\|group g`,
 		}[screen], `\|(group g: 1|g) · once\|m\|`)
 		require.Regexp(t, labels, texts, screen)

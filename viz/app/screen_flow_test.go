@@ -75,16 +75,17 @@ func TestTheLearnersActionKeepsTheFlowAndItsColours(t *testing.T) {
 	}
 }
 
-func TestALessonHasTheGridOnlyIfNoFlowCanHoldIt(t *testing.T) {
-	for partitions, isGrid := range map[int]bool{1: false, 12: false, 13: true} {
+func TestAFlowFoldsThePartitionsThatItCannotHold(t *testing.T) {
+	for _, partitions := range []int{1, 12, 13} {
 		s := open(t, Options{Lang: "en", Chrome: Canvas, Motion: "none"})
 		require.NoError(t, s.OpenLesson(figure("cluster", fmt.Sprint("cluster brokers=3\n",
 			"topic t replicas=3 partitions=", partitions, "\nproducer p\n",
 			"produce p t key=a value=1\nkill b2\nwait 20s"), "")))
 		for _, size := range []draw.Pt{flowStage, flowPhone} {
 			text, where := stageText(s, size), fmt.Sprint(partitions, size)
-			assert.Equal(t, isGrid, strings.Contains(text, "|Cluster A|"), where)
-			assert.True(t, isGrid || strings.Contains(text, "|offline|"), where)
+			assert.Equal(t, partitions > 1, strings.Contains(text, "|+ t-"), where)
+			assert.Contains(t, text, fmt.Sprint("t-", partitions-1, "|"), where)
+			assert.Contains(t, text, "|offline|", where)
 			frame := s.Frame(size.X, size.Y)
 			assert.True(t, hasHit(frame, "select b2"), where)
 			assert.Empty(t, draw.Check(frame), where)

@@ -23,7 +23,7 @@ func TestStorageAndProducerStagesShowWhatCaptionsSay(t *testing.T) {
 		lesson, variant, stop string
 		shown                 []string
 	}{
-		{"consumer-groups", "", "uncommitted", []string{"|billing-2|commit 1|"}},
+		{"consumer-groups", "", "uncommitted", []string{"|commit 1|billing-2|"}},
 		{"consumer-groups", "", "gone", []string{"billing-2|stopped"}},
 		{"consumer-groups", "", "reread", []string{"2 read twice"}},
 		{"lost-response", "", "sent", []string{"Broker 1", "|OK on its way|"}},

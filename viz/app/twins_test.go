@@ -179,8 +179,11 @@ func TestAReplayHasTheRunsOwnMarksAndThoseOfWhatWasSaved(t *testing.T) {
 				if harm.saved != "" {
 					assert.Empty(t, brokersOf(marksIn(f, harm.saved), "own/"))
 					assert.NotEmpty(t, brokersOf(marksIn(f, harm.saved), "other/"))
-					_, key, value := s.comparison.Replay().Saved(own, other)
-					assert.Equal(t, 1, copiesIn(t, other, key, value), key)
+					_, saved := s.comparison.Replay().Saved(own, other)
+					require.NotEmpty(t, saved)
+					for _, r := range saved {
+						assert.Equal(t, 1, copiesIn(t, other, r.Key, r.Value), r.Key)
+					}
 				}
 			}
 		})

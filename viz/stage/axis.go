@@ -25,6 +25,8 @@ type Axis struct {
 	quiet []bool
 	// Elides is set if a column of several offsets is an ellipsis rather than a pile.
 	Elides bool
+	// Limit is the right edge of a window, which may have free places after the columns.
+	Limit float32
 }
 
 // Width is that of the column that begins at an offset.

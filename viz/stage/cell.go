@@ -2,6 +2,7 @@ package stage
 
 import (
 	"slices"
+	"strconv"
 
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
@@ -20,6 +21,8 @@ type Cell struct {
 	Notes []string
 	// Count is the number of records in a Pile.
 	Count int
+	// IsLost strikes them out.
+	IsLost bool
 	// Share is the part of its column that a Sheaf fills, if the log ends in it.
 	Share float32
 
@@ -30,6 +33,10 @@ type Cell struct {
 	HasDiamond bool
 	Timer      Timer
 	Motion     Motion
+	// Tag stands on its lower edge, and says what has become of it.
+	Tag Chip
+	// Trace is the colour of a removed record that the cleaner has yet to reach.
+	Trace draw.RGBA
 }
 
 // Form is a cell with the words that must fit into it.
@@ -49,6 +56,7 @@ const (
 	GamePile                   // the same where "×2" would look like a duplicate
 	Sheaf                      // a large pile, which says what it holds
 	Ellipsis                   // offsets that the picture leaves out
+	Gap                        // the same, with their number
 	Rumour                     // two lines on a record that has not reached this log
 )
 
@@ -147,6 +155,14 @@ func (c *Cell) Draw(k ui.Kit, s Slot, extra func(draw.Box)) {
 		c.drawPile(k, s)
 	case Ellipsis:
 		c.drawEllipsis(k, s.Column)
+	case Gap:
+		words := k.T.Words(theme.Body)
+		if s.IsOff {
+			words = words.In(k.T.Off().Edge)
+		}
+		if s.Box.H > theme.Body {
+			logview.Gap(k, s.Box, int64(c.Count), words)
+		}
 	default:
 		c.Motion.Draw(k, s, func(b draw.Box) {
 			c.drawAt(k, b, s.IsOff)
@@ -195,7 +211,7 @@ func (c *Cell) drawAt(k ui.Kit, b draw.Box, isOff bool) {
 		k.At(draw.Boxes, func() { k.Rect(b, plate) })
 	}
 	cell.Draw(k, b)
-	if c.Selects == nil {
+	if c.Selects == nil && c.Tip != "" {
 		k.Hit(draw.Hit{Box: b, Tip: c.Tip, Say: c.Tip})
 	}
 	for _, line := range c.Selects {
@@ -217,6 +233,14 @@ func (c *Cell) drawPile(k ui.Kit, s Slot) {
 		style = draw.Fill(k.T.Card.Mix(k.T.Mute, 0.25)).Edged(k.T.Card, 1).Round(5)
 	case GamePile:
 		stack = logview.MorePile
+	}
+	if c.IsLost {
+		style = logview.LostStyle(k.T).Round(logview.Radius(b))
+	}
+	if s.Box == s.Column { // it has no margins to spare
+		k.Group(draw.Group{ID: "pile-" + strconv.FormatInt(c.From, 10), Role: draw.RoleNote, Box: b,
+			Say: c.Tip}, func() { stack(k, b, c.Count, style.Round(logview.Radius(b)), px) })
+		return
 	}
 	s.Box = b.Pad(2, min(8, b.H/9))
 	c.Motion.Draw(k, s, func(b draw.Box) { stack(k, b, c.Count, style, px) })

@@ -1,10 +1,9 @@
 package stage
 
 import (
-	"slices"
+	"cmp"
 	"strings"
 
-	"highwater/explain/subject"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
@@ -13,38 +12,34 @@ import (
 	"highwater/viz/ui"
 )
 
-// TrayHeight is that of a cell in a client's card, in points.
-const TrayHeight = 42
-
-// Client is a producer or a consumer with its latest request. It is drawn only if the layout has a
+// Client is a producer, a consumer or a group of consumers. It is drawn only if the layout has a
 // card of its name.
 type Client struct {
 	Actor
 	Name string
 	// Lines has a text for each line of its card.
 	Lines []Text
+	// SpeaksUp writes the first line large, in the place of an outcome that it does not have yet.
+	SpeaksUp bool
 	// Key gets its colour where the first line names it.
-	Key  logview.Cell
-	Tray []Received
-	// Link joins it to a host, and Request flies between the two.
-	Link    Link
+	Key     logview.Cell
+	Tray    Tray
+	Buttons Buttons
+	// Request flies between it and a host.
 	Request Request
+
+	// Title and Members are those of a group, and Gauges share its last line.
+	Title   Text
+	Members []Client
+	Gauges  []Gauge
+	// Busy is the share of its batch that it has processed.
+	Busy float32
 }
 
-// Received is a record in a client's tray, or on its way there.
-type Received struct {
-	logview.Cell
-	// From is the command that selects the record in its log, from which it flies. It may be empty.
-	From string
-	Done float32
-}
-
-// Link is the arrow between a client and a log. Without a host, there is none.
-type Link struct {
-	Host      string
-	Partition int
-	// It points at the client if that Reads. One that Fails ends in a cross.
-	Reads, Fails bool
+// Gauge compares a quantity with its limit.
+type Gauge struct {
+	Labels []string
+	Share  float32
 }
 
 // Request is a client's message, on its way to a host or back. Without a host, there is none.
@@ -55,105 +50,178 @@ type Request struct {
 	Way float32
 }
 
-// TrayWidth is the width that a cell needs in a client's card.
-func TrayWidth(t *theme.Theme, c logview.Cell) float32 {
-	return max(c.Width(t, theme.Body), logview.RecordWidth)
-}
-
-// card returns that of a client, or nil if it has found no room.
-func (l *Layout) card(name string) *planner.Card {
+// eachCard visits those of the clients, and of a group those of its members.
+func (l *Layout) eachCard(visit func(*planner.Card)) {
 	for _, cards := range [][]planner.Card{l.Producers, l.Consumers} {
 		for i := range cards {
-			if cards[i].Client.Name == name {
-				return &cards[i]
+			if cards[i].Members == nil {
+				visit(&cards[i])
+			}
+			for j := range cards[i].Members {
+				visit(&cards[i].Members[j])
 			}
 		}
 	}
-	return nil
+}
+
+// card returns that of a client or a group, or nil if it has found no room.
+func (l *Layout) card(name string) (found *planner.Card) {
+	for i := range l.Consumers {
+		if l.Consumers[i].Client.Name == name {
+			return &l.Consumers[i]
+		}
+	}
+	l.eachCard(func(card *planner.Card) {
+		if found == nil && card.Client.Name == name {
+			found = card
+		}
+	})
+	return found
+}
+
+// HasCard reports whether a client has found room.
+func (l *Layout) HasCard(name string) bool { return l.card(name) != nil }
+
+// Reserved is the first text that a line of a client's card was planned for. It is empty unless the
+// line has room for that.
+func (l *Layout) Reserved(name string, line int) string {
+	card := l.card(name)
+	if card == nil || line >= len(card.Lines) {
+		return ""
+	}
+	planned := &card.Client.Lines[line]
+	if rows, _ := WrapIn(cmp.Or(planned.Texts...), planned.Words, card.Lines[line]); rows == nil {
+		return ""
+	}
+	return planned.Texts[0]
 }
 
 func (p *painter) paintClient(c *Client) {
 	card := p.card(c.Name)
-	if card == nil {
-		return
+	switch {
+	case card == nil:
+	case c.Members != nil:
+		p.paintGroup(c, card)
+	default:
+		p.paintCard(c, card)
 	}
-	lines := make([]nodeview.Text, min(len(c.Lines), len(card.Lines)))
-	for i := range lines {
-		lines[i] = c.Lines[i].styled(p.T)
-	}
-	c.DrawCard(p.Kit, card, lines, func(k ui.Kit) {
-		rows, boxes := WrapIn(lines[0].Forms[0], lines[0].Words, card.Lines[0])
-		for i, row := range rows {
-			tintKey(k, &c.Key, boxes[i], lines[0].Words, row)
-		}
-		p.paintTray(c.Tray, card.Records)
-		p.paintOutcome(k, &c.Actor, card.Outcome)
-	})
-	if i := p.model.host(c.Request.Host); i >= 0 {
+	if i := p.model.host(c.Request.Host); i >= 0 && card != nil {
 		at := card.Box.Lerp(p.hosts[i].Box, theme.InOut(c.Request.Way)).Mid()
 		DrawToken(p.Kit, at, c.Request.Label, c.Request.Tone.Pair(p.T), theme.Body)
 	}
-	if log := p.logOn(c.Link.Host, c.Link.Partition); log != nil {
-		to := p.hosts[p.model.host(c.Link.Host)].Box
-		if len(p.Axes) > 1 { // it must not seem to lead to another log
-			to.Y, to.H = log.records.Y, log.records.H
+}
+
+func (p *painter) paintCard(c *Client, card *planner.Card) {
+	texts := c.Lines[:min(len(c.Lines), len(card.Lines))]
+	lines := make([]nodeview.Text, len(texts))
+	for i, text := range texts {
+		if text.ID == "" {
+			lines[i] = text.styled(c.kit(p.Kit).T)
 		}
-		p.paintLink(c, p.Route(card, to))
+	}
+	var large nodeview.Text
+	if c.SpeaksUp && len(lines) > 0 && c.Outcome.Text == "" && !card.Outcome.Empty() {
+		large.Words = lines[0].Words.Size(nodeview.NameSize).Bold().At(draw.Middle)
+		if large.Words.Width(cmp.Or(lines[0].Forms...)) <= card.Outcome.W {
+			large.Forms, lines[0].Forms = lines[0].Forms, nil
+		}
+	}
+	row, whole := p.trayRow(card), *card
+	whole.Box.H = row.foot - card.Box.Y
+	if row.hasButtonsAbove {
+		lines = nil
+	}
+	c.DrawCard(p.Kit, &whole, lines, func(k ui.Kit) {
+		large.Write(k, card.Outcome)
+		if row.hasButtonsAbove {
+			buttons, rest := card.Lines[0].CutRight(c.Buttons.Now.BriefWidth(p.T), narrowEdge)
+			c.Buttons.Now.Draw(p.Kit, buttons)
+			texts[0].write(k, rest)
+			p.paintTray(&c.Tray, card, card.Records)
+			return
+		}
+		for i, text := range texts {
+			p.finishLine(k, c, text, card.Lines[i])
+		}
+		p.paintTray(&c.Tray, card, p.besideButtons(c.Buttons, card.Records))
+		p.paintBusy(c.Busy, card.Box)
+		p.paintOutcome(k, &c.Actor, card.Outcome)
+	})
+}
+
+// finishLine adds what a card's plain lines lack: a note of its own, a target, or a key's colour.
+func (p *painter) finishLine(k ui.Kit, c *Client, text Text, b draw.Box) {
+	if text.Forms == nil || b.Empty() {
+		return
+	}
+	styled := text.styled(k.T)
+	switch {
+	case text.ID != "":
+		k.Group(text.group(b), func() { writeWrapped(k, styled, b) })
+	case text.Line != "":
+		b.W = min(b.W, styled.Words.Width(text.Forms[0]))
+		text.offer(k, b.Pad(0, -1))
+	case c.Key.Key != "" && text.Forms[0] == c.Lines[0].Forms[0]:
+		rows, boxes := WrapIn(text.Forms[0], styled.Words, b)
+		for i, row := range rows {
+			tintKey(k, &c.Key, boxes[i], styled.Words, row)
+		}
 	}
 }
 
 // tintKey puts the colour of a key under its name in a line.
 func tintKey(k ui.Kit, key *logview.Cell, row draw.Box, words draw.Words, line string) {
 	const padding, radius = 2, 4
-	before, _, found := strings.Cut(" "+line+" ", " "+key.Key+" ")
-	if found && key.Key != "" {
+	if before, _, found := strings.Cut(" "+line+" ", " "+key.Key+" "); found {
 		name := draw.B(row.X+words.Width(before), row.Y, words.Width(key.Key), row.H)
 		ground := draw.Fill(key.Tint.Fill).Round(radius).MayCross()
 		k.At(draw.Boxes, func() { k.Rect(name.Pad(-padding, 0), ground) })
 	}
 }
 
-// paintTray draws a client's records from the left of a box, and narrows them if it must.
-func (p *painter) paintTray(tray []Received, b draw.Box) {
-	const gap = 4
-	var total float32
-	for i := range tray {
-		total += TrayWidth(p.T, tray[i].Cell)
-	}
-	if total == 0 || b.Empty() {
-		return
-	}
-	scale := min(b.W/total, 1)
-	b = b.Pad(0, max(b.H-TrayHeight, 0)/2)
-	for _, held := range tray {
-		var place draw.Box
-		place, b = b.CutLeft(float32(scale*TrayWidth(p.T, held.Cell))-gap, gap)
-		from := slices.IndexFunc(p.Hits, func(h draw.Hit) bool { return h.Line == held.From })
-		if held.From == "" || from < 0 {
-			p.Faded(held.Done, func() { held.Draw(p.Kit, place) })
-			continue
-		}
-		place = p.Hits[from].Box.Lerp(place, theme.InOut(held.Done))
-		nodeview.InFlight(p.Kit, func() { held.Draw(p.Kit, place) })
+// paintBusy draws a share of the foot of a card.
+func (p *painter) paintBusy(share float32, b draw.Box) {
+	if width := (b.W - 2*filedGap) * min(share, 1); width >= 1 {
+		bar := draw.B(b.X+filedGap, b.Bottom()-2.5, width, 2)
+		p.At(draw.Fx, func() { p.Rect(bar, draw.Fill(p.T.Flight.Edge).MayCross()) })
 	}
 }
 
-// paintLink points the way that the records have gone.
-func (p *painter) paintLink(c *Client, route []draw.Pt) {
-	const radius = planner.Arrowhead
-	if c.Link.Reads {
-		slices.Reverse(route)
-	}
-	DrawLink(p.Kit, c.Name+" request", subject.AnyRequest, route, p.T.Ink, !c.Link.Fails)
-	if !c.Link.Fails {
-		return
-	}
-	from, tip := route[len(route)-2], route[len(route)-1]
-	if from.X == tip.X && from.Y < tip.Y { // clear of the broker's name
-		tip.Y -= radius
-	}
-	p.At(draw.Fx, func() {
-		p.Circle(tip, radius, draw.Fill(p.T.Gone.Edge).MayCross())
-		p.Icon(ui.Cross, tip, radius, p.T.Pale)
+// paintGroup draws a frame around the members.
+func (p *painter) paintGroup(c *Client, frame *planner.Card) {
+	c.Draw(p.Kit, frame.Box, frame.Name, func(k ui.Kit) {
+		title := c.Title.styled(k.T)
+		title.Words = title.Words.Size(nodeview.NameSize)
+		title.Write(k, frame.Name)
+		for i := range c.Members {
+			p.paintClient(&c.Members[i])
+		}
+		for i, text := range c.Lines[:min(len(c.Lines), len(frame.Lines))] {
+			b := frame.Lines[i]
+			if i < len(c.Lines)-1 || c.Gauges == nil {
+				text.write(k, b)
+				continue
+			}
+			title, bars := b.CutLeft(b.W/3, 0)
+			if text.write(k, title) == 0 {
+				bars = b
+			}
+			p.paintGauges(c.Gauges, bars)
+		}
+		p.paintOutcome(k, &c.Actor, frame.Outcome)
 	})
+}
+
+func (p *painter) paintGauges(gauges []Gauge, row draw.Box) {
+	for i, g := range gauges {
+		bar := columnOf(row, i, len(gauges))
+		p.At(draw.Boxes, func() {
+			p.Rect(bar, draw.Fill(p.T.Panel))
+			if width := bar.W * min(g.Share, 1); width >= 1 {
+				p.Rect(draw.B(bar.X, bar.Y, width, bar.H), draw.Fill(p.T.Gone.Fill).MayCross())
+			}
+		})
+		nodeview.Text{Forms: g.Labels, Words: p.T.Words(theme.Tiny).At(draw.Middle)}.
+			Write(p.Kit, bar)
+	}
 }

@@ -9,6 +9,9 @@
 // Plan reads the models of all stops of a scene, and gives a place to every row that one of them
 // has. So nothing moves while the scene plays. Paint draws any model of the scene in that layout.
 //
+// Logs that scroll, as in a game, have no fixed offsets. A Window describes them to Plan, and each
+// moment gives the layout its columns. Clients then keep records too, in a Tray.
+//
 // The package knows no world and no language, and never asks which layer has made a mark. Package
 // layers builds the models.
 package stage

@@ -31,6 +31,8 @@ type Line struct {
 	Labels   []string
 	Tone     Tone
 	IsHollow bool
+	// IsBare writes the label under the log, without a flag.
+	IsBare bool
 	// Through names a row under the records down to which it goes.
 	Through string
 
@@ -59,12 +61,22 @@ type Span struct {
 	// Spills writes a label that it has no room for after it. Legend then explains it.
 	Spills bool
 	Legend Symbol
+	// Points begins that label with an arrow, which leads back to it.
+	Points bool
+	// Sweeper, if set, names a cleaner that has come the share Swept of its length.
+	Sweeper string
+	Swept   float32
+	// Base is the first offset of a File. It is Deleted for the place of those that are gone.
+	Base int64
 	// Meaning explains it: after it if there is room, or else inside.
 	Meaning string
 	After   Text
 	// Handle is the range in which the reader can drag its end, if that is not empty.
 	Handle Column
 }
+
+// Deleted is the Base of segments that retention has removed.
+const Deleted = -1
 
 // SpanLook is how a span is drawn.
 type SpanLook uint8
@@ -76,7 +88,7 @@ const (
 	Band                   // flat, and named on both sides of a line that crosses it
 	Cap                    // over a pile
 	Status                 // it stands for no offsets
-	File                   // an outline around the records, with its label under them
+	File                   // the ground of some records, with its label under them
 )
 
 // Chip is a short label on a column or a host.
@@ -86,8 +98,10 @@ type Chip struct {
 	// Labels are its words, the fullest first. It is left out if none fits.
 	Labels []string
 	Tone   Tone
-	// IsBare leaves out the pill around the words.
-	IsBare bool
+	// IsBare leaves out the pill around the words, and IsSolid fills it.
+	IsBare, IsSolid bool
+	// Overhangs lets it be a little wider than its record. One that IsLarge also rings that.
+	Overhangs, IsLarge bool
 }
 
 // Pointer stands under a log: a consumer's position, a committed offset, or a place to wait.
@@ -100,10 +114,17 @@ type Pointer struct {
 	IsCommitted bool
 	// IsPending marks a commit that does not count yet.
 	IsPending bool
+	// Tone tells groups apart. Plain stands for Traffic.
+	Tone Tone
+	// IsAlone is set for a committed offset that is the subject, and IsRinged if it may get a halo.
+	IsAlone, IsRinged bool
+	// IsLeft prefers that side for its label. One that IsAlone takes the side with more room.
+	IsLeft bool
 	// IsMinor leaves its label out beside that of its group's committed offset.
 	IsMinor bool
 	// Select is the command that a click gives, and Target the name of that click.
 	Select, Target string
+	Tip            string // for a label that does not name its owner
 }
 
 // Home is the offset of a cleaner that rests at the start of its row.
@@ -154,21 +175,6 @@ type Entry struct {
 	// IsMarked gives it a frame. Tone is Bad for a wrong one, and Muted for one that is not served.
 	IsMarked bool
 	Tone     Tone
-}
-
-// Words are texts that follow each other.
-type Words struct {
-	ID, Names string
-	Texts     []Text
-}
-
-// Text is a line of words in several lengths, the fullest first. Without forms, there is none.
-type Text struct {
-	// ID makes it a note of its own, for the picture's description.
-	ID               string
-	Forms            []string
-	Tone             Tone
-	IsBold, IsStruck bool
 }
 
 // Tone is what a colour means. The painter chooses the colour, which differs on a dark broker.

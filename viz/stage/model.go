@@ -1,6 +1,8 @@
 package stage
 
 import (
+	"highwater/viz/parts/invite"
+	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
 )
 
@@ -13,9 +15,13 @@ type Model struct {
 	Partitions []Partition
 	Hosts      []Host
 	Clients    []Client
+	Links      []Link
+	// BetweenReads stands between the links of two consumers.
+	BetweenReads Text
 
-	// Gaps are rows between every two hosts.
+	// Gaps are rows between every two hosts, and the Footer has those of words under the last.
 	Gaps     []Row
+	Footer   []Row
 	Ties     []Tie
 	Messages []Message
 	// HasWires joins the hosts by lines, for the messages of the steps.
@@ -31,7 +37,19 @@ type Partition struct {
 	HasSubject bool
 	// Offsets are only needed for planning.
 	Offsets Offsets
-	Rows    []Row
+	// Rows stand above its logs. Those with a rank above 0 have lines that hang under the hosts.
+	Rows []Row
+
+	// The rest is for logs that scroll.
+
+	// Column is its place among the partitions that stand side by side.
+	Column int
+	// End is that of its longest log. The ruler has the offsets below Numbered.
+	End, Numbered int64
+	// IsMinor draws its logs low, and without a ruler.
+	IsMinor bool
+	// Users are the clients whose messages may concern it.
+	Users []string
 }
 
 // Host is a broker, or several whose logs are alike.
@@ -45,6 +63,10 @@ type Host struct {
 	// Cut names the links that are down.
 	Cut  Text
 	Logs []Log
+	// Number replaces its name in a narrow column.
+	Number  string
+	Above   []Divider
+	Buttons Buttons
 }
 
 // Log is a partition's replica on a host. A host has the same logs throughout a scene.
@@ -67,11 +89,28 @@ type Log struct {
 	Clashes []int64
 	// Asked points at an offset that a fetch wants. Without labels, none does.
 	Asked Chip
+	// Others says on the first run of tiles that has room for it what those are.
+	Others []string
 	// Visit is a cleaner without a row, which is over the log while it removes records. Without a
 	// label, there is none.
 	Visit Cleaner
 
 	Rows []Row
+	// InFiles is set if its segments have the grounds.
+	InFiles bool
+
+	// The rest is for a log that scrolls.
+
+	// Name stands before its records, above its State.
+	Name Text
+	// Node is its broker. Say and Topic are as in a logview.Log.
+	Node, Say, Topic string
+	Target           nodeview.Target
+	IsSelected       bool
+	// IsVacant keeps the place of a replica that is yet to come.
+	IsVacant bool
+	// Told is the offset of the record that the steps speak of.
+	Told int64
 }
 
 // Row is a lane of marks. It lets a layer ask for height without knowing any size. One without
@@ -89,6 +128,8 @@ type Row struct {
 	Named bool
 	// IsForNarrow asks for the room only where the brokers' names stand above their logs.
 	IsForNarrow bool
+	// InRuler puts the flags of the partition's first log among the offsets.
+	InRuler bool
 	// Title stands before the first column.
 	Title Text
 	Marks []Mark
@@ -142,17 +183,20 @@ type Tie struct {
 	Tone     Tone
 }
 
-// Message is something on its way from one host to another.
+// Message is something on its way between two actors.
 type Message struct {
 	Shape MessageShape
 	ID    string
-	// Label is what it says, and Short what a Held one says once it moves.
+	// Label is what it says, and Short what it says where it has little room.
 	Label, Short string
+	// Say and Names are as in a draw.Group.
+	Say, Names string
 	// Select is the command that a click gives.
 	Select string
-	// From and To are the IDs of hosts, and Beside is the one of them in whose gap it travels.
+	// From and To are the IDs of hosts, or one is a client's name. Of two hosts, Beside is the
+	// follower.
 	From, To, Beside string
-	// Partition and Offset are what a Card is about.
+	// Partition and Offset are what it is about.
 	Partition int
 	Offset    int64
 	// Done is the share of its way that it has come.
@@ -160,7 +204,27 @@ type Message struct {
 	Tone          Tone
 	// IsRefused marks a Held one that has arrived in vain.
 	IsRefused bool
+	// One that IsLost ends in a cross.
+	IsResponse, IsLost bool
+
+	// Lines are those of a Fetch's card.
+	Lines []string
+	// Finding is what the leader learns from a Fetch, above and below the end of its arrow.
+	Finding [2]string
+	// Cell is the record that it carries. That Lands if its column is free and in view.
+	Cell  logview.Cell
+	Lands bool
+	// Batch is that of the first client's tray from which an Attempt leaves. It slants towards its
+	// column, unless it IsUpright.
+	Batch     int
+	IsUpright bool
+	// Moves are its buttons. With HidesMoves, they have only their targets.
+	Moves      invite.Moves
+	HidesMoves bool
 }
+
+// NoBatch is that of an Attempt whose sender has forgotten it.
+const NoBatch = -1
 
 // MessageShape is how a message is drawn.
 type MessageShape uint8
@@ -170,6 +234,10 @@ const (
 	Card  MessageShape = iota // with an arrow, over the offset that it is about
 	Token                     // a pill that flies from host to host
 	Held                      // a pill that waits above its receiver
+	// These are for logs that scroll.
+	Fetch   // an arrow along the link between two hosts
+	Parcel  // a record or a word that follows a link
+	Attempt // an arrow between a batch in a tray and its column
 )
 
 // host finds one by its ID, or returns -1.

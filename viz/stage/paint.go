@@ -1,12 +1,14 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
 
 	"highwater/explain/subject"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/planner"
 	"highwater/viz/parts/verdict"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -32,6 +34,10 @@ type painter struct {
 	Painted
 	model    *Model
 	hasChips bool
+	// parcels and losses are the messages that have been drawn so far.
+	parcels, losses []draw.Box
+	// hasNamedTiles is set once the picture has said what its tiles are.
+	hasNamedTiles bool
 }
 
 // Paint draws a model that has the hosts and the logs of its layout.
@@ -39,11 +45,24 @@ func Paint(k ui.Kit, l *Layout, m *Model) Painted {
 	p := &painter{Kit: k, Layout: l, model: m, hasChips: m.hasChips()}
 	m.Notice.Draw(k, l.Row(rowNotice))
 	m.Header.drawParagraph(k, l.Row(m.Header.ID))
-	for i := range m.Partitions {
+	for i := 0; l.window == nil && i < len(m.Partitions); i++ {
 		p.paintShared(i, false)
 	}
+	// Where records flow, the picture is told in their order.
+	for i := range m.Clients {
+		if card := l.card(m.Clients[i].Name); l.window != nil && card != nil && l.sends(card) {
+			p.paintClient(&m.Clients[i])
+		}
+	}
 	for i := range m.Hosts {
+		p.paintDividers(i, Zone)
 		p.paintHost(i)
+	}
+	for _, row := range m.Footer {
+		if b := l.Row(row.Name).Pad(filedGap, 0); !b.Empty() && row.Marks != nil {
+			words := row.Marks[0].(Words)
+			words.drawLine(k, b)
+		}
 	}
 	for i := range m.Partitions { // a limit follows from the logs, and so is told after them
 		p.paintShared(i, true)
@@ -53,9 +72,21 @@ func Paint(k ui.Kit, l *Layout, m *Model) Painted {
 	p.paintWires()
 	p.paintCuts()
 	for i := range m.Clients {
-		p.paintClient(&m.Clients[i])
+		if card := l.card(m.Clients[i].Name); l.window == nil || card != nil && !l.sends(card) {
+			p.paintClient(&m.Clients[i])
+		}
+	}
+	p.paintLinks()
+	for i := range m.Hosts {
+		p.paintDividers(i, Heading)
 	}
 	return p.Painted
+}
+
+// sends reports whether a card stands among the producers.
+func (l *Layout) sends(card *planner.Card) bool {
+	return slices.ContainsFunc(l.Producers,
+		func(c planner.Card) bool { return c.Client == card.Client })
 }
 
 // rowPainter draws the marks of one row. In a row of the partition, it has no host and no log.
@@ -92,7 +123,9 @@ func (p *painter) paintShared(partition int, areLines bool) {
 	r.inPartition(id, func() {
 		for i := range p.model.Partitions[partition].Rows {
 			row := &p.model.Partitions[partition].Rows[i]
-			if (row.Shape == Flags) == areLines {
+			if row.Rank > 0 {
+				r.paintHangingRow(row)
+			} else if (row.Shape == Flags) == areLines {
 				r.paintRow(row, find(places, row.Name, row.Index))
 			}
 		}
@@ -104,7 +137,7 @@ func (p *painter) paintShared(partition int, areLines bool) {
 
 // inPartition keeps the marks of several partitions apart, since those have the same IDs.
 func (r *rowPainter) inPartition(id string, paint func()) {
-	if len(r.Axes) == 1 {
+	if len(r.Axes) == 1 || r.window != nil && r.log != nil {
 		paint()
 		return
 	}
@@ -139,6 +172,9 @@ func (r *rowPainter) paintRuler(row draw.Box) {
 }
 
 func (r *rowPainter) paintRow(row *Row, box draw.Box) {
+	if r.log != nil && box.H == 0 && (r.window != nil || row.Shape != Flags) {
+		r.paintUnlabelled(row)
+	}
 	if box.H == 0 && (row.Shape != Tables || r.table == 0) {
 		return
 	}
@@ -151,7 +187,11 @@ func (r *rowPainter) paintRow(row *Row, box draw.Box) {
 	for _, mark := range row.Marks {
 		switch mark := mark.(type) {
 		case Line:
-			lines = append(lines, mark)
+			if mark.IsBare {
+				r.paintBare(&mark)
+			} else {
+				lines = append(lines, mark)
+			}
 		case Pointer:
 			pointers = append(pointers, mark)
 		case interface{ paint(*rowPainter) }:
@@ -179,21 +219,37 @@ func (r *rowPainter) paintTitle(title Text) {
 func (p *painter) paintHost(i int) {
 	// Half the height of a name with its state, and the height from which four lines fit.
 	const halfLabel, fourLines, memoryLine = 25, 76, 16
+	const underOffsets = 20
 	h, place := &p.model.Hosts[i], &p.hosts[i]
 	label := h.Label
-	if h.Memory.Forms != nil && (p.Name == 0 || place.Box.H < fourLines) {
+	if h.Memory.Forms != nil && p.window == nil && (p.Name == 0 || place.Box.H < fourLines) {
 		label.Note.Forms = nil
 	}
 	if place.NameInLine && p.hasChips { // the chip takes their place
 		label.Note.Forms, label.Shape = nil, nodeview.NoShape
 	}
-	y := place.logs[0].records.Mid().Y
-	if p.Name > 0 {
-		y = min(y, place.Name.Bottom()-p.nameLines-halfLabel)
+	if h.Number != "" && p.HasNumbersOnly() {
+		label = nodeview.Label{Target: label.Target, Name: h.Number, Px: label.Px}
 	}
-	h.DrawBroker(p.Kit, place.Broker, label, y, func(words ui.Kit, afterName draw.Box) {
+	name := p.T.Words(max(p.T.Least, theme.Tiny)).Bold()
+	if h.Number != "" && p.Name > 0 && name.Width(label.Name) > place.Name.W {
+		label.Name = h.Number
+	}
+	y := place.Box.Mid().Y
+	switch {
+	case len(place.logs) == 0:
+	case p.window != nil: // a label has up to three lines, and stays under the offsets
+		log := place.logs[0].records
+		y = max(log.Mid().Y-textRow/2, log.Y+underOffsets)
+	case p.Name > 0:
+		y = min(place.logs[0].records.Mid().Y, place.Name.Bottom()-p.nameLines-halfLabel)
+	default:
+		y = place.logs[0].records.Mid().Y
+	}
+	broker, buttons := p.withoutButtons(h.Buttons, *place.Broker)
+	h.DrawBroker(p.Kit, &broker, label, y, func(words ui.Kit, afterName draw.Box) {
 		memory := afterName
-		if !place.NameInLine {
+		if !place.NameInLine && p.window == nil {
 			memory.H = min(memory.H, memoryLine)
 		}
 		if p.Name > 0 || !p.hasChips {
@@ -206,6 +262,7 @@ func (p *painter) paintHost(i int) {
 				logPlace: &place.logs[j]}
 			r.inPartition("log", r.paintLog)
 		}
+		p.paintButtons(h.Buttons, buttons)
 		p.paintChip(&h.Chip, place, afterName)
 		p.paintOutcome(words, &h.Actor, place.Outcome)
 	})
@@ -234,17 +291,17 @@ func (p *painter) tableBox(row draw.Box) draw.Box {
 // widened adds to the row the column after the log, while that is empty.
 func (r *rowPainter) widened() draw.Box {
 	row := r.box
-	if r.host.Outcome.Text == "" && !r.hasChips && r.table == 0 {
+	if r.window == nil && r.host.Outcome.Text == "" && !r.hasChips && r.table == 0 {
 		row.W += r.Columns.Outcome
 	}
 	return row
 }
 
 // x is where a place stands. One beyond the columns stands at their end.
-func (r *rowPainter) x(at Place) float32 { return min(r.axis.XOf(at), r.end()) }
+func (r *rowPainter) x(at Place) float32 { return min(max(r.axis.XOf(at), r.axis.X), r.end()) }
 
-// end is the right edge of the last column.
-func (r *rowPainter) end() float32 { return r.axis.Left(r.axis.End()) }
+// end is the right edge of the window, or else of the last column.
+func (r *rowPainter) end() float32 { return cmp.Or(r.axis.Limit, r.axis.Left(r.axis.End())) }
 
 // column is the part of a row that an offset has.
 func (r *rowPainter) column(offset int64, row draw.Box) draw.Box {
@@ -265,11 +322,21 @@ func (r *rowPainter) paintLog() {
 	paint := func(rows []Row) {
 		for i := range rows {
 			box := r.spanning(find(r.logPlace.rows, rows[i].Name, rows[i].Index))
-			if rows[i].Shape == Tables || rows[i].Shape == Pointers { // their words need the room
+			if rows[i].InRuler && r.logPlace.hasShared {
+				box = r.ground(find(r.shared[r.partition], rowRuler, 0))
+				// Their words need room.
+			} else if rows[i].Shape == Tables || rows[i].Shape == Pointers {
 				box.X, box.W = box.X-r.title, box.W+r.title
 			}
 			r.paintRow(&rows[i], box)
 		}
+	}
+	if r.window != nil {
+		r.paintWindow(func() {
+			r.paintHeads()
+			paint(rows)
+		})
+		return
 	}
 	paint(rows[:first])
 	r.paintRecords()
@@ -282,7 +349,7 @@ func (r *rowPainter) paintRecords() {
 	b, name := r.records(), r.model.Partitions[r.partition].Name
 	ground := draw.B(b.X-r.title, b.Y, r.title+max(r.end()-b.X, min(widthLeast, b.W)), b.H).
 		Pad(-margin, 0)
-	log := logview.Log{ID: name, Partition: name}
+	log := logview.Log{ID: name, Partition: name, InFiles: r.log.InFiles}
 	if r.log.IsOff {
 		log.Role = logview.Offline
 	} else if r.log.Leads && r.title > 0 {
@@ -293,6 +360,7 @@ func (r *rowPainter) paintRecords() {
 		for i := range r.log.Cells {
 			r.paintCell(&r.log.Cells[i])
 		}
+		r.paintOthers()
 	})
 	if r.log.Select != "" {
 		r.Hit(draw.Hit{Box: ui.Target(ground), Line: r.log.Select, Say: name})
@@ -355,10 +423,14 @@ func (r *rowPainter) paintCell(c *Cell) {
 
 // logOn returns the place of a partition's log on a host, or nil.
 func (p *painter) logOn(host string, partition int) *logPlace {
-	i := p.model.host(host)
-	for j := 0; i >= 0 && j < len(p.model.Hosts[i].Logs); j++ {
-		if p.model.Hosts[i].Logs[j].Partition == partition {
-			return &p.hosts[i].logs[j]
+	return p.logIn(p.model, host, partition)
+}
+
+func (l *Layout) logIn(m *Model, host string, partition int) *logPlace {
+	i := m.host(host)
+	for j := 0; i >= 0 && j < len(l.hosts[i].logs); j++ {
+		if log := &l.hosts[i].logs[j]; log.partition == partition && log.records.H > 0 {
+			return log
 		}
 	}
 	return nil
@@ -383,28 +455,6 @@ func (p *painter) paintChip(c *Chip, place *hostPlace, afterName draw.Box) {
 			return
 		}
 	}
-}
-
-// styled gives the text the size and the colour of its tone.
-func (text Text) styled(t *theme.Theme) nodeview.Text {
-	words := t.Words(theme.Body).In(text.Tone.Pair(t).Edge)
-	if text.IsBold {
-		words = words.Bold()
-	}
-	words.Strike = text.IsStruck
-	return nodeview.Text{Forms: text.Forms, Words: words}
-}
-
-// write writes the first form that fits, and returns its width.
-func (text Text) write(k ui.Kit, b draw.Box) (width float32) {
-	switch {
-	case text.Forms == nil:
-	case text.ID == "":
-		width = text.styled(k.T).Write(k, b)
-	default:
-		logview.Note(k, text.ID, b, func() { width = text.styled(k.T).Write(k, b) })
-	}
-	return width
 }
 
 // PartName is the name by which prose points at a part.

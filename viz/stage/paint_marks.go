@@ -149,6 +149,9 @@ func (r *rowPainter) crossings(rows []Row, through string) (list []float32) {
 
 // sharedPoles are the places of the lines that run through all logs of the partition.
 func (r *rowPainter) sharedPoles() []float32 {
+	if r.window != nil { // there they pass behind the rows
+		return nil
+	}
 	return r.crossings(r.model.Partitions[r.partition].Rows, "")
 }
 
@@ -161,7 +164,7 @@ func (r *rowPainter) barBox(from, to float32) draw.Box {
 func (s Span) paint(r *rowPainter) {
 	const capMargin = 4
 	from, to := r.x(s.From), r.x(s.To)
-	if s.Look != Rail { // it covers whole columns
+	if s.Look != Rail && s.Look != File { // it covers whole columns
 		from, to = r.axis.Along(0, s.From), r.axis.Along(0, s.To)
 	}
 	bar := logview.Bar{ID: s.ID, Say: s.Say, Names: s.Names, Labels: s.Labels,
@@ -214,13 +217,25 @@ func (s *Span) paintBar(r *rowPainter, bar logview.Bar, box draw.Box) {
 	if s.Tip != "" {
 		r.Hit(draw.Hit{Box: ui.Target(box), Tip: s.Tip, Say: s.Tip})
 	}
-	isLabelled := bar.Draw(r.Kit, box)
+	if s.Sweeper != "" && !box.Empty() {
+		bar.Say, bar.Labels = bar.Labels[0], nil
+		bar.Draw(r.Kit, box)
+		box.W *= s.Swept
+		logview.Cleaner(r.Kit, box, s.Sweeper)
+		return
+	}
+	isLabelled := (!s.Points || !box.Empty()) && bar.Draw(r.Kit, box)
 	if !isLabelled && s.Legend != 0 {
 		r.Legend = append(r.Legend, s.Legend)
 	}
 	if !isLabelled && s.Spills {
 		label := Text{Forms: s.Labels, Tone: s.Tone}
-		if s.Look == Rail {
+		if s.Points {
+			label = Text{ID: s.ID + " label", Tone: Muted}
+			for _, form := range s.Labels {
+				label.Forms = append(label.Forms, strings.Repeat("← ", min(int(box.W), 1))+form)
+			}
+		} else if s.Look == Rail {
 			label.Tone = Plain
 		} else {
 			after = r.barBox(box.Right()+narrowEdge, r.box.Right())
@@ -275,84 +290,25 @@ func (s *Span) DrawBand(k ui.Kit, band draw.Box, poles []float32) {
 	})
 }
 
-// paintFile outlines some records, and names them in the row.
+// paintFile gives some records a ground, and names them in the row. An active segment without
+// records has a narrow one.
 func (s *Span) paintFile(r *rowPainter, from, to float32) {
-	const radius, apart = 8, 0.5
-	records, ink := r.records(), s.Tone.Pair(r.words.T).Edge
-	box := draw.B(from, records.Y, to-from, records.H).Pad(apart, 1)
+	const apart = 1.5
+	records := r.logPlace.records
+	box := draw.B(from, records.Y, to-from, records.H)
 	row := draw.B(from, r.box.Y, to-from, r.box.H)
-	if box.Empty() { // it has no record yet
-		box.W = max(min(cleanerLeast, r.box.Right()-box.X), 1)
-		row.W = max(min(r.words.T.Words(theme.Body).Bold().Width(s.Labels[len(s.Labels)-1])+sideGap,
-			r.widened().Right()-row.X), 0)
+	label := Text{Forms: s.Labels, Tone: s.Tone, IsBold: s.IsSolid, Anchor: draw.Middle}
+	if box.Empty() {
+		box.W = max(min(cleanerLeast, r.place.Box.Right()-box.X-apart), 2*apart+1)
+		width := label.styled(r.T).Words.Width(s.Labels[len(s.Labels)-1]) + apart
+		row = draw.B(from, row.Y, max(min(width, r.place.Box.Right()-from), 0), row.H)
 	}
-	label := Text{Forms: s.Labels, Tone: s.Tone, IsBold: s.IsSolid}.styled(r.words.T)
-	label.Words = label.Words.At(draw.Middle)
-	pen := draw.Edge(ink, 1.2+sizeIf(s.IsSolid, 0.8)).Round(radius).MayCross()
-	group := draw.Group{ID: s.ID, Role: draw.RoleBar, Say: s.Labels[0], Names: s.Names, Box: box}
-	r.Group(group, func() {
-		r.At(draw.Links, func() { r.Rect(box, pen) })
-		label.Write(r.words, row.Pad(0.5, 0))
-	})
-}
-
-func (c *Chip) marker(t *theme.Theme) logview.Marker {
-	return logview.Marker{ID: c.ID, Say: c.Say, Names: c.Names, Tint: c.Tone.Pair(t), Hollow: true}
-}
-
-func (c Chip) paint(r *rowPainter) {
-	column := r.column(c.Offset, r.box)
-	if c.IsBare {
-		words := r.T.Words(theme.Body).Bold().In(c.Tone.Pair(r.words.T).Edge).At(draw.Middle)
-		r.Group(draw.Group{ID: c.ID, Role: draw.RoleNote, Say: c.Say, Names: c.Names, Box: column},
-			func() { logview.Whole(r.words, column, words, c.Labels...) })
-		return
+	file := logview.Log{ID: s.ID, Say: s.Labels[0], Closed: true, Expired: s.Base == Deleted,
+		Segment: s.Base != Deleted, Base: s.Base}
+	if r.log.IsOff {
+		file.Role = logview.Offline
+	} else if s.IsSolid {
+		file.Edge = r.T.Ink
 	}
-	badge := c.marker(r.T)
-	for _, badge.Label = range c.Labels {
-		if badge.Width(r.T) <= column.W {
-			r.Hit(draw.Hit{Box: ui.Target(badge.Badge(r.Kit, column.Mid())), Tip: c.Tip,
-				Say: c.Tip})
-			return
-		}
-	}
-}
-
-func (w Words) paint(r *rowPainter) {
-	row := r.box
-	r.Group(draw.Group{ID: w.ID, Role: draw.RoleNote, Names: w.Names, Box: row}, func() {
-		for _, text := range w.Texts {
-			_, row = row.CutLeft(text.write(r.words, row), sideGap)
-		}
-	})
-}
-
-// set places the texts like words in a paragraph, and returns its height.
-func (w *Words) set(t *theme.Theme, area draw.Box, write func(draw.Box, Text)) float32 {
-	const gap, below = 14, 4
-	if w.Texts == nil {
-		return 0
-	}
-	row := draw.B(area.X, area.Y, area.W, textRow)
-	for _, text := range w.Texts {
-		width := text.styled(t).Words.Width(text.Forms[0])
-		if width > row.W && row.X > area.X {
-			row = draw.B(area.X, row.Bottom(), area.W, textRow)
-		}
-		write(row, text)
-		_, row = row.CutLeft(width, gap)
-	}
-	return row.Bottom() + below - area.Y
-}
-
-func (w *Words) height(t *theme.Theme, width float32) float32 {
-	return w.set(t, draw.Box{W: width}, func(draw.Box, Text) {})
-}
-
-func (w *Words) drawParagraph(k ui.Kit, area draw.Box) {
-	if area.H > 0 {
-		k.Group(draw.Group{ID: w.ID, Role: draw.RoleNote, Names: w.Names, Box: area}, func() {
-			w.set(k.T, area, func(b draw.Box, text Text) { text.write(k, b) })
-		})
-	}
+	file.Draw(r.Kit, box.Pad(apart, 0), func() { label.write(r.words, row.Pad(0.5, 0)) })
 }

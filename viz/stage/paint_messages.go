@@ -6,7 +6,6 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
-	"highwater/viz/parts/planner"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
@@ -19,6 +18,12 @@ func (p *painter) paintMessages() {
 		m := &p.model.Messages[i]
 		from, to, beside := p.model.host(m.From), p.model.host(m.To), p.model.host(m.Beside)
 		switch {
+		case m.Shape == Fetch:
+			p.paintFetch(m)
+		case m.Shape == Parcel:
+			p.paintParcel(m)
+		case m.Shape == Attempt:
+			p.paintAttempt(m)
 		case m.Shape == Held && to >= 0:
 			p.paintHeld(m, &p.hosts[to])
 		case from < 0 || to < 0 || from == to:
@@ -188,29 +193,6 @@ func (p *painter) paintCuts() {
 	}
 }
 
-// Route is a way that a message can take between two actors, which go by their nodes.
-type Route struct {
-	From, To string
-	Way      []draw.Pt
-}
-
-// Routes joins each host to the clients and to the other hosts.
-func (l *Layout) Routes(m *Model) (routes []Route) {
-	cards := slices.Concat(l.Producers, l.Consumers)
-	for i := range m.Hosts {
-		nodes := m.Hosts[i].allNodes()
-		for j := range cards {
-			routes = append(routes, Route{From: cards[j].Client.Name, To: nodes,
-				Way: l.Route(&cards[j], l.hosts[i].Box)})
-		}
-		for j := i + 1; j < len(m.Hosts); j++ {
-			routes = append(routes, Route{From: nodes, To: m.Hosts[j].allNodes(),
-				Way: l.between(i, j)})
-		}
-	}
-	return routes
-}
-
 // paintWires joins neighbours. Together these make up the longer ways.
 func (p *painter) paintWires() {
 	const stroke = 1.5
@@ -219,19 +201,4 @@ func (p *painter) paintWires() {
 			p.Line(draw.Edge(p.T.Line, stroke).MayCross(), p.between(i-1, i)...)
 		})
 	}
-}
-
-// between is the way from one host to another, on a side that has no clients if there is one.
-func (l *Layout) between(from, to int) []draw.Pt {
-	hasClients := func(side draw.Side) bool {
-		return slices.ContainsFunc(slices.Concat(l.Producers, l.Consumers),
-			func(c planner.Card) bool { return c.Side == side })
-	}
-	way := l.BetweenBrokers(l.hosts[from].Box, l.hosts[to].Box, 0)
-	if hasClients(draw.Right) && !hasClients(draw.Left) && l.isCentred {
-		for i := range way {
-			way[i].X = l.Body.X + l.Body.Right() - way[i].X
-		}
-	}
-	return way
 }

@@ -28,10 +28,15 @@ func (r *rowPainter) paintPointers(pointers []Pointer) {
 	}
 	placed := make([]PlacedPointer, len(pointers))
 	for i, p := range pointers {
-		placed[i] = PlacedPointer{Pointer: p, X: r.axis.XOf(p.At)}
+		placed[i] = PlacedPointer{Pointer: p, X: max(r.axis.XOf(p.At), r.axis.X)}
 	}
 	_, row := r.widened().CutLeft(narrowEdge, 0) // a label may begin before its row
-	DrawPointers(r.words, placed, row, theme.Body)
+	row = row.Pad(0, max(row.H-flagRow, 0)/2)
+	px := float32(theme.Body)
+	if r.window != nil {
+		row, px = row.Pad(0, max(row.H-textRow, 0)/2), px-1
+	}
+	DrawPointers(r.words, placed, row, px)
 }
 
 // DrawPointers draws pointers in a row, and reorders them. Those in one place share a label.
@@ -96,7 +101,11 @@ func drawTogether(k ui.Kit, list []PlacedPointer, room draw.Box, px float32,
 	hasBookmark := slices.ContainsFunc(list, func(p PlacedPointer) bool { return p.IsCommitted })
 	for i, p := range list {
 		shape := logview.Pointer{X: p.X, Committed: p.IsCommitted, Px: px + 1, Left: prefersLeft,
-			Pending: p.IsPending}
+			Pending: p.IsPending, Ringed: p.IsRinged, Bold: p.IsAlone}
+		if p.Tone != Plain {
+			shape.Ink = p.Tone.Pair(k.T).Edge
+		}
+		shape.Left = shape.Left || p.IsLeft && (!p.IsAlone || p.X-room.X > room.Right()-p.X)
 		if i == labelled {
 			shape.Label, shape.Short = label, short
 		}
@@ -110,7 +119,8 @@ func drawTogether(k ui.Kit, list []PlacedPointer, room draw.Box, px float32,
 		if text := &k.Ops[len(k.Ops)-1]; p.Select != "" && text.Kind == draw.KindText {
 			box = draw.B(p.X-8, room.Y, 16, room.H).Join(text.Box())
 		}
-		k.Hit(draw.Hit{Box: ui.Target(box), Line: p.Select, Tip: label, Say: p.Target})
+		k.Hit(draw.Hit{Box: ui.Target(box), Line: p.Select, Tip: cmp.Or(p.Tip, label),
+			Say: p.Target})
 	}
 	return end
 }

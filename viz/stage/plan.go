@@ -37,6 +37,8 @@ type Scene struct {
 	IsCompact bool
 	// IsCentred is set if the picture will have free room on both sides.
 	IsCentred bool
+	// Window is set if the logs scroll. Such a scene has no Merged models.
+	Window *Window
 }
 
 // Layout is where everything stands throughout a scene.
@@ -58,6 +60,15 @@ type Layout struct {
 	// nameLines is the height of the most words under a broker's state.
 	nameLines            float32
 	isCompact, isCentred bool
+
+	// window is that of the scene, and cell and gap are the sizes of its records.
+	window *Window
+	cell   draw.Pt
+	gap    float32
+	// rowsBox spans the logs of a host. abreast of them share it, each in one of its columns.
+	rowsBox draw.Box
+	abreast int
+	columns []int
 }
 
 // hostPlace is the place of a host and of its logs.
@@ -70,6 +81,11 @@ type hostPlace struct {
 type logPlace struct {
 	rows    []rowPlace
 	records draw.Box
+	// host and partition are its indexes.
+	host, partition int
+	// hasShared is set if the partition's own rows stand above it.
+	hasShared        bool
+	isMinor, inFiles bool
 }
 
 // rowPlace is empty if its row has found no room.
@@ -87,12 +103,16 @@ type planning struct {
 	// headings is the most that a table has, and 0 without any.
 	headings              int
 	hasPointers, hasSweep bool
+	// abreast and gap are those of a window's layout.
+	abreast int
+	gap     float32
 }
 
 // Plan gives replicas that are alike one host, before records get low or a named row is dropped.
 func Plan(s Scene) *Layout {
-	const phoneWidth = 480
-	if s.Merged == nil {
+	if s.Window != nil {
+		return planWindow(s)
+	} else if s.Merged == nil {
 		s.Merged = s.Apart
 	}
 	s.Area, s.Cast.Dense = s.Area.Pad(0, 2), s.IsCompact
@@ -100,11 +120,11 @@ func Plan(s Scene) *Layout {
 		func(name string) bool { return name == rowRecords }) // they grow along the axis
 	p := &planning{Scene: &s}
 	p.survey()
-	apart, merged := newSeating(s.Apart), newSeating(s.Merged)
+	apart, merged := newSeating(s.Apart, 0), newSeating(s.Merged, 0)
 	width := p.logWidth(apart)
 	tight, cramped := p.brokers(merged, width, false), p.brokers(merged, width, true)
 	l := &Layout{Layout: planner.Plan(s.Stage, s.Cast, p.brokers(apart, width, false), tight,
-		cramped), title: p.title, isCompact: s.IsCompact, isCentred: s.IsCentred}
+		cramped), title: p.title, isCompact: s.IsCompact, isCentred: s.IsCentred, abreast: 1}
 	chosen := merged
 	isNarrow := l.Name == 0 || s.Area.W < phoneWidth // squeezed, it has side names
 	if isNarrow && s.Grows && len(merged.hosts) < len(apart.hosts) {
@@ -273,30 +293,49 @@ func (p *planning) tableBeside(c planner.Columns) float32 {
 
 // place takes the boxes of all rows from the planner, in the order in which rows has listed them.
 func (l *Layout) place(s *seating) {
+	first := s.stops[0]
 	l.shared = make([][]rowPlace, len(s.shared))
-	for i, logs := range s.hosts {
-		host, boxes := hostPlace{Broker: &l.Brokers[i]}, l.Brokers[i].Rows
-		take := func(rows []Row) (places []rowPlace) {
-			for _, row := range rows {
-				places, boxes = append(places, rowPlace{Row: row, box: boxes[0]}), boxes[1:]
+	for i := range first.Partitions {
+		l.columns = append(l.columns, first.Partitions[i].Column)
+	}
+	for i, lines := range s.hosts {
+		boxes := l.Brokers[i].Rows
+		host := hostPlace{Broker: &l.Brokers[i], logs: make([]logPlace, len(first.Hosts[i].Logs))}
+		for _, line := range lines {
+			l.rowsBox = boxes[0]
+			for _, j := range line.logs {
+				own := &first.Hosts[i].Logs[j]
+				log := logPlace{host: i, partition: own.Partition, inFiles: own.InFiles,
+					hasShared: slices.Contains(line.heads, j),
+					isMinor:   first.Partitions[own.Partition].IsMinor}
+				log.rows = l.inColumn(line.rows, boxes[len(line.shared):], own.Partition)
+				log.records = find(log.rows, rowRecords, 0)
+				if log.isMinor {
+					log.records = find(log.rows, rowMinor, 0)
+					log.records = log.records.Pad(0, log.records.H/10)
+				}
+				if log.hasShared {
+					l.shared[own.Partition] = l.inColumn(line.shared, boxes, own.Partition)
+				}
+				host.logs[j] = log
 			}
-			return places
-		}
-		for _, log := range logs {
-			if log.hasShared {
-				l.shared[log.partition] = take(s.shared[log.partition])
-			}
-			place := logPlace{rows: take(log.rows)}
-			place.records = find(place.rows, rowRecords, 0)
-			host.logs = append(host.logs, place)
+			boxes = boxes[len(line.shared)+len(line.rows):]
 		}
 		l.hosts = append(l.hosts, host)
 	}
-	if len(s.shared) == 1 {
-		for _, row := range s.shared[0] {
-			l.shared[0] = append(l.shared[0], rowPlace{Row: row, box: l.Row(row.Name)})
-		}
+	for i := 0; !s.hasSharedInside && i < len(s.shared[0]); i++ {
+		row := s.shared[0][i]
+		l.shared[0] = append(l.shared[0], rowPlace{Row: row, box: l.Row(row.Name)})
 	}
+}
+
+// inColumn gives some rows a partition's part of their boxes.
+func (l *Layout) inColumn(rows []Row, boxes []draw.Box, partition int) (places []rowPlace) {
+	for i, row := range rows {
+		places = append(places,
+			rowPlace{Row: row, box: columnOf(boxes[i], l.columns[partition], l.abreast)})
+	}
+	return places
 }
 
 // find returns the box of a row, which is empty if the layout has none.

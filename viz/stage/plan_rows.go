@@ -54,46 +54,99 @@ const (
 // seating has every row that some stop has, for one choice of hosts.
 type seating struct {
 	stops []*Model
-	hosts [][]seatedLog
-	// shared has the rows of each partition, and gaps those between the hosts.
-	shared [][]Row
-	gaps   []Row
+	hosts [][]seatedLine
+	// shared has the rows above each partition. They stand above all hosts, unless hasSharedInside.
+	shared          [][]Row
+	hasSharedInside bool
+	// gaps are the rows between the hosts, and below those under the last.
+	gaps, below []Row
 }
 
-type seatedLog struct {
-	partition int
-	rows      []Row
-	// hasShared is set on the first log of one of several partitions, which has its rows.
-	hasShared bool
+// seatedLine is some logs of a host that stand side by side, and so share their rows.
+type seatedLine struct {
+	// logs are indexes into the host's. heads are those that are the first of their partitions.
+	logs, heads []int
+	// shared are the rows of those partitions.
+	shared, rows []Row
 }
 
-func newSeating(stops []*Model) *seating {
+// newSeating puts so many logs that scroll side by side. With 0 they do not scroll.
+func newSeating(stops []*Model, abreast int) *seating {
 	first := stops[0]
-	s := &seating{stops: stops, shared: make([][]Row, len(first.Partitions))}
-	for i := range s.shared {
-		for _, m := range stops {
-			s.shared[i] = unite(s.shared[i], m.Partitions[i].Rows)
-		}
-		s.shared[i] = append(s.shared[i], Row{Name: rowRuler, Keep: keepRuler, Named: true})
-	}
-	hasLog := make([]bool, len(s.shared))
-	for i := range first.Hosts {
-		var logs []seatedLog
-		for j, own := range first.Hosts[i].Logs {
-			log := seatedLog{partition: own.Partition,
-				rows:      []Row{{Name: rowRecords, Keep: fit.Essential}},
-				hasShared: len(s.shared) > 1 && !hasLog[own.Partition]}
-			for _, m := range stops {
-				log.rows = unite(log.rows, m.Hosts[i].Logs[j].Rows)
-			}
-			logs, hasLog[own.Partition] = append(logs, log), true
-		}
-		s.hosts = append(s.hosts, logs)
-	}
+	s := &seating{stops: stops, shared: make([][]Row, len(first.Partitions)),
+		hasSharedInside: abreast > 0 || len(first.Partitions) > 1}
 	for _, m := range stops {
-		s.gaps = unite(s.gaps, m.Gaps)
+		for i := range m.Partitions {
+			for _, row := range m.Partitions[i].Rows {
+				if row.Rank > 0 {
+					s.below = unite(s.below, []Row{row})
+				} else {
+					s.shared[i] = unite(s.shared[i], []Row{row})
+				}
+			}
+		}
+		s.gaps, s.below = unite(s.gaps, m.Gaps), unite(s.below, m.Footer)
+	}
+	for i := range s.shared {
+		if !first.Partitions[i].IsMinor {
+			s.shared[i] = append(s.shared[i], Row{Name: rowRuler, Keep: keepRuler, Named: true})
+		}
+	}
+	hasHead := make([]bool, len(s.shared))
+	for i := range first.Hosts {
+		lines := s.linesOf(i, abreast)
+		for n := range lines {
+			s.fill(&lines[n], i, hasHead)
+			if abreast > 0 {
+				lines[n].rows = unite(lines[n].rows, []Row{{Name: rowTags, Rank: 1}})
+			}
+			if abreast > 0 && n < len(lines)-1 && lines[n].rows[0].Name != rowMinor {
+				lines[n].rows = append(lines[n].rows, Row{Name: rowLogGap, Keep: fit.Essential})
+			}
+		}
+		s.hosts = append(s.hosts, lines)
 	}
 	return s
+}
+
+// linesOf groups the logs of a host. Side by side, every host has the same lines.
+func (s *seating) linesOf(host, abreast int) (lines []seatedLine) {
+	first := s.stops[0]
+	for i := 0; abreast > 1 && i < len(first.Partitions); i++ {
+		for len(lines) <= first.Partitions[i].Column/abreast {
+			lines = append(lines, seatedLine{})
+		}
+	}
+	for j, log := range first.Hosts[host].Logs {
+		if abreast > 1 {
+			line := &lines[first.Partitions[log.Partition].Column/abreast]
+			line.logs = append(line.logs, j)
+		} else {
+			lines = append(lines, seatedLine{logs: []int{j}})
+		}
+	}
+	if lines == nil { // its name needs the height
+		return []seatedLine{{}}
+	}
+	return lines
+}
+
+// fill gives a line the rows of its logs. hasHead marks the partitions that an earlier one has.
+func (s *seating) fill(line *seatedLine, host int, hasHead []bool) {
+	line.rows = []Row{{Name: rowRecords, Keep: fit.Essential}}
+	for _, j := range line.logs {
+		partition := s.stops[0].Hosts[host].Logs[j].Partition
+		if s.stops[0].Partitions[partition].IsMinor {
+			line.rows[0] = Row{Name: rowMinor, Keep: KeepAir}
+		}
+		for _, m := range s.stops {
+			line.rows = unite(line.rows, m.Hosts[host].Logs[j].Rows)
+		}
+		if s.hasSharedInside && !hasHead[partition] {
+			line.heads, hasHead[partition] = append(line.heads, j), true
+			line.shared = unite(line.shared, s.shared[partition])
+		}
+	}
 }
 
 // unite adds the rows of one more stop.
@@ -143,16 +196,14 @@ func (p *planning) rows(s *seating, c planner.Columns, cramped bool) planner.Row
 	hasWire := slices.ContainsFunc(s.gaps, func(r Row) bool { return r.Shape == Wire })
 	rows.Between = sized(slices.DeleteFunc(slices.Clone(s.gaps),
 		func(r Row) bool { return hasWire && r.Shape == Air }))
-	if len(s.shared) == 1 {
+	if !s.hasSharedInside {
 		rows.Above = sized(s.shared[0])
 	}
-	for i, logs := range s.hosts {
+	rows.Below = sized(s.below)
+	for i, lines := range s.hosts {
 		var own []Row
-		for _, log := range logs {
-			if log.hasShared {
-				own = append(own, s.shared[log.partition]...)
-			}
-			own = append(own, log.rows...)
+		for _, line := range lines {
+			own = slices.Concat(own, line.shared, line.rows)
 		}
 		rows.Inside, rows.Over = append(rows.Inside, sized(own)), append(rows.Over, p.held(s, i))
 	}
@@ -189,6 +240,8 @@ func (p *planning) sized(r Row, c planner.Columns, cramped bool) planner.Row {
 	row := planner.Row{Name: r.Name, Priority: r.Keep, Named: r.Named,
 		Size: heights[r.Shape][0], Least: heights[r.Shape][1]}
 	switch {
+	case p.Window != nil:
+		p.fitToWindow(r, &row, c)
 	case r.IsForNarrow && c.Name > 0:
 		row.Size = 0
 	case r.Name == rowRecords:

@@ -30,6 +30,13 @@ func (m *Model) String() string {
 		addRows(1, p.Rows)
 	}
 	for _, h := range m.Hosts {
+		for _, d := range h.Above {
+			line := []string{d.Text.String()}
+			for _, c := range d.Columns {
+				line = append(line, c.Name.String(), c.Note.String())
+			}
+			add(0, append(line, d.End.String())...)
+		}
 		add(0, h.Say, h.Memory.String(), quoted(h.Chip.Labels), h.Cut.String(), h.outcome())
 		for _, log := range h.Logs {
 			line := []string{m.Partitions[log.Partition].Name + ":", log.State.String(),
@@ -44,20 +51,41 @@ func (m *Model) String() string {
 			}
 		}
 	}
-	for _, c := range m.Clients {
-		line := []string{c.Say}
-		for _, held := range c.Tray {
-			line = append(line, "["+held.Words()+"]")
+	addRows(0, m.Footer)
+	for i := range m.Clients {
+		add(0, m.Clients[i].String())
+		for j := range m.Clients[i].Members {
+			add(1, m.Clients[i].Members[j].String())
 		}
-		add(0, append(line, labelled("→", c.Link.Host), c.Request.Label, c.outcome())...)
+	}
+	for _, link := range m.Links {
+		add(0, link.String())
 	}
 	for _, tie := range m.Ties {
 		add(0, "tie", tie.From, "→", tie.To)
 	}
 	for _, message := range m.Messages {
-		add(0, "message", message.From, "→", message.To, quoted([]string{message.Label}))
+		add(0, "message", message.From, "→", message.To,
+			quoted([]string{message.Label, message.Say, message.Cell.Words()}))
 	}
 	return text.String()
+}
+
+func (c *Client) String() string {
+	line := []string{c.Say}
+	for i := range c.Tray.Cells {
+		held := &c.Tray.Cells[i]
+		line = append(line, "["+join(held.Words(), quoted(held.Tag.Labels))+"]")
+	}
+	return join(append(line, c.Request.Label, c.outcome())...)
+}
+
+func (l Link) String() string {
+	arrow := [...]string{Writes: "→", Reads: "←", Copies: "↔", Elects: "elects", Feeds: "|"}[l.Kind]
+	if l.IsCut || l.Fails {
+		arrow += " ✗"
+	}
+	return join("link", l.From, arrow, l.Host, quoted([]string{l.Refusal}))
 }
 
 func (a *Actor) outcome() string { return labelled("⇒", join(a.Outcome.Note, a.Outcome.Text)) }
@@ -69,7 +97,7 @@ func (c *Cell) String() string {
 	} else if c.Forms != nil {
 		text = cmp.Or(c.Forms[0].Say, c.Forms[0].Words())
 	}
-	return "[" + join(fmt.Sprint(c.From), text, quoted(c.Timer.Labels)) + "]"
+	return "[" + join(fmt.Sprint(c.From), text, quoted(c.Timer.Labels), quoted(c.Tag.Labels)) + "]"
 }
 
 func (p Place) String() string {

@@ -55,6 +55,10 @@ func (m *Moment) changedBy(e *event.Event, w *world.World) []string {
 	if !node.IsBroker() && !node.IsClient() {
 		return nil
 	}
-	return m.waitingObjects(world.Deadline{Node: node,
+	names := m.waitingObjects(world.Deadline{Node: node,
 		TP: api.TP{Topic: e.Topic, Partition: e.Part}})
+	if e.Kind == event.ISRChanged { // it is told under the broker's name, and no record changes
+		return append([]string{node.String()}, names...)
+	}
+	return names
 }

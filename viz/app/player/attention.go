@@ -24,6 +24,9 @@ const namedWeight, subjectWeight = 2, 3
 // fittingWeight is that of a roll in which the batch is seen to try the room that is left.
 const fittingWeight = 6
 
+// joiningWeight is that of a return to the ISR, which begins with the Fetch that earns it.
+const joiningWeight = 4
+
 // attention decides what is worth watching on the way to a stop.
 type attention struct {
 	screen     string       // as the lesson declares it
@@ -54,9 +57,10 @@ func (a attention) weight(e event.Event) float32 {
 	case e.Kind == event.Fetched && a.draws(e) && a.parts.Names("tiles"), // through the pipe
 		e.Kind == event.LeaderChanged && a.draws(e) && a.parts.Names("site-epochs"):
 		return namedWeight
-	case e.Kind == event.Fetched && play != nil && a.screen == "cluster" && a.draws(e) &&
-		a.parts.Names("followers"): // its request comes first
+	case e.Kind == event.Fetched && a.showsFetches(e): // its request comes first
 		return namedWeight
+	case e.Kind == event.ISRChanged && eventview.ISRChanged(&e).Joined && a.showsFetches(e):
+		return joiningWeight
 	case e.Kind == event.Rolled && e.Why == why.SegmentFull && a.parts.Names("size-limit"):
 		return fittingWeight
 	case play != nil && !a.draws(e):
@@ -79,6 +83,12 @@ func (a attention) weight(e event.Event) float32 {
 		return namedWeight
 	}
 	return 1
+}
+
+// showsFetches reports whether the requests of an event's follower are seen to travel.
+func (a attention) showsFetches(e event.Event) bool {
+	return a.stop.Scene.Play != nil && a.screen == "cluster" && a.draws(e) &&
+		a.parts.Names("followers")
 }
 
 // isOnStage reports whether an event is about no topic, or about one that the scene can show.

@@ -7,7 +7,7 @@ import (
 	"highwater/book/lesson"
 	"highwater/explain/interval"
 	"highwater/sim/world"
-	"highwater/viz/screen/topology"
+	"highwater/viz/stage/layers"
 	"highwater/viz/view"
 )
 
@@ -31,9 +31,9 @@ type State struct {
 	Step  int
 	World *world.World // to be read only
 
-	Cleanings func() []view.Cleaning   // what the cleaner says of the logs
-	Deadlines func() []world.Deadline  // the waits of the world
-	Summary   func() *topology.Summary // what the cluster screen shows of it
+	Cleanings func() []view.Cleaning  // what the cleaner says of the logs
+	Deadlines func() []world.Deadline // the waits of the world
+	Summary   func() *layers.Summary  // what the cluster screen shows of it
 }
 
 // State returns the state after step n.
@@ -54,7 +54,7 @@ func (r *Run) State(n int) *State {
 func (r *Run) StateOf(n int, w *world.World) *State {
 	return &State{Run: r, Step: n, World: w, Deadlines: sync.OnceValue(w.Deadlines),
 		Cleanings: sync.OnceValue(func() []view.Cleaning { return view.Cleanings(w) }),
-		Summary:   sync.OnceValue(func() *topology.Summary { return topology.Summarize(w) })}
+		Summary:   sync.OnceValue(func() *layers.Summary { return layers.Summarize(w) })}
 }
 
 // worldAfter keeps the worlds of a lesson's stops, which every layout of a scene reads.

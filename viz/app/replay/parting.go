@@ -6,6 +6,7 @@ import (
 
 	"highwater/book/lesson"
 	"highwater/explain/counterpart"
+	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/text/amount"
 	"highwater/text/i18n"
@@ -55,26 +56,25 @@ func (r *Replay) Difference(texts *i18n.Texts, lang i18n.Lang,
 	return sentences
 }
 
-// Saved names the first of those records that the other run has intact, and its kind of damage.
-// The kind is empty if there is no such record.
-func (r *Replay) Saved(original, changed *world.World) (kind, key, value string) {
+// Saved names those of the records that the other run has intact, and their kind of damage.
+func (r *Replay) Saved(original, changed *world.World) (kind string, saved []subject.RecordName) {
 	d := r.avoided(original, changed)
 	if d == nil {
-		return "", "", ""
+		return "", nil
 	}
 	runs := counterpart.Between(original, changed)
-	for _, record := range d.Records[:min(len(d.Records), namedMax)] {
-		key, value = record.Whole()
+	for _, record := range d.Records {
+		key, value := record.Whole()
 		isBlocker := d.Kind == "blocked" && record.Offset == record.Related
 		switch {
 		case isBlocker || runs.FateOf(d, record).State != counterpart.Intact:
 		case d.Kind == "resurrected": // its tombstone stands for it
-			return string(d.Kind), key, ""
+			saved = append(saved, subject.RecordName{Key: key})
 		case value != "":
-			return string(d.Kind), key, value
+			saved = append(saved, subject.RecordName{Key: key, Value: value})
 		}
 	}
-	return "", "", ""
+	return string(d.Kind), saved
 }
 
 // isSaving reports whether the other run has yet to acknowledge a record that the first has lost.

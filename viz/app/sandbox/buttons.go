@@ -8,7 +8,6 @@ import (
 	"highwater/sim/world"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/invite"
-	"highwater/viz/screen/topology"
 )
 
 // Say returns the translated text for a key.
@@ -69,7 +68,7 @@ func brokerButtons(w *world.World, id api.NodeID, say Say) []button {
 	name, isUp, isSlow := id.String(), cluster.Up(w, id), w.Broker(id).FetchDelay > 0
 	power := powerButtons(say, "kill "+name, "start "+name+" async", isUp)
 	var isReplicated, follows bool
-	for _, tp := range topology.Partitions(w) {
+	for _, tp := range cluster.Partitions(w) {
 		p := cluster.PartitionOf(w, tp.Topic, tp.Partition)
 		if p != nil && len(p.Replicas) > 1 && slices.Contains(p.Replicas, id) {
 			isReplicated, follows = true, follows || isUp && p.Leader != id
@@ -95,7 +94,7 @@ func sendTo(w *world.World, p *world.Producer, tp api.TP) string {
 
 // producerButtons write to the first topic.
 func (s *Stage) producerButtons(w *world.World, p *world.Producer, say Say) (buttons []button) {
-	partitions := topology.Partitions(w)
+	partitions := cluster.Partitions(w)
 	if len(partitions) == 0 {
 		return nil
 	}

@@ -7,7 +7,6 @@ import (
 	"highwater/core/api"
 	"highwater/sim/world"
 	"highwater/viz/cluster"
-	"highwater/viz/screen/topology"
 )
 
 // SiteMove is a button under the picture of two sites, whose cards are too small for one. Its ID
@@ -47,7 +46,7 @@ func (s *Stage) writeOf(w *world.World, p *world.Producer, say Say) SiteMove {
 	move := SiteMove{ID: "write-" + name, Label: say("sandbox.send-from", "client", name)}
 	traffic := slices.DeleteFunc(slices.Clone(w.Traffic),
 		func(t world.Traffic) bool { return t.Producer != p.ID })
-	partitions := slices.DeleteFunc(topology.Partitions(w), func(tp api.TP) bool {
+	partitions := slices.DeleteFunc(cluster.Partitions(w), func(tp api.TP) bool {
 		return cluster.PartitionIn(w, p.Cluster, tp.Topic, tp.Partition) == nil
 	})
 	switch {

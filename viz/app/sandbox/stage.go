@@ -7,12 +7,12 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/core/log"
 	"highwater/sim/trace"
 	"highwater/sim/world"
 	"highwater/text/cast"
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/screen/topology"
 )
 
 // The games' picture has room for this many partitions, brokers with replicas, and clients. A
@@ -35,7 +35,7 @@ type Stage struct {
 // Holds reports whether the games' picture can show a world of the stage's run. A world from early
 // in the run may have no topic yet, or one that has since been deleted.
 func (s *Stage) Holds(w *world.World) bool {
-	partitions := topology.Partitions(w)
+	partitions := cluster.Partitions(w)
 	lacksRow := func(tp api.TP) bool {
 		return !slices.Contains(s.Layout.Summary().Partitions, tp)
 	}
@@ -121,7 +121,7 @@ func (s *Stages) castAfter(timeline *trace.Timeline, step int) string {
 func castOf(w *world.World) string {
 	var cast strings.Builder
 	fmt.Fprint(&cast, cluster.Clusters(w), clientsOf(w), len(w.Traffic) > 0)
-	for _, tp := range topology.Partitions(w) {
+	for _, tp := range cluster.Partitions(w) {
 		if p := cluster.PartitionOf(w, tp.Topic, tp.Partition); p != nil {
 			fmt.Fprint(&cast, tp, p.Replicas, partsOf(w, tp.Topic))
 		}
@@ -143,7 +143,7 @@ func clientsOf(w *world.World) (names []string) {
 }
 
 func newStage(state *player.State, deletedKey string) *Stage {
-	w, partitions := state.World, topology.Partitions(state.World)
+	w, partitions := state.World, cluster.Partitions(state.World)
 	isTooLarge := cluster.Clusters(w) > 1 || len(partitions) > partitionsMax ||
 		len(brokersOf(w)) > brokersMax || len(clientsOf(w)) > clientsMax
 	if isTooLarge || len(partitions) == 0 {
@@ -162,7 +162,7 @@ func newStage(state *player.State, deletedKey string) *Stage {
 
 // brokersOf lists those that have replicas of the users' topics, in ascending order.
 func brokersOf(w *world.World) (brokers []api.NodeID) {
-	for _, tp := range topology.Partitions(w) {
+	for _, tp := range cluster.Partitions(w) {
 		if p := cluster.PartitionOf(w, tp.Topic, tp.Partition); p != nil {
 			brokers = append(brokers, p.Replicas...)
 		}
@@ -176,7 +176,6 @@ const partCleaner = "cleaner"
 // partsOf chooses the parts of the picture by what a topic and its clients are set up to do. It
 // asks the first partition, because one that was added may have no log yet.
 func partsOf(w *world.World, topic int32) []string {
-	const defaultSegmentMS, defaultSegmentBytes = 7 * 24 * 3_600_000, 1 << 30
 	parts := []string{"followers", "timers"}
 	for replica := range cluster.Assigned(w, topic, 0) {
 		config := replica.Log.Config
@@ -186,9 +185,7 @@ func partsOf(w *world.World, topic int32) []string {
 			return append(parts, partCleaner, "segments")
 		case config.Compact:
 			return append(parts, partCleaner)
-		case config.SegmentMs < defaultSegmentMS || config.SegmentSize() < defaultSegmentBytes,
-			// The default of retention.ms is 7 days, the same as that of segment.ms.
-			config.RetentionMs > 0 && config.RetentionMs < defaultSegmentMS:
+		case rollsSoon(replica.Log):
 			return append(parts, "segments")
 		}
 	}
@@ -197,6 +194,25 @@ func partsOf(w *world.World, topic int32) []string {
 		return append(parts, "transactions")
 	}
 	return append(parts, "watermarks", "acks")
+}
+
+func rollsSoon(l *log.Log) bool {
+	const week, defaultSegmentBytes = 7 * 24 * 3_600_000, 1 << 30 // of segment.ms and retention.ms
+	config := l.Config
+	return config.SegmentMs < week || config.SegmentSize() < defaultSegmentBytes ||
+		config.RetentionMs > 0 && config.RetentionMs < week
+}
+
+// RollsSoon reports whether the segments of some users' topic are worth drawing.
+func RollsSoon(w *world.World) bool {
+	for _, tp := range cluster.Partitions(w) {
+		for replica := range cluster.Assigned(w, tp.Topic, tp.Partition) {
+			if rollsSoon(replica.Log) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // quietestKey is the key whose latest record is the oldest, and so the least likely to be written

@@ -8,11 +8,11 @@ import (
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/node"
-	"highwater/viz/screen/topology"
+	"highwater/viz/stage/layers"
 	"highwater/viz/view"
 )
 
-// Cluster shows all brokers, partitions and clients (viz/screen/topology). What is drawn
+// Cluster shows all brokers, partitions and clients (viz/stage). What is drawn
 // depends on the zoom level, so the session chooses the picture for each frame.
 type Cluster struct{ mirrorScreen }
 
@@ -32,7 +32,7 @@ func (Cluster) Tables(d Moment) []Table {
 	if d.IsZoomedIn || !cluster.Made(w) {
 		return d.replicaTables(w)
 	}
-	summary := topology.Summarize(w)
+	summary := layers.Summarize(w)
 	if d.IsQuestionOpen {
 		summary = summary.WithoutDamage()
 	}
@@ -82,7 +82,7 @@ func (d Moment) nodeTable(w *world.World) Table {
 		add(p.Client.Name, d.say("clients.producer", "name", p.Client.Name), state)
 	}
 	for i := range w.Members {
-		state, _ := topology.MemberState(w, &w.Members[i])
+		state, _ := layers.MemberState(w, &w.Members[i])
 		add(w.Members[i].Name, d.say("clients.consumer", "name", w.Members[i].Name), state)
 	}
 	for _, cut := range cluster.CutList(w) {
@@ -92,7 +92,7 @@ func (d Moment) nodeTable(w *world.World) Table {
 	return t
 }
 
-func (d Moment) partitionTable(summary *topology.Summary) Table {
+func (d Moment) partitionTable(summary *layers.Summary) Table {
 	w, t := summary.World, d.clusterTable("partitions", "title", "leader")
 	t.Columns = append(t.Columns, "ISR", "HW", "LEO")
 	for i := range w.Clusters {
@@ -106,10 +106,10 @@ func (d Moment) partitionTable(summary *topology.Summary) Table {
 				leader, hw, end = cluster.Number(p.Leader), l.HW, l.EndOffset
 			}
 			name := w.PartName(tp.Topic, tp.Partition)
-			t.Rows = append(t.Rows, d.objectRow("partition:"+name+topology.InCluster(i), name,
+			t.Rows = append(t.Rows, d.objectRow("partition:"+name+cluster.InCluster(i), name,
 				d.say("stage.broker-numbers", "list", leader),
 				d.say("stage.broker-numbers", "list", brokerNumbers(p.ISR)),
-				topology.Offset(hw), topology.Offset(end)))
+				cluster.Offset(hw), cluster.Offset(end)))
 		}
 	}
 	return t
@@ -132,8 +132,8 @@ func (d Moment) groupTable(w *world.World, g *world.GroupDescription) Table {
 			owner = w.Name(p.Owner)
 		}
 		t.Rows = append(t.Rows, Row{Cells: []string{w.PartName(p.TP.Topic, p.TP.Partition),
-			owner, topology.Offset(p.Position), topology.Offset(p.Committed),
-			topology.Offset(p.Lag)}})
+			owner, cluster.Offset(p.Position), cluster.Offset(p.Committed),
+			cluster.Offset(p.Lag)}})
 	}
 	return t
 }

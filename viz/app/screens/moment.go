@@ -4,7 +4,7 @@ import (
 	"highwater/sim/world"
 	"highwater/text/i18n"
 	"highwater/viz/app/player"
-	"highwater/viz/screen/topology"
+	"highwater/viz/screen/zoom"
 	"highwater/viz/view"
 )
 
@@ -23,7 +23,7 @@ type Moment struct {
 	Selected       string // the name of the selected object
 	IsQuestionOpen bool   // so damage must not be told
 	IsZoomedIn     bool
-	Bytes          *topology.Bytes // nil unless the zoom level shows them
+	Bytes          *zoom.Bytes // nil unless the zoom level shows them
 	// Input makes that of the picture at Step, which is too costly to have at hand.
 	Input func() *view.Input
 }

@@ -4,8 +4,8 @@ import (
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/screen/topology"
 	"highwater/viz/screen/wire"
+	"highwater/viz/stage/layers"
 	"highwater/viz/ui"
 	"highwater/viz/view"
 )
@@ -28,7 +28,7 @@ type producerPicture struct{ before, after *player.State }
 // Draw implements view.Screen.
 func (p producerPicture) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 	scope := wire.ScopeOf(in)
-	if scope.FitsDiagram() || !topology.Flows(&view.Cue{End: scope.End}) {
+	if scope.FitsDiagram() || !layers.HasOneSite(&view.Cue{End: scope.End}) {
 		wire.Screen{}.Draw(k, in, area, f)
 		return
 	}
@@ -40,8 +40,8 @@ func (p producerPicture) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Fo
 	p.flow().Draw(k, in, area, f)
 }
 
-func (p producerPicture) flow() topology.Screen {
-	return topology.Screen{Before: p.before.Summary(), After: p.after.Summary()}
+func (p producerPicture) flow() layers.Flow {
+	return layers.Flow{Before: p.before.Summary(), After: p.after.Summary()}
 }
 
 // Tables are the picture in words, and under it the nodes and the replicas.

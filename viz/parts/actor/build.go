@@ -66,9 +66,9 @@ func Client(m Moment, w *world.World, id api.NodeID, name string) Actor {
 	return Consumer(m, w, name)
 }
 
-// Group is a consumer group of the first cluster.
-func Group(m Moment, name string, exists bool) Actor {
-	a := named(m, "group:"+name, m.Say("cluster.group", "name", name), exists)
+// Group is a consumer group of a cluster.
+func Group(m Moment, name string, at int, exists bool) Actor {
+	a := named(m, "group:"+name+cluster.InCluster(at), m.Say("cluster.group", "name", name), exists)
 	a.Owners, a.IsDown = []string{name}, !exists
 	return a
 }

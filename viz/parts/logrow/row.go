@@ -30,8 +30,6 @@ type Row struct {
 	Still bool
 	// Coordinated is set if expiry alone does not remove a tombstone or a marker.
 	Coordinated bool
-	// CellBox, if set, places a cell in its column.
-	CellBox func(column draw.Box) draw.Box
 	// Pale is set if records that consumers cannot read yet are marked.
 	Pale    bool
 	Readers []Reader
@@ -73,24 +71,6 @@ func (r *Row) Draw(p Painter) {
 	}
 }
 
-// DrawWindow draws the columns of a log of any length, without a track. It reads only the offsets
-// that have a column of their own, so Absent gets the folded ones. New records fade in by progress.
-func (r *Row) DrawWindow(progress float32, p Painter) {
-	l := r.Log
-	for _, c := range r.Axis.Cols {
-		record := RecordAt(r.In, l.After, c.From)
-		if record == nil || !c.Single() || c.From < l.After.LogStart {
-			continue
-		}
-		l.Has = append(l.Has, record)
-		if c.From < l.Before.EndOffset {
-			l.Had = l.Has
-		}
-	}
-	r.Play, r.Still = &strip.Play{T: progress}, true
-	r.columns(p)
-}
-
 // RecordAt returns the record that a log has at an offset, or nil.
 func RecordAt(in *view.Input, l *log.Log, offset int64) (found *view.Record) {
 	if segment := l.Holding(offset); segment != nil {
@@ -107,9 +87,6 @@ func (r *Row) columns(p Painter) {
 	for _, c := range r.Axis.Cols {
 		slot := stage.Slot{Column: r.column(c.From), Fall: r.Fall, Px: r.Px}
 		slot.Box = stage.CellIn(slot.Column, !r.In.Cue.Subject.HasAll(), r.In.Compact)
-		if r.CellBox != nil {
-			slot.Box = r.CellBox(slot.Column)
-		}
 		moves, isPile := r.Moves(c)
 		for _, m := range moves {
 			if m.Kind == stage.Arrives && r.Sender != nil &&

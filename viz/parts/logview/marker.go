@@ -46,14 +46,22 @@ func (m Marker) Badge(k ui.Kit, middle draw.Pt) draw.Box {
 	return b
 }
 
+// Hang draws it as a flag around a point, for a pole that comes from above.
+func (m Marker) Hang(k ui.Kit, middle draw.Pt) {
+	width := m.Width(k.T)
+	m.draw(k, draw.B(middle.X-width/2, middle.Y-MarkerHeight/2, width, MarkerHeight), flagRadius,
+		draw.Box{})
+}
+
+const flagRadius = 3
+
 // Flag draws it on a pole at x, which reaches from the top of an area to its bottom. The label
 // flies to the right, as far as the area allows; its box is the result.
 func (m Marker) Flag(k ui.Kit, x float32, area draw.Box) draw.Box {
-	const radius = 3
 	pole, width := draw.B(x-poleWidth/2.0, area.Y, poleWidth, area.H), m.Width(k.T)
 	b := draw.B(max(min(pole.X, area.Right()-width), area.X), area.Y, width, MarkerHeight)
-	_, pole = pole.CutTop(MarkerHeight-radius, 0)
-	m.draw(k, b, radius, pole)
+	_, pole = pole.CutTop(MarkerHeight-flagRadius, 0)
+	m.draw(k, b, flagRadius, pole)
 	return b
 }
 

@@ -75,21 +75,29 @@ type Pointer struct {
 	Pending   bool    // hollow and dashed
 	Px        float32 // the largest size of the label; 0 for any that fits the row
 	Left      bool    // the label prefers the left side
+	// Ink is that of messages if zero. A Ringed one keeps its label clear of a halo.
+	Ink          draw.RGBA
+	Ringed, Bold bool
 }
 
 // Draw paints the pointer and its label within a row, and returns where they end.
 func (p Pointer) Draw(k ui.Kit, row draw.Box) float32 {
-	ink, size := k.T.Flight.Edge, min(row.H-3, 15)
+	ink, size := cmp.Or(p.Ink, k.T.Flight.Edge), min(row.H-3, 15)
 	style, w := draw.Fill(ink), k.T.Words(min(row.H-4, cmp.Or(p.Px, theme.Head))).In(ink)
 	if p.Pending {
 		style = draw.Fill(k.T.Card).Edged(k.T.Wait.Edge, 1.5).Dashed(3, 2)
 	} else if p.Committed {
 		style = draw.Fill(k.T.Card).Edged(ink, 1.5)
-	} else {
+	}
+	if p.Bold || !p.Pending && !p.Committed {
 		w = w.Bold()
 	}
+	gap := size/2 + 4
+	if p.Ringed {
+		gap += size/2 + 1
+	}
 	k.At(draw.Fx, func() { k.Triangle(draw.P(p.X, row.Y+1), draw.Up, size, style) })
-	return beside(k, row, p.X, size/2+4, w, !p.Left, p.Label, p.Short)
+	return beside(k, row, p.X, gap, w, !p.Left, p.Label, p.Short)
 }
 
 // beside writes the first text that fits a row at a gap from x, and returns where both end.
@@ -116,12 +124,4 @@ func beside(k ui.Kit, row draw.Box, x, gap float32, w draw.Words, right bool,
 		}
 	}
 	return x + gap
-}
-
-// Span writes a label above some columns, between two lines that reach to the ends of its box.
-func Span(k ui.Kit, b draw.Box, w draw.Words, label string) {
-	m, half := b.Mid(), Whole(k, b, w.At(draw.Middle), label)/2+4
-	edge, foot := draw.Edge(w.Colour, 1.2), b.Bottom()-2
-	k.Line(edge, draw.P(b.X, foot), draw.P(b.X, m.Y), draw.P(m.X-half, m.Y))
-	k.Line(edge, draw.P(b.Right(), foot), draw.P(b.Right(), m.Y), draw.P(m.X+half, m.Y))
 }

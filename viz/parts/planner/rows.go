@@ -37,7 +37,7 @@ func (s cardSizer) groupWidths(c *Client) cardWidths {
 		wide:  max(own, s.rowWidths(c.Members).wide) + margins}
 }
 
-// group lays out a group: its name, its members and its outcome.
+// group lays out a group: its name, its members, its lines and its outcome.
 func (s cardSizer) group(c *Client, width float32) Card {
 	gap := s.height(cardGapLeast, groupMargin)
 	card := Card{Client: c, Side: s.side}
@@ -55,6 +55,11 @@ func (s cardSizer) group(c *Client, width float32) Card {
 		card.Members = append(card.Members, member.shifted(inner.X, inner.Y))
 	}
 	inner.Y += height + gap/2
+	for range c.Lines {
+		line := draw.B(nodeview.Padding, inner.Y, card.Name.W,
+			s.height(lineHeightLeast, lineHeight))
+		card.Lines, inner.Y = append(card.Lines, line), line.Bottom()
+	}
 	if card.Outcome.Empty() {
 		inner.H = s.outcomeHeight(c, inner.W)
 		card.Outcome = inner

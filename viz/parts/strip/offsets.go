@@ -19,6 +19,8 @@ type Layout struct {
 	Bound func(o int64) bool
 	// Keep holds the offsets that deserve a cell of their own.
 	Keep map[int64]bool
+	// AlsoNamed holds offsets that are sized like those of the subject.
+	AlsoNamed map[int64]bool
 	// Notes are what the screen would like to write in cells.
 	Notes []string
 	// CloseUp ends the axis after the last record of the subject.
@@ -87,7 +89,8 @@ func (y *Layout) named(r *view.Record) stage.Worded {
 func (y *Layout) eachNamed(visit func(*view.Record)) {
 	in, first, hi := y.In, y.Logs[0], y.end()
 	add := func(r *view.Record) {
-		if y.Lo <= r.Offset && r.Offset < hi && in.Cue.About(first.Topic, first.Part, r) {
+		isNamed := in.Cue.About(first.Topic, first.Part, r) || y.AlsoNamed[r.Offset]
+		if y.Lo <= r.Offset && r.Offset < hi && isNamed {
 			visit(r)
 		}
 	}

@@ -43,10 +43,21 @@ func (b *draft) addCells() {
 		b.log.Select = "select " + b.in.After.PartName(b.topic, b.part) + "/" + l.Node.String()
 	}
 	b.log.Asked = b.row.MissedFetch()
+	if b.lane == &b.lanes[0] { // on another, they would seem to differ from the first one's
+		b.log.Others = b.tileWords()
+	}
 	if b.leading() == nil && l.state == down && !b.hasTable() && !b.isTransactional &&
 		!l.After.Config.Compact && logrow.Held(b.in, &l.Log, l.After.EndOffset) == nil {
 		b.log.Rest = b.unreadable()
 	}
+}
+
+// tileWords say what the grey cells of a picture with a subject are.
+func (s *partition) tileWords() []string {
+	if s.in.Cue.Subject.HasAll() {
+		return nil
+	}
+	return []string{s.in.Say("stage.other-records"), s.in.Say("stage.other-records-short")}
 }
 
 func (s *partition) unreadable() stage.Text {

@@ -40,10 +40,13 @@ func (m moment) addClients(model *stage.Model, p *plan, told []string) {
 			view.Wrote}
 		if done != nil && slices.Contains(joined, done.Kind) && in.isLatest(cards, done) &&
 			!slices.Contains(told, card.Name) {
-			client.Link = m.linkOf(done)
-		}
-		if client.Link.Host != "" && client.Link.Fails {
-			in.Explain(view.SymbolRejected)
+			if link := m.linkOf(done); link.Host != "" {
+				link.ID, link.From = card.Name+" request", card.Name
+				model.Links = append(model.Links, link)
+				if link.Fails {
+					in.Explain(view.SymbolRejected)
+				}
+			}
 		}
 		m.nameSender(card, model)
 		model.Clients = append(model.Clients, client)
@@ -82,8 +85,11 @@ func (m moment) linkOf(a *action) stage.Link {
 		host := s.hostOf(cmp.Or(a.Broker, s.leader))
 		isOutdated := a.Kind == view.Wrote && a.Step <= s.in.Cue.From && host != s.hostOf(s.leader)
 		if a.Topic == s.topic && a.Part == s.part && !isOutdated {
-			return stage.Link{Host: host, Partition: s.index, Reads: a.Kind == view.Consumed,
-				Fails: a.IsFailure()}
+			link := stage.Link{Host: host, Partition: s.index, Fails: a.IsFailure()}
+			if a.Kind == view.Consumed {
+				link.Kind = stage.Reads
+			}
+			return link
 		}
 	}
 	return stage.Link{}
@@ -92,11 +98,11 @@ func (m moment) linkOf(a *action) stage.Link {
 // client is a card with what it holds. Its records give way to its outcome.
 func (in clientsAt) client(card *clientCard, done, playing *action,
 	way float32) (c stage.Client, isReceiving bool) {
-	c = stage.Client{Name: card.Name, Tray: in.tray(playing, way)}
+	c = stage.Client{Name: card.Name, Tray: stage.Tray{Cells: in.tray(playing, way)}}
 	kept, status := in.tray(done, 1), stage.Text{Forms: []string{""}}
-	isReceiving = c.Tray != nil
+	isReceiving = c.Tray.Cells != nil
 	if !isReceiving {
-		c.Tray = kept
+		c.Tray.Cells = kept
 	}
 	if done != nil && kept == nil {
 		status.Forms[0], status.Tone = in.status(done)
@@ -122,7 +128,7 @@ func (in clientsAt) client(card *clientCard, done, playing *action,
 	a.Owners, a.Target.Say, a.Target.Tip = card.Owners, a.Say, a.Say
 	c.Actor = a.Model()
 	if c.Outcome.Text != "" {
-		c.Tray = nil
+		c.Tray.Cells = nil
 	}
 	return c, isReceiving
 }

@@ -133,7 +133,7 @@ func (in clientsAt) heldWidth(held ...heldCell) (width float32) {
 // tray is what a consumer holds after a read that has come a share of its way. The read may be nil.
 func (in clientsAt) tray(a *action, done float32) (tray []stage.Received) {
 	for _, h := range in.received(a, in.After) {
-		held := stage.Received{Cell: h.cell, Done: min(done, 1)}
+		held := stage.Received{Cell: h.cell, Left: 1 - min(done, 1)}
 		if done < 1 && h.offset >= 0 && !in.Reduced {
 			held.From = fmt.Sprintf("select %s/%s/%d", in.After.PartName(a.Topic, a.Part), a.Broker,
 				h.offset)

@@ -13,4 +13,8 @@
 // A layer is one idea of Kafka, in a file of its own and a row of the table in layers.go. It adds
 // marks at offsets, and has no coordinate. It reads Kafka's facts from the world, and decides none.
 // DrawRun plans a scene once from the models of its stops, and paints that of each moment.
+//
+// Flow has the same marks on logs that scroll, between producers and consumers. It is the picture
+// of screen=cluster, of the games and of the sandbox. The files flow*.go choose its actors, and the
+// files window*.go the offsets in view.
 package layers

@@ -1,6 +1,7 @@
 package layers
 
 import (
+	"maps"
 	"slices"
 
 	"highwater/core/log"
@@ -100,12 +101,29 @@ func (s *partition) unfolded() map[int64]bool {
 		}
 	}
 	if s.in.Cue.Parts.ShowsHere(partTombstones) {
-		for i := range s.copies.Held {
-			if c := &s.copies.Held[i]; c.Kind == view.KindTombstone && c.Topic == s.topic &&
-				c.Part == s.part {
-				offsets[c.Offset] = true
-			}
+		maps.Copy(offsets, s.tombstones())
+	}
+	return offsets
+}
+
+func (s *partition) tombstones() map[int64]bool {
+	offsets := map[int64]bool{}
+	for i := range s.copies.Held {
+		if c := &s.copies.Held[i]; c.Kind == view.KindTombstone && c.Topic == s.topic &&
+			c.Part == s.part {
+			offsets[c.Offset] = true
 		}
 	}
 	return offsets
+}
+
+// namedTombstones are those that a stop asks for, unless they would crowd out its subject.
+func (s *partition) namedTombstones() map[int64]bool {
+	const tombstonesMost = 6
+	if !s.in.Cue.Parts.Wants(partTombstones) {
+		return nil
+	} else if all := s.tombstones(); len(all) <= tombstonesMost {
+		return all
+	}
+	return nil
 }

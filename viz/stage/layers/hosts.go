@@ -26,10 +26,12 @@ func (m moment) nameHost(seat *seat, host *stage.Host) {
 			Condition: node.Condition(s.in.Current(), seat.nodes[0])}.Remark(s.in, theme.Body)
 	}
 	a.ID, a.Say, a.Owners = seat.names[0], sentenceOf(host.Label), seat.names
-	var shown []string
+	var shown, numbers []string
 	for _, id := range s.shownIn(seat) {
 		shown = append(shown, id.String())
+		numbers = append(numbers, s.in.Say("stage.broker-numbers", "list", id.Local()))
 	}
+	host.Number = strings.Join(numbers, ", ")
 	a.Nodes = strings.Join(shown, " ")
 	a.Leads = l != nil && l.state == leads
 	a.Follows = l != nil && !a.Leads && !a.Down()

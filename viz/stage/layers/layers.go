@@ -18,6 +18,9 @@ type layer struct {
 	// onLog adds the marks of one replica, and onPartition those above or between all of them.
 	onLog       func(*draft)
 	onPartition func(*partition, *stage.Model)
+	// onWindow and onWindows do the same where the logs scroll.
+	onWindow  func(*draft)
+	onWindows func(*partition, *stage.Model)
 	// marks reports whether one of them stands before an offset, so that no pile hides that place.
 	marks func(*partition, int64) bool
 	// differs reports whether two logs with the same records get other marks, and so need a host
@@ -28,17 +31,21 @@ type layer struct {
 // layers is in the order in which their marks are drawn.
 var layers = []layer{
 	{parts: []string{partWatermarks, partAcks, partFetches, partPageCache}, isImplied: true,
-		onLog: (*draft).addReplication, onPartition: (*partition).addReplication},
+		onLog: (*draft).addReplication, onPartition: (*partition).addReplication,
+		onWindow: (*draft).addRole, onWindows: (*partition).addHighWatermark},
+	{onWindows: (*partition).addLosses},
 	{parts: []string{partEpochs}, onLog: (*draft).addEpochs},
-	{parts: []string{partSequences}, onLog: (*draft).addSequences, differs: rememberOtherwise},
+	{parts: []string{partSequences}, onLog: (*draft).addSequences, differs: rememberOtherwise,
+		onWindow: (*draft).addSequences, onWindows: (*partition).addRemembered},
 	{parts: []string{partTransactions, partProducerEpochs, partProducerTimer, partCoordinator},
-		onLog: (*draft).addTransactions},
+		onLog: (*draft).addTransactions, onWindow: (*draft).addLSO},
 	{parts: []string{partCleaner}, isImplied: true, onLog: (*draft).addCleaner,
-		differs: areCompactedOtherwise},
+		differs: areCompactedOtherwise, onWindow: (*draft).addCleanedBar},
 	{parts: []string{partMTRO, partMXRO, partReports}, onLog: (*draft).addBounds,
-		onPartition: (*partition).addBounds},
-	{parts: []string{partPositions}, isImplied: true, onLog: (*draft).addPointers},
-	{parts: []string{partSegments}, onLog: (*draft).addSegments,
+		onPartition: (*partition).addBounds, onWindows: (*partition).addMTRO},
+	{parts: []string{partPositions}, isImplied: true, onLog: (*draft).addPointers,
+		onWindow: (*draft).addGroupPointers},
+	{parts: []string{partSegments}, onLog: (*draft).addSegments, onWindow: (*draft).addSegments,
 		marks: (*partition).beginsSegment, differs: rollOtherwise},
 	{parts: []string{partTable}, onLog: (*draft).addTable},
 }
@@ -47,12 +54,19 @@ var layers = []layer{
 const (
 	partAcks           = "acks"
 	partCleaner        = "cleaner"
+	partCommits        = "commits"
 	partConfigs        = "configs"
+	partController     = "controller"
 	partCoordinator    = "coordinator"
+	partDetails        = "client-details"
 	partEpochs         = "epochs"
 	partFetches        = "fetches"
+	partFollowers      = "followers"
+	partFreshTable     = "fresh-table"
+	partHash           = "hash"
 	partISR            = "isr"
 	partLeader         = "leader"
+	partLedgers        = "ledgers"
 	partMTRO           = "mtro"
 	partMXRO           = "mxro"
 	partPageCache      = "page-cache"
@@ -63,6 +77,7 @@ const (
 	partRecords        = "records"
 	partRemovalTimer   = "removal-timer"
 	partReports        = "reports"
+	partRequests       = "requests"
 	partSegments       = "segments"
 	partSequences      = "producer-state"
 	partTable          = "table"

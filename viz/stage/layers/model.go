@@ -22,6 +22,8 @@ type draft struct {
 	row  *logrow.Row
 	host *stage.Host
 	log  *stage.Log
+	// harmed is only found for a log that scrolls.
+	harmed harmedKeys
 }
 
 // add gives the log a row.

@@ -18,7 +18,28 @@ import (
 // layer is asked for by a part, and has drawn its fact if some group's ID begins with a mark.
 type layer struct{ part, mark string }
 
-var layers = []layer{
+// screen is a way to arrange the stage, with the layers that an author can name on it.
+type screen struct {
+	name   string
+	layers []layer
+}
+
+var screens = []screen{{name: "replicas", layers: replicaLayers},
+	{name: "cluster", layers: flowLayers}}
+
+var flowLayers = []layer{
+	{part: "followers", mark: "b1"},
+	{part: "watermarks", mark: "hw"},
+	{part: "isr", mark: "isr"},
+	{part: "controller", mark: "controller"},
+	{part: "transactions", mark: "lso"},
+	{part: "cleaner", mark: "compacted"},
+	{part: "positions", mark: "position-"},
+	{part: "commits", mark: "commit-"},
+	{part: "segments", mark: "segment-"},
+}
+
+var replicaLayers = []layer{
 	{part: "watermarks", mark: "LSO"},
 	{part: "epochs", mark: "epoch 0"},
 	{part: "producer-state", mark: "seq-"},
@@ -44,7 +65,7 @@ var clusters = []cluster{
 
 // lesson gives every layer something to show: a rolled and compacted segment, a committed and an
 // open transaction, and a group that has read up to that one.
-func (c cluster) lesson(parts ...string) string {
+func (c cluster) lesson(screen string, parts ...string) string {
 	compaction := "kafka"
 	if slices.Contains(parts, "mtro") {
 		compaction = "coordinated"
@@ -52,7 +73,7 @@ func (c cluster) lesson(parts ...string) string {
 	if c.partitions > 1 {
 		parts = append(parts, "partition-names")
 	}
-	return fmt.Sprintf(`lesson id=pair screen=replicas
+	return fmt.Sprintf(`lesson id=pair screen=%s
 en: Two layers
 ru: Два слоя
 
@@ -82,7 +103,8 @@ wait 30s
 say at=open why=none
 en: Open.
 ru: Открыта.
-`, c.brokers, compaction, c.partitions, c.brokers, c.partitions-1, strings.Join(parts, ", "))
+`, screen, c.brokers, compaction, c.partitions, c.brokers, c.partitions-1,
+		strings.Join(parts, ", "))
 }
 
 func open(t *testing.T, text, keys string) *app.Session {
@@ -99,12 +121,18 @@ func has(f *draw.Frame, test func(draw.Group) bool) bool {
 }
 
 func TestEveryPairOfLayersIsDrawnWholeOnEveryCluster(t *testing.T) {
+	for _, on := range screens {
+		t.Run(on.name, on.checkPairs)
+	}
+}
+
+func (on screen) checkPairs(t *testing.T) {
 	looks := []string{"lang=en&theme=light", "lang=ru&theme=dark"}
 	for n, c := range clusters {
-		for i, first := range layers {
-			for j, second := range layers[:i] {
+		for i, first := range on.layers {
+			for j, second := range on.layers[:i] {
 				t.Run(c.name+"/"+first.part+"+"+second.part, func(t *testing.T) {
-					s := open(t, c.lesson(first.part, second.part), looks[(n+i+j)%2])
+					s := open(t, c.lesson(on.name, first.part, second.part), looks[(n+i+j)%2])
 					for _, width := range []float32{320, 720} {
 						checkPair(t, s, width, first, second)
 					}

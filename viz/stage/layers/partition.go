@@ -12,8 +12,8 @@ import (
 	"highwater/viz/view"
 )
 
-// partitionsMost is how many a picture has.
-const partitionsMost = 12
+// PartitionsMost is how many a picture has.
+const PartitionsMost = 12
 
 // partition is one moment of one partition, as the layers read it.
 type partition struct {
@@ -40,6 +40,13 @@ type partition struct {
 	// The rest is set while a model is built. columns is nil for one that is only planned from.
 	*cast
 	columns *stage.Axis
+
+	// flow is set if its logs scroll. It then has the brokers that are assigned its replicas, the
+	// end of its columns, and the offsets of the records that a change has saved.
+	flow     *flow
+	replicas []api.NodeID
+	end      int64
+	saved    []int64
 }
 
 // read finds the replicas of a partition in a cluster.
@@ -107,7 +114,7 @@ func shownPartitions(in *view.Input, at int) (list []api.TP) {
 	}
 	sorting.Stable(list, api.TP.Compare)
 	list = slices.Compact(list)
-	return list[:min(len(list), partitionsMost)]
+	return list[:min(len(list), PartitionsMost)]
 }
 
 func asksForPartitions(in *view.Input) bool {
@@ -179,6 +186,7 @@ func (s *partition) offsets() stage.Offsets {
 	}
 	shown := layersOf(&s.in.Cue)
 	y := strip.Layout{In: s.in, Keep: s.unfolded(), CloseUp: s.isCloseUp(),
+		AlsoNamed: s.namedTombstones(),
 		Bound: func(o int64) bool {
 			return s.bound(o) ||
 				slices.ContainsFunc(shown,

@@ -94,12 +94,12 @@ func (s *partition) addCuts(m *stage.Model) (hasCuts bool) {
 				j := slices.IndexFunc(s.seats,
 					func(x seat) bool { return slices.Contains(x.nodes, peer) })
 				if j < 0 || peer == leader || id != leader && (j < i || j == i && peer < id) {
-					peers = append(peers, s.nodeName(peer))
+					peers = append(peers, nodeName(s.in, peer))
 				}
 				hasCuts = true
 			}
 			if peers != nil {
-				links = append(links, s.nodeName(id)+" – "+strings.Join(peers, ", "))
+				links = append(links, nodeName(s.in, id)+" – "+strings.Join(peers, ", "))
 			}
 		}
 		if ends := strings.Join(links, "; "); ends != "" {
@@ -159,14 +159,14 @@ func (s *partition) mayFetchGap(l *lane) bool {
 	return l.state == down && l.After.Config.Compact && (l.agreed == nil || s.isTransactional)
 }
 
-func (s *partition) nodeName(node api.NodeID) string {
+func nodeName(in *view.Input, node api.NodeID) string {
 	switch {
 	case node.IsController():
-		return s.in.Say("link.controller")
+		return in.Say("link.controller")
 	case node.IsBroker():
-		return s.in.Say("stage.broker", "n", cluster.Number(node))
+		return in.Say("stage.broker", "n", cluster.Number(node))
 	}
-	return s.in.After.Name(node)
+	return in.After.Name(node)
 }
 
 func (s *partition) fetches(w *cluster.World, l *lane) []cluster.Fetch {

@@ -8,6 +8,7 @@ import (
 	"highwater/core/record"
 	"highwater/explain/subject"
 	"highwater/viz/stage"
+	"highwater/viz/view"
 )
 
 // The layer of sequence numbers: those of each batch, and which of them a replica remembers.
@@ -28,7 +29,7 @@ func (b *draft) addSequences() {
 	known := b.lane.Now.Producers.Entries
 	if len(known) == 1 && known[0].Count > 0 && b.lane.state != down {
 		b.remember(stage.Text{ID: "memory", Tone: stage.State,
-			Forms: []string{b.in.Say("flow.remembers", "n", Remembered(&known[0]))}})
+			Forms: []string{b.in.Say("flow.remembers", "n", remembered(&known[0]))}})
 	}
 }
 
@@ -54,12 +55,8 @@ func (b *draft) sequenceChip(c stage.Column) (chip stage.Chip, has bool) {
 		return chip, false
 	}
 	batch := &segment.Batches[i]
-	number := fmt.Sprint(int64(batch.BaseSequence) + c.From - batch.BaseOffset)
-	text := b.in.Say("requests.seq", "n", number)
-	chip = stage.Chip{Offset: c.From, Labels: []string{text, number}, Tone: stage.Muted,
-		IsBare: true,
-		Tag: stage.Tag{ID: fmt.Sprint("seq-", c.From), Say: text,
-			Names: subject.NameSequence + " " + subject.NameSequence + ":" + number}}
+	chip = sequenceNumber(b.in, number(c.From), int64(batch.BaseSequence)+c.From-batch.BaseOffset)
+	chip.Offset, chip.Tone, chip.IsBare = c.From, stage.Muted, true
 	known, _ := l.Producers.Producer(batch.ProducerID)
 	if slices.ContainsFunc(known.Cached(),
 		func(cached log.CachedBatch) bool { return cached.LastOffset == batch.LastOffset() }) {
@@ -68,8 +65,16 @@ func (b *draft) sequenceChip(c stage.Column) (chip stage.Chip, has bool) {
 	return chip, true
 }
 
-// Remembered is the sequence numbers of the batches that a replica keeps of a producer.
-func Remembered(p *log.Producer) string {
+// sequenceNumber is the chip of one, for the record with an ID. A narrow one has only the number.
+func sequenceNumber(in *view.Input, id string, sequence int64) stage.Chip {
+	text := in.Say("requests.seq", "n", number(sequence))
+	return stage.Chip{Labels: []string{text, number(sequence)}, Tone: stage.State,
+		Tag: stage.Tag{ID: "seq-" + id, Say: text,
+			Names: subject.NameSequence + " " + subject.NameSequence + ":" + number(sequence)}}
+}
+
+// remembered is the sequence numbers of the batches that a replica keeps of a producer.
+func remembered(p *log.Producer) string {
 	if first := p.Batches[0].FirstSequence(); first != p.LastSequence() {
 		return fmt.Sprint(first, "–", p.LastSequence())
 	}
