@@ -21,7 +21,7 @@ func TestTheSandboxsPictureNamesTheCause(t *testing.T) {
 		"unread partitions": {moves: "12s; crash billing-1; restart billing-1; 55s",
 			shown: `\|Went unread\|P0: `},
 		"an isolated broker": {moves: "cut b1 b2; cut b1 b3; 1s",
-			shown: `Broker 1 – Broker 2; Broker 1 – Broker 3\|`},
+			shown: `Broker 1 – Brokers 2, 3\|`},
 	} {
 		assert.Regexp(t, c.shown, stageText(operate(t, c.moves), draw.P(1100, 560)), name)
 	}

@@ -201,7 +201,8 @@ func (p *painter) wayOf(link *Link) []draw.Pt {
 	case link.Kind == Reads:
 		way := p.wayTo(card, log)
 		slices.Reverse(way)
-		if card.Side == draw.Down && len(p.model.Footer) == 0 { // no words are in its way
+		if card.Side == draw.Down && p.window != nil && p.window.IsOneBox &&
+			len(p.model.Footer) == 0 { // no words are in its way
 			way[0].Y = min(way[0].Y, p.hosts[len(p.hosts)-1].Box.Bottom())
 		}
 		return way

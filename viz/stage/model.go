@@ -209,8 +209,9 @@ type Message struct {
 
 	// Lines are those of a Fetch's card.
 	Lines []string
-	// Finding is what the leader learns from a Fetch, above and below the end of its arrow.
-	Finding [2]string
+	// Finding is what the leader learns from a Fetch: the forms of a line above the end of its
+	// arrow, and of one below.
+	Finding [2][]string
 	// Cell is the record that it carries. That Lands if its column is free and in view.
 	Cell  logview.Cell
 	Lands bool

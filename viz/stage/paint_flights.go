@@ -63,18 +63,18 @@ func (p *painter) paintFetch(m *Message) {
 			way = draw.PathUpTo(request, theme.InOut(m.Done))
 		}
 		p.At(draw.Fx, func() { p.paintArrow(pen, way, head) })
-		if m.Done >= 1 && m.Finding[0] != "" {
+		if m.Done >= 1 && m.Finding[1] != nil {
 			p.paintFinding(m.Finding, way[len(way)-1], p.hosts[leader.host].Box)
 		}
 	})
 }
 
-func (p *painter) paintFinding(lines [2]string, tip draw.Pt, host draw.Box) {
+func (p *painter) paintFinding(lines [2][]string, tip draw.Pt, host draw.Box) {
 	const clear = 5 // of the arrow's head
 	for i, y := range [2]float32{tip.Y - clear - textRow, tip.Y + clear} {
 		row := draw.B(tip.X, y, host.Right()-tip.X-cellGap, textRow)
 		if host.Holds(row, 0) {
-			text := Text{Forms: []string{lines[i]}, Ink: p.T.Flight.Edge, IsBold: true}
+			text := Text{Forms: lines[i], Ink: p.T.Flight.Edge, IsBold: true}
 			p.At(draw.Fx, func() { text.write(p.Kit, row) })
 		}
 	}

@@ -88,6 +88,9 @@ func (f *flow) broker(seat *seat, host *stage.Host) actor.Actor {
 	case a.Follows:
 		label.State, label.Tint = []string{f.in.Say("flow.follower")}, node.InSync.Tint(f.in)
 		label.Note = text
+		if f.hasJustJoined(id) {
+			label.Note.Words = words.Bold().In(stage.Good.Pair(f.in.Theme).Edge)
+		}
 	case f.in.InSteps && state.Halted() && s != nil && f.shows(partFollowers):
 		label.Note = node.OutOfSync.Text(f.in, words)
 		if p := s.state(); p != nil && p.InISR(id) { // the controller may count one that is down

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"highwater/core/api"
+	"highwater/core/event"
 	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/text/i18n"
@@ -207,7 +208,9 @@ func (c *flowCast) showsAJoin() bool {
 		}
 		return count
 	}
-	for i := 1; i < len(c.stops) && c.names(partFollowers) && len(c.partitions) == 1; i++ {
+	isPlayed := slices.Contains(c.stops[0].Cue.Scene.Play, event.ISRChanged.String()) &&
+		c.names(partFollowers) && len(c.partitions) == 1
+	for i := 1; i < len(c.stops) && isPlayed; i++ {
 		if inSync(c.stops[i]) > inSync(c.stops[i-1]) {
 			return true
 		}

@@ -63,7 +63,7 @@ en: Back.
 		all, seen := texts(f), ""
 		if at := slices.Index(all, "Fetch"); at >= 0 {
 			seen = all[at+1]
-			if slices.Contains(all, "caught up") {
+			if slices.Contains(all, "broker 2 caught up") {
 				seen = "caught up"
 			}
 		} else if !slices.Contains(all, "not in ISR") && !slices.Contains(all, "offline") {

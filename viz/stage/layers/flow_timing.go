@@ -97,6 +97,16 @@ func (f *flow) isJoin(index int) bool {
 		f.names(partFollowers)
 }
 
+// hasJustJoined reports whether that Fetch of a follower has arrived in the step that is playing.
+func (f *flow) hasJustJoined(id api.NodeID) bool {
+	for i := range f.windows {
+		if f.isJoin(i) && f.in.Step.Events[i].Node == id && f.elapsed(i) >= landsAt {
+			return true
+		}
+	}
+	return false
+}
+
 // awaitsJoin reports whether such a Fetch is still on its way.
 func (f *flow) awaitsJoin() bool {
 	for i := range f.windows {

@@ -96,9 +96,10 @@ func (s *partition) joiningFetch(follower api.NodeID, elapsed float32) []stage.M
 		return nil
 	}
 	m := s.fetch(follower, own.EndOffset, theme.Phase(elapsed, 0, joinAsksUntil))
-	m.Finding = [2]string{s.in.Say("flow.log-ends", "n", led.EndOffset), s.in.Say("flow.caught-up")}
-	if own.EndOffset < led.EndOffset { // the high watermark is far enough
-		m.Finding[0] = "HW " + number(led.HW)
+	m.Finding[1] = []string{s.in.Say("flow.caught-up", "n", cluster.Number(follower)),
+		s.in.Say("flow.caught-up-short")}
+	if own.EndOffset == led.EndOffset { // or else it has only reached the high watermark
+		m.Finding[0] = []string{s.in.Say("flow.nothing-left")}
 	}
 	return []stage.Message{m}
 }

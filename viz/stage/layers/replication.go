@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/sim/network"
 	"highwater/viz/cluster"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/stage"
@@ -87,27 +88,46 @@ func (s *partition) addCuts(m *stage.Model) (hasCuts bool) {
 		leader = 0
 	}
 	for i := range s.seats {
-		var links []string
+		var cuts []network.Cut
 		for _, id := range s.seats[i].nodes {
-			var peers []string
 			for _, peer := range cluster.CutFrom(s.in.After, id) {
 				j := slices.IndexFunc(s.seats,
 					func(x seat) bool { return slices.Contains(x.nodes, peer) })
 				if j < 0 || peer == leader || id != leader && (j < i || j == i && peer < id) {
-					peers = append(peers, nodeName(s.in, peer))
+					cuts = append(cuts, network.Cut{A: id, B: peer})
 				}
 				hasCuts = true
 			}
-			if peers != nil {
-				links = append(links, nodeName(s.in, id)+" – "+strings.Join(peers, ", "))
-			}
 		}
-		if ends := strings.Join(links, "; "); ends != "" {
+		if cuts != nil {
 			m.Hosts[i].Cut = stage.Text{ID: "cut " + m.Hosts[i].ID, Tone: stage.Bad, IsBold: true,
-				Forms: []string{s.in.Say("link.cut") + ": " + ends, ends, links[0]}}
+				Forms: cutForms(s.in, cuts)}
 		}
 	}
 	return hasCuts
+}
+
+// cutForms name some cut links, the fullest form first. An end that all of them share stands once.
+func cutForms(in *view.Input, cuts []network.Cut) []string {
+	var links []string
+	for _, cut := range cuts {
+		links = append(links, nodeName(in, cut.A)+" – "+nodeName(in, cut.B))
+	}
+	ends := strings.Join(links, "; ")
+	for _, shared := range []api.NodeID{cuts[0].A, cuts[0].B} {
+		var numbers []string
+		for _, cut := range cuts {
+			if peer := cut.A + cut.B - shared; (cut.A == shared || cut.B == shared) &&
+				peer.IsBroker() {
+				numbers = append(numbers, number(peer.Local()))
+			}
+		}
+		if len(cuts) > 1 && len(numbers) == len(cuts) {
+			ends = nodeName(in, shared) + " – " +
+				in.Say("replicas.brokers", "list", strings.Join(numbers, ", "))
+		}
+	}
+	return []string{in.Say("link.cut") + ": " + ends, ends, in.Say("link.cut")}
 }
 
 // addFetches has what followers and their leader say to each other: a follower asks from where its

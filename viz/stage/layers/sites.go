@@ -222,13 +222,8 @@ func (f *flow) seatIndex(id api.NodeID) int {
 }
 
 func (f *flow) cutDivider(cuts []network.Cut) stage.Divider {
-	var links []string
-	for _, cut := range cuts {
-		links = append(links, nodeName(f.in, cut.A)+" – "+nodeName(f.in, cut.B))
-	}
-	text, ends := f.linkTarget(cuts[0].A, cuts[0].B), strings.Join(links, "; ")
-	text.Forms = []string{f.in.Say("link.cut") + ": " + ends, ends, f.in.Say("link.cut")}
-	text.Tone, text.IsBold = stage.Bad, true
+	text := f.linkTarget(cuts[0].A, cuts[0].B)
+	text.Forms, text.Tone, text.IsBold = cutForms(f.in, cuts), stage.Bad, true
 	return stage.Divider{Kind: stage.Break, Text: text}
 }
 
