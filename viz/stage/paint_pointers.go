@@ -63,6 +63,7 @@ func DrawPointers(k ui.Kit, list []PlacedPointer, row draw.Box, px float32) {
 // together groups sorted pointers by place. Committed offsets step just left of positions, as far
 // as an edge allows.
 func together(list []PlacedPointer, edge float32) (places [][]PlacedPointer) {
+	const labelRoom = 80
 	isPosition := func(p PlacedPointer) bool { return !p.IsCommitted }
 	for len(list) > 0 {
 		n := 1
@@ -76,6 +77,9 @@ func together(list []PlacedPointer, edge float32) (places [][]PlacedPointer) {
 			}
 		}
 		sorting.Stable(group, byPlace)
+		if n == 2 && group[0].IsCommitted && group[1].IsMinor && group[0].X-edge >= labelRoom {
+			places, group = append(places, group[:1]), group[1:] // each has its own side
+		}
 		places, list = append(places, group), list[n:]
 	}
 	return places

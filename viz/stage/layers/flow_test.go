@@ -49,7 +49,7 @@ produce shop orders key=alice value=1
 stop b2
 produce shop orders records=(bob=2, carol=3)
 
-say at=start subject=all show=(followers) why=none
+say at=start subject=all show=(followers, controller) why=none
 en: Away.
 
 start b2
@@ -66,6 +66,9 @@ en: Back.
 			if slices.Contains(all, "broker 2 caught up") {
 				seen = "caught up"
 			}
+			if slices.Contains(all, "ISR: 1, 2") {
+				seen = "recorded"
+			}
 		} else if !slices.Contains(all, "not in ISR") && !slices.Contains(all, "offline") {
 			seen = "in the ISR"
 		}
@@ -73,7 +76,8 @@ en: Back.
 			story = append(story, seen)
 		}
 	})
-	assert.Equal(t, []string{"offset 1", "offset 3", "caught up", "in the ISR"}, story)
+	assert.Equal(t, []string{"offset 1", "offset 3", "caught up", "recorded", "in the ISR"},
+		story)
 }
 
 func TestASlowConsumerShowsWhatItHasFetchedProcessedAndCommitted(t *testing.T) {

@@ -3,6 +3,7 @@ package layers
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"highwater/core/api"
 	"highwater/core/connection"
@@ -50,6 +51,12 @@ func (f *flow) controller() stage.Client {
 	case a.Down():
 		status.Tone, status.Forms = stage.Plain, []string{f.in.Say("cluster.no-quorum-short")}
 	case s.isOneOfMany:
+	case slices.ContainsFunc(s.replicas, f.hasJustJoined): // it records the leader's request
+		var members []string
+		for _, id := range slices.Sorted(slices.Values(s.state().ISR)) {
+			members = append(members, number(id.Local()))
+		}
+		status.Tone, status.Forms = stage.Good, []string{"ISR: " + strings.Join(members, ", ")}
 	case f.elected() != 0:
 		status.Forms = []string{f.in.Say("flow.elected", "n", cluster.Number(s.leader))}
 	case s.leader != 0:
