@@ -254,8 +254,8 @@ var partsByScreen = []struct {
 				"passes"},
 		{"ledgers", asCell,
 			"‡ in a machine whose producer and consumer have `keep=`, three aligned " +
-				"rows: what the producer's application has sent, the log, and what the consumer's " +
-				"has saved"},
+				"rows: what the producer's application has sent, the log, and what the " +
+				"consumer's has saved"},
 		{"fresh-table", asCell,
 			"‡ in a machine's consumer, the values that it would get if it read the " +
 				"log from the start now"},

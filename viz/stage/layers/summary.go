@@ -66,7 +66,8 @@ func (m *Summary) damageIn(tp api.TP) []*world.Damage {
 // DamagedPartitions lists those with damaged records: the worst kind first, and of one kind the
 // latest.
 func (m *Summary) DamagedPartitions() (list []api.TP) {
-	for _, d := range m.worstFirst(func(tp api.TP) bool { return slices.Contains(m.Partitions, tp) }) {
+	isUsers := func(tp api.TP) bool { return slices.Contains(m.Partitions, tp) }
+	for _, d := range m.worstFirst(isUsers) {
 		if !slices.Contains(list, d.TP) {
 			list = append(list, d.TP)
 		}
