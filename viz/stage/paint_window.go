@@ -51,10 +51,23 @@ func (r *rowPainter) paintWindow(rows func()) {
 		}
 		r.paintTags()
 		r.paintOthers()
-		_, rest = rest.CutLeft(min(r.axis.After(log.End), r.axis.Limit)-rest.X, narrowEdge)
+		_, rest = rest.CutLeft(min(r.filledTo(), r.axis.Limit)-rest.X, narrowEdge)
 		log.Rest.write(words, rest)
 		rows()
 	})
+}
+
+// filledTo is where the log's records end, or else the free places of its last file.
+func (r *rowPainter) filledTo() float32 {
+	end := r.axis.After(r.log.End)
+	for _, row := range r.log.Rows {
+		for _, mark := range row.Marks {
+			if span, isSpan := mark.(Span); isSpan && span.Look == File {
+				end = max(end, r.axis.XOf(span.To))
+			}
+		}
+	}
+	return end
 }
 
 func (r *rowPainter) paintScrolled(c *Cell) {

@@ -79,8 +79,11 @@ func NewCopies(src Source, over *Overview, cache *Cache) *Copies {
 			}
 			from := len(c.Held)
 			c.hold(n, e, cluster.Log(w, e.Node, e.Topic, e.Part), cache)
-			if e.Peer.IsClient() && isBurst { // a burst lasts until all is answered
-				c.Acks = append(c.Acks, c.Held[from:]...)
+			for _, held := range c.Held[from:] { // a burst lasts until all is answered
+				tp := api.TP{Topic: e.Topic, Partition: e.Part}
+				if e.Peer.IsClient() && isBurst && w.IsAcknowledged(e.Node, tp, held.Offset) {
+					c.Acks = append(c.Acks, held)
+				}
 			}
 			if len(c.Held) > copiesMax {
 				return &Copies{}

@@ -33,7 +33,8 @@ func (s *shot) stressed(r *view.Record) bool {
 // key. Such records get cells in every form of the log.
 func (s *shot) namedRecords(from, to int64) (list []*view.Record) {
 	const most = 8
-	if to-from > most || len(s.named.Keys) == 0 {
+	namesAll := s.in.Cue.Subject != nil && s.named.All && s.form() == asTiers
+	if to-from > most || len(s.named.Keys) == 0 && !namesAll {
 		return nil
 	}
 	for offset := from; offset < to; offset++ {

@@ -178,7 +178,10 @@ func (s *shot) offsets(f *file) string {
 	if i == 0 {
 		return s.in.Say("disk.empty")
 	}
-	from, to := f.seg.Batches[0].BaseOffset, f.seg.Batches[i-1].LastOffset()
+	return s.offsetsWords(f.seg.Batches[0].BaseOffset, f.seg.Batches[i-1].LastOffset())
+}
+
+func (s *shot) offsetsWords(from, to int64) string {
 	if from == to {
 		return s.in.Say("disk.offset", "n", from)
 	}

@@ -3,6 +3,7 @@ package disk
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -201,6 +202,16 @@ func inStore(l *log.Log, base int64) bool {
 	})
 }
 
+// fullSize is that of a segment to which the others are scaled. Where they all roll early, as by
+// age, segment.bytes would make slivers of them.
+func fullSize(limit int64, rolled []int64) int64 {
+	const shareLeast = 4
+	if len(rolled) > 0 && slices.Max(rolled) < limit/shareLeast {
+		return max(slices.Max(rolled), 1)
+	}
+	return limit
+}
+
 // along gives every segment of a log its place: as wide as its bytes, the active one as wide as it
 // may become.
 func along(l *log.Log, b draw.Box) places {
@@ -213,13 +224,12 @@ func along(l *log.Log, b draw.Box) places {
 			size[d.Base] = d.Size
 		}
 	}
-	limit := l.Config.SegmentSize()
-	for i := range l.Segments {
+	active := &l.Segments[len(l.Segments)-1]
+	for i := range l.Segments[:len(l.Segments)-1] {
 		size[l.Segments[i].BaseOffset] = int64(l.Segments[i].Size)
-		if i == len(l.Segments)-1 {
-			size[l.Segments[i].BaseOffset] = max(limit, int64(l.Segments[i].Size))
-		}
 	}
+	limit := fullSize(l.Config.SegmentSize(), slices.Collect(maps.Values(size)))
+	size[active.BaseOffset] = max(limit, int64(active.Size))
 	bases := make([]int64, 0, len(size))
 	var total int64
 	for base, n := range size {

@@ -21,7 +21,7 @@ func (s *shot) tierRecords(c *column, b draw.Box) []*view.Record {
 func (s *shot) tierCells(c *column, records []*view.Record, b draw.Box) {
 	labels := s.ageLabels(c.base)
 	if labels == nil { // it left the disk before the scene
-		labels = []string{s.in.Say("disk.offsets", "from", c.base, "to", c.end-1)}
+		labels = []string{s.offsetsWords(c.base, c.end-1)}
 	}
 	ground := logview.Log{Segment: true, ID: name(&file{base: c.base}), Say: labels[0],
 		Base: c.base, Closed: !c.active}

@@ -3,6 +3,7 @@ package mirror
 import (
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"highwater/core/log"
@@ -206,9 +207,28 @@ func (s *scene) drawGaps(l *lane, kept int64) {
 		if hasCome && recordsIn(l.runs, c) == 0 && logrow.RecordAt(s.in, l.After, c.From) == nil {
 			gap := logview.Cell{ID: fmt.Sprint(c.From), Marks: logview.Removed,
 				Note: s.in.Say("sites.gap")}
-			gap.Draw(s.Kit, s.tileBox(l, c))
+			if was := s.namedOriginal(l, c.From); was != nil {
+				missing := s.rowOf(l, draw.Box{}).Missing(was, logview.Removed,
+					s.in.Say("replicas.cleaned"))
+				missing.Draw(s.Kit, stage.Slot{Box: s.tileBox(l, c), Column: s.tileBox(l, c)}, nil)
+			} else {
+				gap.Draw(s.Kit, s.tileBox(l, c))
+			}
 		}
 	}
+}
+
+// namedOriginal is the record that a log has had at an offset, if the subject names its key.
+func (s *scene) namedOriginal(l *lane, offset int64) *view.Record {
+	if s.in.Copies == nil || s.in.Cue.Subject.HasAll() {
+		return nil
+	}
+	held := s.in.Copies.In(l.at).Last(l.Topic, l.Part, offset, s.in.Step.N)
+	if held == nil || !slices.ContainsFunc(s.in.Cue.Subject.Keys,
+		func(key subject.Key) bool { return key.Name == held.Key }) {
+		return nil
+	}
+	return &held.Record
 }
 
 // drawAbsentTiles outlines the records that a copy has yet to get, and those that a log has just

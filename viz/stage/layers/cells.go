@@ -47,6 +47,8 @@ func (b *draft) addCells() {
 		b.log.Others = b.tileWords()
 	}
 	if b.leading() == nil && l.state == down && !b.hasTable() && !b.isTransactional &&
+		!slices.ContainsFunc(b.log.Cells,
+			func(c stage.Cell) bool { return c.Shape == stage.Rumour }) &&
 		!l.After.Config.Compact && logrow.Held(b.in, &l.Log, l.After.EndOffset) == nil {
 		b.log.Rest = b.unreadable()
 	}

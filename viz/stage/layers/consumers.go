@@ -181,7 +181,10 @@ func (c *flowCast) tellsProgress(m castMember) bool {
 // several, it counts the records that it has yet to process.
 func (f *flow) progressOfMember(g *castGroup, m *world.Member) stage.Text {
 	left, d := f.unprocessed(m), f.settled.described(g)
-	if len(m.Owned) != 1 || d == nil || !m.Running || m.Owned[0].Offset < 0 {
+	hasSkipped := d != nil && slices.ContainsFunc(f.Damage, func(harm world.Damage) bool {
+		return harm.Kind == "skipped" && harm.Cause.Group == d.Name
+	}) // then no offset parts the processed records from the others
+	if len(m.Owned) != 1 || d == nil || !m.Running || m.Owned[0].Offset < 0 || hasSkipped {
 		if left == 0 {
 			return stage.Text{}
 		}

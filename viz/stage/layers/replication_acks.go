@@ -147,17 +147,18 @@ func (s *partition) lostRecords() (list []promise) {
 	return list
 }
 
-// promiseIn returns the latest promise in a column. In a folded column it stands for all of them.
+// promiseIn returns the latest promise in a column. In a folded column it stands for all that share
+// its fate.
 func promiseIn(list []promise, c stage.Column) (latest promise, ok bool) {
-	n := 0
+	var counts [broken + 1]int
 	for _, p := range list {
 		if c.From <= p.offset && p.offset < c.To {
-			latest = p
-			n++
+			latest, ok = p, true
+			counts[p.fate]++
 		}
 	}
-	if n > 1 && !c.Single() {
+	if n := counts[latest.fate]; n > 1 && !c.Single() {
 		latest.key = view.Times(n)
 	}
-	return latest, n > 0
+	return latest, ok
 }

@@ -26,10 +26,34 @@ func (b *draft) addSequences() {
 		}
 	}
 	b.add(sequenceRow, chips...)
+	b.addRecognised()
 	known := b.lane.Now.Producers.Entries
 	if len(known) == 1 && known[0].Count > 0 && b.lane.state != down {
 		b.remember(stage.Text{ID: "memory", Tone: stage.State,
 			Forms: []string{b.in.Say("flow.remembers", "n", remembered(&known[0]))}})
+	}
+}
+
+// addRecognised marks the batches whose retry the leader has recognised by their numbers.
+func (b *draft) addRecognised() {
+	w, row := b.in.After, stage.Row{Name: "recognised", Shape: stage.Tags, Rank: 9,
+		Keep: stage.KeepSpans}
+	var chips []stage.Mark
+	hasAny := false
+	for _, p := range w.Producers {
+		for _, seen := range w.Retries(p).Recognised {
+			isHere := b.log.Leads && seen.TP == b.tp()
+			hasAny = hasAny || isHere
+			if isHere && b.columns != nil && b.lane.Has.At(seen.From) != nil {
+				word := b.in.Say("requests.seen")
+				chips = append(chips, stage.Chip{Offset: seen.From, Tone: stage.State,
+					Labels: []string{word},
+					Tag:    stage.Tag{ID: "seen-" + number(seen.From), Say: word}})
+			}
+		}
+	}
+	if hasAny {
+		b.add(row, chips...)
 	}
 }
 
