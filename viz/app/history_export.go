@@ -47,7 +47,7 @@ func (s *Session) ChosenHistoryImage(width float32, hasSteps bool) *draw.Frame {
 		h.addSteps(historyview.ImageStepsMax)
 	}
 	colours := s.display.colours().OnPage(theme.Page{})
-	h.Picture = h.still.picture(colours, width-historyview.PictureMargins)
+	h.Picture = h.pictured().picture(colours, width-historyview.PictureMargins)
 	return h.Image(colours, width)
 }
 

@@ -2,7 +2,6 @@ package app
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -103,8 +102,9 @@ clock 1m`)
 	assert.NotContains(t, words, "appends")
 	image := s.HistoryImage(720)
 	assert.Less(t, image.H, float32(1300))
-	isLostTag := func(op draw.Op) bool { return op.Text == "lost" && op.Layer == draw.Over }
-	assert.True(t, slices.ContainsFunc(image.Ops, isLostTag), "traffic has not pushed it out")
+	lost := s.run().World(s.run().Timeline.Len()).Damage()[0].Records[0]
+	assert.Contains(t, drawnWords(image), lost.Value, "traffic has not pushed it out")
+	assert.Contains(t, drawnWords(image), "✗ "+lost.Key)
 
 	do(t, s, "steps next")
 	assert.Contains(t, sentWords(s)["image"], "appends")

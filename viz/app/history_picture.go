@@ -3,13 +3,18 @@ package app
 import (
 	"math"
 
+	"highwater/book/lesson"
+	"highwater/core/why"
 	"highwater/explain/subject"
+	"highwater/sim/world"
 	"highwater/viz/app/player"
 	"highwater/viz/draw"
 	"highwater/viz/parts/column"
+	"highwater/viz/parts/fateview"
 	"highwater/viz/scene"
 	"highwater/viz/theme"
 	"highwater/viz/view"
+	"highwater/viz/words/answer"
 )
 
 // onPaper is the moment on display, with its comparison, in a sandbox of its own on which nothing
@@ -25,15 +30,59 @@ func (s *snapshot) onPaper() *snapshot {
 		r = r.Running()
 		step = r.Timeline.Len()
 	}
+	still := s.stillOf(r, step)
+	still.comparison, still.incident.whatIf = s.comparison, s.incident.whatIf
+	return still
+}
+
+// stillOf rests at a step of a run, where nothing can be pressed.
+func (s *snapshot) stillOf(r *player.Run, step int) *snapshot {
 	still := &snapshot{opened: newOpened(r.Lesson, 0), library: s.library,
 		preferences: preferences{chrome: Plate, texts: s.texts, lang: s.lang, display: s.display},
 		figure:      new(player.Figure), terms: s.terms, layouts: new(layouts),
 		sandbox: new(sandboxState)}
-	still.comparison, still.incident.whatIf = s.comparison, s.incident.whatIf
 	still.playhead = player.NewPlayhead(still.figure)
 	still.playhead.Run = r
 	still.playhead.Rest(r.Plan.Beat(max(step, r.Steps[0])))
 	return still
+}
+
+// pictured is the moment of the image's picture. That of a whole history shows the cause of its
+// answer, and may say that it is an earlier one.
+func (h *sharedHistory) pictured() *snapshot {
+	played := h.lines.run().Played
+	if h.Scope != "" || h.hasOpenSteps || played == nil {
+		return h.still
+	}
+	atCause := causeOfAnswer(played, h.told.steps.Fates().Answer(h.lines.lang))
+	if atCause == nil {
+		return h.still
+	}
+	r, step := player.RunOf(atCause), atCause.Stops[1].Step
+	if step < played.Timeline.Len() {
+		const precision = 100 // ms
+		h.PictureTime = h.lines.say("summary.picture-at",
+			"time", r.TimeAfter(step).Since().MS()/precision*precision)
+	}
+	return h.lines.stillOf(r, step)
+}
+
+// causeOfAnswer follows the gravest finding that has layers. It is nil if a graver one has none, as
+// a partition that is still offline: the cluster's own picture shows that.
+func causeOfAnswer(played *lesson.Run, findings []answer.Finding) *lesson.Run {
+	for _, f := range findings {
+		var harm *world.Damage
+		if len(f.Damage) > 0 {
+			harm = &f.Damage[len(f.Damage)-1] // by then, the picture counts what the verdict does
+		}
+		atCause := played.AtCause(harm, why.Parse(f.Reason))
+		isTheAnswer := f.Tone == fateview.Bad || f.GoesOn && answer.IsHarm(f) ||
+			f.IsRemark && f.Reason != ""
+		if atCause != nil || isTheAnswer {
+			return atCause
+		}
+	}
+	return nil
 }
 
 // verdictOnPaper has the words of the sandbox's card, or is nil. Without a headline, the card's

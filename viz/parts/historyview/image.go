@@ -57,6 +57,7 @@ func (s *Summary) Image(colours *theme.Theme, width float32) *draw.Frame {
 	p.write(shortened(s.Note, imageNoteMax), colours.Words(theme.Lead), padding)
 	p.remark(s.Scope)
 	p.verdict()
+	p.remark(s.PictureTime)
 	p.picture()
 	p.table()
 	if len(s.Steps) > 0 {

@@ -30,8 +30,9 @@ type Summary struct {
 	Scope string
 	// Verdict is nil if there is nothing to say.
 	Verdict *column.Verdict
-	// Picture is only for the image.
-	Picture *draw.Frame
+	// Picture is only for the image. PictureTime says when it was, unless that is the end.
+	Picture     *draw.Frame
+	PictureTime string
 	// FollowedRow counts the table's rows from 1. It is 0 if the steps are the whole history's.
 	FollowedRow int
 	// Question is about the followed record, or empty.
@@ -181,7 +182,8 @@ func (s *Summary) hasHeadline() bool { return s.Verdict != nil && s.Verdict.Head
 // verdictRepeats reports whether the verdict says what a note of the table does.
 func (s *Summary) verdictRepeats(note fateview.Note) bool {
 	return s.hasHeadline() && strings.HasPrefix(note.Text, s.Verdict.Headline) ||
-		s.Verdict != nil && note.Detail == "" && strings.Contains(s.Verdict.News, note.Text)
+		s.Verdict != nil && strings.Contains(s.Verdict.News, note.Text) &&
+			strings.Contains(s.Verdict.News, note.Detail)
 }
 
 // stepsHeading is what stands above the steps. The remark may be empty.

@@ -6,6 +6,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/mirrormaker"
+	"highwater/core/why"
 	"highwater/explain/fate"
 	"highwater/text/markup"
 	"highwater/viz/cluster"
@@ -210,6 +211,7 @@ func (r Run) repeats(sections []fate.Section) (list []Finding) {
 	}); rows != nil {
 		f := r.about(rows, "fate.recognised")
 		f.Cause, f.Config = r.say("fate.recognised-rule"), "enable.idempotence"
+		f.Reason = why.SequenceDuplicate.Key()
 		list = append(list, f)
 	}
 	tone := fateview.Plain

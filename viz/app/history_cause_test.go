@@ -1,0 +1,158 @@
+package app
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"highwater/sim/trace"
+	"highwater/tests/support/suite"
+	"highwater/viz/draw"
+)
+
+// pictureWords are those of a history's picture, without its verdict and its table.
+func pictureWords(t *testing.T, commands string) string {
+	s := withHistory(t, strings.ReplaceAll(commands, "; ", "\n"))
+	h := s.share()
+	require.NotNil(t, h)
+	defer h.close()
+	words := drawnWords(h.pictured().picture(s.display.colours(), 720))
+	return strings.ReplaceAll("|"+strings.Join(words, "|")+"|"+h.PictureTime, "\u00a0", " ")
+}
+
+func TestAHistorysPictureShowsTheCauseOfItsAnswer(t *testing.T) {
+	const reader = "consumer c t group=g auto.offset.reset=earliest"
+	for name, c := range map[string]struct {
+		commands string
+		shown    []string
+	}{
+		"a record that the new leader lacks": {
+			commands: "cluster brokers=2; topic t replicas=2; producer p acks=1; " +
+				"produce p t records=(a=1); wait 2s; cut b2 b1; produce p t records=(gone=2); " +
+				"kill b1; wait 20s; produce p t records=(c=3); heal b2 b1; start b1; wait 20s",
+			shown: []string{"|gone|", "|will be cut here|", "|epoch 1|", "deciding moment"}},
+		"a recognised retry": {
+			commands: "cluster; topic t; producer p; produce p t records=(a=1); " +
+				"drop-response p; produce p t records=(b=2)",
+			shown: []string{"|seq 1|", "|seen before|", "|remembers seq 0–1|"}},
+		"a request that is overtaken": {
+			commands: "cluster; topic t; producer p enable.idempotence=false linger.ms=0; " +
+				"produce p t records=(z=0); drop-request p; send p t records=(a=1); wait 10ms; " +
+				"send p t records=(b=2); wait 1m",
+			shown: []string{"|request lost|", "|retry|", "|b 2 before a 1|"}},
+		"a commit behind the position": {
+			commands: "cluster; topic t; producer p; " + reader + "; " +
+				"produce p t records=(z=0); wait 12s; " +
+				"produce p t records=(a=1); wait 100ms; crash c; consumer d t group=g; wait 1m",
+			shown: []string{"|commit 1|", "|d · position 2|"}},
+		"a commit ahead of the work": {
+			commands: "cluster; topic t; producer p; " + reader + " processing=2s commit=first; " +
+				"produce p t key=k%d count=5; wait 8s; crash c; restart c; wait 2m",
+			shown: []string{"fetched to 5 · processed to 2 · committed 5"}},
+		"records that expire unread": {
+			commands: "cluster; topic t retention.ms=60000; producer p; " + reader + "; " +
+				"produce p t records=(a=1); wait 10s; close c; produce p t records=(b=2); " +
+				"wait 10m; restart c; wait 20s",
+			shown: []string{"|b|", "1 unread|"}},
+		"a roll by size": {
+			commands: "cluster; topic t segment.bytes=1048576; producer p; " +
+				"produce p t key=k%d count=3 size=400000; consume r t",
+			shown: []string{"|rolled segment|", "|active segment|", "|segment.bytes = "}},
+		"a remote read": {
+			commands: "cluster remote.log.storage.system.enable=true; topic t " +
+				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +
+				"producer p; produce p t records=(old=1); wait 1h; consume r t",
+			shown: []string{"|old|", "|Remote storage|", "|the broker reads for r|"}},
+		"a tombstone that is never copied": {
+			commands: "cluster; topic t cleanup.policy=compact segment.ms=60000 " +
+				"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; " +
+				"produce p t records=(kept=1); cluster; mirrormaker m from=1 on=2 topics=(t); " +
+				"wait 2m; close m; produce p t records=(kept); wait 2m; " +
+				"produce p t records=(b=2); wait 1h; produce p t records=(c=3); wait 1m; " +
+				"restart m; wait 2m",
+			shown: []string{"|kept|removed|", "|kept|1|"}},
+	} {
+		words := pictureWords(t, c.commands)
+		for _, word := range c.shown {
+			assert.Contains(t, words, word, name)
+		}
+	}
+}
+
+func TestAHistorysPictureBlamesNothingThatCameBeforeOrAfter(t *testing.T) {
+	for name, c := range map[string]struct{ commands, hidden string }{
+		"a later send": {hidden: "deciding moment",
+			commands: "cluster; topic t; producer p enable.idempotence=false; " +
+				"produce p t records=(z=0); drop-response p; produce p t records=(a=1); " +
+				"wait 5m; send p t records=(b=2); wait 1m"},
+		"a later setting": {hidden: "24 h",
+			commands: "cluster; topic t segment.ms=60000; producer p; produce p t records=(a=1); " +
+				"wait 2m; produce p t records=(b=2); alter t segment.ms=86400000"},
+		"an earlier crash": {hidden: "processed to 2",
+			commands: "cluster; topic t; producer p; consumer c t group=g processing=2s " +
+				"auto.offset.reset=earliest; produce p t key=k%d count=5; wait 8s; crash c; " +
+				"restart c; wait 2m; poll c pause; produce p t key=n%d count=9; poll c skip; " +
+				"poll c resume; wait 1m"},
+	} {
+		assert.NotContains(t, pictureWords(t, c.commands), c.hidden, name)
+	}
+}
+
+func TestAHistoryThatEndsInAnOutageKeepsThePictureOfItsCluster(t *testing.T) {
+	assert.Contains(t, pictureWords(t, "cluster; topic t segment.bytes=1048576; producer p; "+
+		"produce p t key=k%d count=3 size=400000; kill b1; wait 1m"), "|offline|")
+}
+
+// accidents keeps those of some random commands that a cluster accepts.
+func accidents(seed uint64) string {
+	random := rand.New(rand.NewPCG(seed, 0))
+	one := func(list string) string {
+		choices := strings.Split(list, "|")
+		return choices[random.IntN(len(choices))]
+	}
+	commands := []string{"cluster brokers=3",
+		"topic t replicas=" + one("1|2|3") + " partitions=" + one("1|1|2") +
+			one("|| retention.ms=20000 segment.ms=5000| segment.ms=5000| cleanup.policy=compact "+
+				"segment.ms=5000 delete.retention.ms=10000"),
+		"producer p " + one("acks=all|acks=1|acks=1|enable.idempotence=false"),
+		"producer x transactional.id=x", "txn x init",
+		"consumer c t group=g auto.offset.reset=earliest" +
+			one("| processing=2s commit=first| isolation.level=read_committed")}
+	for i := range 8 {
+		record := fmt.Sprintf(" t records=(%s%s)", one("a|b|c"),
+			one(fmt.Sprint("=", i, "|=", i, "|=", i, "|")))
+		fault := one("kill B|stop B|start B|start B|split brokers=(B)|split brokers=()|" +
+			"drop-response p|drop-request p|crash c|restart c|poll c rewind|txn x begin|" +
+			"elect t unclean")
+		commands = append(commands, one("send p|send p|produce p|send x")+record,
+			strings.ReplaceAll(fault, "B", one("b1|b2|b3")), "wait "+one("2ms|100ms|3s|15s|70s"))
+	}
+	p := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
+	var accepted []string
+	for _, command := range commands {
+		if p.Do(command, trace.StepsMax) == nil {
+			accepted = append(accepted, command)
+		}
+	}
+	return strings.Join(accepted, "\n")
+}
+
+func TestTheImageOfAnyAccidentIsLegible(t *testing.T) {
+	seeds := uint64(10)
+	if suite.Full {
+		seeds = 300
+	}
+	for seed := range seeds {
+		history := accidents(seed)
+		s := withHistory(t, history)
+		do(t, s, "lang "+[]string{"en", "ru"}[seed%2])
+		for _, width := range []float32{360, 720} {
+			assert.Empty(t, draw.Check(s.HistoryImage(width)), "seed %d at %v:\n%s", seed, width,
+				history)
+		}
+	}
+}
