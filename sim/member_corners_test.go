@@ -98,3 +98,29 @@ func TestAMemberLeavesACoordinatorThatIsSplitOff(t *testing.T) {
 	r, _ := playGroup(t, "consumer a t group=g; wait 10s; split brokers=(b1); produce p t; wait 2m")
 	require.EqualValues(t, 1, r.W.Groups[0].Offsets[0].Committed)
 }
+
+func TestAMemberSaysWhyItCannotGoOn(t *testing.T) {
+	const reader = " t group=g auto.offset.reset=earliest"
+	const sticky = reader + " partition.assignment.strategy=cooperative-sticky"
+	for reason, commands := range map[why.Why]string{
+		// The coordinator cannot replicate the group's record while its follower is in the ISR.
+		why.AssignmentNotStored: "consumer a" + sticky + "; consumer b" + sticky +
+			"; cut b2 b1; wait 70s",
+		// The member's new epoch is in a response that waits for that replication.
+		why.GenerationStale: "consumer a" + reader + kip848 + " commit=after processing=2s; " +
+			"wait 10s; cut b3 b1; alter t partitions=3; commit a",
+		// A cooperative member reads on during a rebalance, but cannot commit.
+		why.AssignmentAwaited: "consumer a" + sticky + " commit=after; wait 10s; " +
+			"delay response of=a api=JoinGroup by=5s; consumer b" + sticky + "; wait 3s; " +
+			"produce p t count=3",
+		// An open transaction holds the group's offset for longer than default.api.timeout.ms.
+		why.OffsetsTimedOut: "consumer a" + reader + kip848 + " enable.auto.commit=false; " +
+			"produce p t count=3; wait 10s; " +
+			"producer x transactional.id=x transaction.timeout.ms=600000; txn x init; " +
+			"txn x begin; txn x offsets of=a; restart a; wait 2m",
+		why.MemberFaultPending: "consumer a" + reader + "; drop request of=a api=Fetch",
+	} {
+		_, events := playGroup(t, commands)
+		require.Positive(t, countWhy(events, reason), reason.Key())
+	}
+}
