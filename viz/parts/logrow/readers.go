@@ -30,8 +30,8 @@ type Reader struct {
 	label, short string
 	// IsPending is set for an offset that an open transaction is committing.
 	IsPending bool
-	// atCommit is set if its group has committed this offset.
-	atCommit bool
+	// IsAtCommit is set if its group has committed this offset.
+	IsAtCommit bool
 }
 
 // FollowsAll reports whether every consumer has its pointer, and not only those of the subject.
@@ -55,7 +55,7 @@ func Readers(in *view.Input, cluster int, topic, part int32) (list []Reader) {
 	all := pointers(in, in.After, cluster, tp)
 	for _, p := range all {
 		r := Reader{Pointer: p, From: p.Offset}
-		r.atCommit = slices.ContainsFunc(all, func(other world.Pointer) bool {
+		r.IsAtCommit = slices.ContainsFunc(all, func(other world.Pointer) bool {
 			return other.Committed() && other.Group == p.Group && other.Offset == p.Offset
 		})
 		if in.Phase < 1 {
@@ -186,7 +186,7 @@ func (r Reader) Mark(in *view.Input, done float32) stage.Pointer {
 	} else if r.Committed() {
 		p.Names = subject.NameBookmark
 		in.Explain(view.SymbolCommitted)
-	} else if r.atCommit { // it may stand for both
+	} else if r.IsAtCommit { // it may stand for both
 		p.Names += " " + subject.NameBookmark
 	}
 	if r.Client != 0 {

@@ -42,6 +42,8 @@ type mark struct {
 	text, short string
 	// detail is a second line, where the log has a row for that.
 	detail string
+	// isAtCommit is set for a position that also stands for its group's committed offset.
+	isAtCommit bool
 }
 
 // names are those by which prose points at it.
@@ -50,6 +52,8 @@ func (m mark) names() string {
 	switch {
 	case m.shape == committedPointer:
 		return subject.NameBookmark
+	case m.isAtCommit:
+		return subject.PartPrefix + kind + " " + subject.NameBookmark
 	case kind == subject.NameMarker:
 		return kind
 	}
@@ -286,7 +290,8 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 	}
 	for _, r := range l.readers {
 		m := mark{Column: stage.Column{From: r.From, To: r.Offset}, shape: committedPointer,
-			id: fmt.Sprint("pointer ", r.Group, r.Client), tone: view.ToneFlight, short: r.Group}
+			id: fmt.Sprint("pointer ", r.Group, r.Client), tone: view.ToneFlight, short: r.Group,
+			isAtCommit: r.IsAtCommit}
 		member := slices.IndexFunc(s.clients, func(c client) bool { return c.group == r.Group })
 		reading := func(other logrow.Reader) bool {
 			return !other.Committed() && other.Group == r.Group
