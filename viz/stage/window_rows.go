@@ -119,7 +119,7 @@ func (p *planning) fitToWindow(r Row, row *planner.Row, c planner.Columns) {
 		row.Size, row.Least = filedGap-sizeIf(p.IsCompact || w.IsCrowded, cellGap), gapLeast
 	case r.Name == rowTags:
 		row.Size, row.Least = p.tagRoom()
-		if w.IsCrowded { // or else they would cover the words of a later row
+		if w.IsCrowded || p.hasBadgesOverFiles() { // they would cover the words of a later row
 			row.Priority = KeepWires
 		}
 	case r.InRuler:
@@ -142,6 +142,14 @@ func (p *planning) tagRoom() (usual, least float32) {
 		return filedGap, filedGap
 	case w.IsDense(p.Area.W) && w.Tags == BadgeTags:
 		return cellGap, 1
+	case p.hasBadgesOverFiles():
+		return cellGap, marginLeast
 	}
 	return 0, 0
+}
+
+// hasBadgesOverFiles reports whether a saved record's badge may hang over the name of its file.
+func (p *planning) hasBadgesOverFiles() bool {
+	return p.Window.IsRunning &&
+		slices.ContainsFunc(p.Apart[0].Hosts[0].Logs, func(log Log) bool { return log.InFiles })
 }
