@@ -93,6 +93,7 @@ func TestRunAgainByMouse(t *testing.T) {
 		for !u.Idle() {
 			u.Tick(time.Second / 60)
 		}
+		u.wheelTo("More") // on a phone, it is under the answer
 		u.click("More")
 		assert.Contains(t, u.text(), "Writes stopped for")
 		u.click("More suggestions", "again min.insync.replicas=1")

@@ -4,6 +4,7 @@ package browser
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -79,7 +80,8 @@ func TestAnEditPlaysAgainAndSkipsTheLineThatItMakesImpossible(t *testing.T) {
 func TestClickAfterEscapeOpensTheNextMenu(t *testing.T) {
 	v := visitSandbox(t, setup{w: 1440, h: 900}, "en")
 	frame, stage := v.frame(), v.box("#stage")
-	i := slices.IndexFunc(frame.Ops, func(o draw.Op) bool { return o.Text == "Group billing" })
+	title := regexp.MustCompile(`^Group billing|^billing( ·|$)`) // it may have the group's lag
+	i := slices.IndexFunc(frame.Ops, func(o draw.Op) bool { return title.MatchString(o.Text) })
 	require.GreaterOrEqual(t, i, 0)
 	group := frame.Ops[i].Box().Mid()
 	for _, object := range []string{"shop", "b2", "billing-1"} {

@@ -25,7 +25,7 @@ func TestReadingOnLeavesATryAndOnePressReturnsToIt(t *testing.T) {
 	p.pressPart("button.try")
 	p.await("the offers", `!!f.shadowRoot.querySelector("`+firstValue+`")`)
 	p.pressPart(firstValue)
-	p.await("the try", hasTry+" && "+tryCards+`[1]?.includes("duplicated")`)
+	p.await("the try", hasTry+" && "+tryCards+`[1]?.includes("written twice")`)
 	assertValue(p, true, `isWhole(part("f", ".try-panel")) && isWhole(f)`)
 	assertValue(p, true, `lastMoment("f").link.includes("again=acks%3D1")`)
 	p.do(`window.card = part("f", ".card").getBoundingClientRect()`)
