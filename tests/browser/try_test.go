@@ -99,10 +99,9 @@ func openOffers(t *testing.T, s setup, chapter, scene string) *tab {
 func TestAResultIsInViewWithItsPictureAndTheOffersStepBack(t *testing.T) {
 	const inView = `isWhole(part("f", ".live")) && isWhole(part("f", ".result"))`
 	for _, scene := range [][2]string{{"producer", "number"}, {"compaction-bug", "key-returns"}} {
-		p := openOffers(t, laptop(), scene[0], scene[1])
 		for _, s := range []setup{{w: 1440, h: 900}, laptop(), phone()} {
 			size := fmt.Sprintf("%s-%dx%d", scene[1], s.w, s.h)
-			p.resize(s)
+			p := openOffers(t, s, scene[0], scene[1])
 			p.do(`part("f", "` + firstValue + `").scrollIntoView({ block: "nearest",
 				behavior: "instant" })`)
 			p.look("offers-" + size)
