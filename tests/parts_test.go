@@ -24,7 +24,8 @@ func readPartFacts(t *testing.T) (facts []partFact) {
 	text, err := os.ReadFile("testdata/parts/facts.txt")
 	require.NoError(t, err)
 	for line := range strings.Lines(string(text)) {
-		if line = strings.TrimSpace(line); line == "" || line[0] == '#' {
+		line = strings.TrimSpace(line)
+		if line == "" || line[0] == '#' {
 			continue
 		}
 		cells := strings.Split(line, " | ")

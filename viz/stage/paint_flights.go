@@ -26,7 +26,8 @@ const turnsAt = 0.6
 // message between hosts, log is the follower's.
 func (l *Layout) ends(m *Model, message *Message) (log, leader *logPlace, card *planner.Card) {
 	near, far := message.To, message.From
-	if card = l.card(message.To); card != nil || message.Beside == message.From {
+	card = l.card(message.To)
+	if card != nil || message.Beside == message.From {
 		near, far = far, near
 	}
 	if card == nil {
@@ -198,7 +199,8 @@ func (p *painter) paintParcel(m *Message) {
 	case isRecord:
 		entered = theme.Phase(m.Done, arrives, 1)
 		at = p.detour(m, log, leader, card, theme.Phase(m.Done, 0, arrives))
-		if landing := m.Cell; entered > 0 && m.Lands {
+		landing := m.Cell
+		if entered > 0 && m.Lands {
 			landing.ID += "-landing"
 			p.Faded(entered, func() { landing.Draw(p.Kit, cell) })
 		}
@@ -243,7 +245,8 @@ func (p *painter) detour(m *Message, log, leader *logPlace, card *planner.Card,
 	done float32) draw.Box {
 	const half = signWidth / 2
 	var way []draw.Pt
-	switch y := log.records.Mid().Y; {
+	y := log.records.Mid().Y
+	switch {
 	case card == nil:
 		x := min(p.hosts[0].Box.Right()+half, p.W-half)
 		way = []draw.Pt{{X: x, Y: leader.records.Mid().Y}, {X: x, Y: y}}

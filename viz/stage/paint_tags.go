@@ -93,7 +93,8 @@ func (c *Chip) drawPill(k ui.Kit, b draw.Box) {
 		if badge.Width(k.T) > b.W+sizeIf(c.Overhangs, cellGap) {
 			continue
 		}
-		if drawn := badge.Badge(k, b.Mid()); c.Tip != "" {
+		drawn := badge.Badge(k, b.Mid())
+		if c.Tip != "" {
 			k.Hit(draw.Hit{Box: ui.Target(drawn), Tip: c.Tip, Say: c.Tip})
 		}
 		return

@@ -94,7 +94,8 @@ func (b *draft) file(index int, from, to int64) stage.Span {
 		file.Tone, file.IsSolid = stage.Plain, true
 	}
 	for _, c := range b.columns.Cols {
-		switch middle := stage.At(c.From).Toward(c.To, 0.5); {
+		middle := stage.At(c.From).Toward(c.To, 0.5)
+		switch {
 		case c.Single() || b.fileOf(c) != noFile:
 		case c.To <= from && l.SegmentIndex(c.To-1) == index:
 			file.From = middle

@@ -55,7 +55,8 @@ func (s *partition) sceneColumns(places int) []stage.Column {
 	fold := logview.Fold{To: s.end, Most: places}
 	if s.end > int64(places) {
 		for i, r := range singledOut(s.in, s.at, s.tp()) {
-			if fold.Most = places; i == 0 {
+			fold.Most = places
+			if i == 0 {
 				fold.Most = max(places, placesLeast)
 			}
 			fold.Keep(r.Offset)

@@ -36,7 +36,8 @@ func (b *draft) addScrolledCells(p *stage.Partition) {
 			p.Numbered = min(p.Numbered, c.From)
 		}
 		isAwaited := cell.Motion.Kind != stage.Rests && cell.Motion.Done == 0
-		if cell.Column = c; !isAwaited && cell.Forms != nil || cell.Count > 0 {
+		cell.Column = c
+		if !isAwaited && cell.Forms != nil || cell.Count > 0 {
 			b.log.Cells = append(b.log.Cells, cell)
 		}
 	}

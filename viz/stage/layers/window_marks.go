@@ -191,7 +191,8 @@ func (b *draft) addGroupPointers() {
 			pointers = nil
 		}
 	}
-	if row.Index = 0; f.isWhole {
+	row.Index = 0
+	if f.isWhole {
 		b.add(row, pointers...)
 	}
 }
@@ -203,7 +204,8 @@ func (b *draft) groupPointer(r logrow.Reader, g *castGroup) stage.Pointer {
 	p.Tone, p.IsRinged = f.groupTone(g), len(b.in.Moves) > 0
 	p.IsLeft, p.IsMinor = r.Committed(), !r.Committed()
 	offset := p.At.Offset
-	switch name := b.in.After.Name(r.Client); {
+	name := b.in.After.Name(r.Client)
+	switch {
 	case r.IsPending:
 		return p
 	case r.Committed() && f.shows(partPositions):
