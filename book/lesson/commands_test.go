@@ -34,10 +34,10 @@ func TestARunningClockTakesNoCommandAfterItsStop(t *testing.T) {
 	}
 }
 
-func TestOnlyAPartOfAnotherScreenIsMissing(t *testing.T) {
+func TestOnlyAPartOfAnotherArrangementIsMissing(t *testing.T) {
 	l := parseBlocks(t, "lesson id=x screen=replicas.|cluster|say at=x.")
-	assert.Empty(t, l.MissingParts([]string{"epochs", "no-such-part"}))
-	assert.Len(t, l.MissingParts([]string{"file-names"}), 1)
+	assert.Empty(t, l.MissingParts([]string{"epochs", "file-names", "no-such-part"}))
+	assert.Len(t, l.MissingParts([]string{"hash"}), 1)
 }
 
 func TestADrillNamesTheCastOfItsSetup(t *testing.T) {

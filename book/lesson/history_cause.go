@@ -7,61 +7,16 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/explain/choice"
 	"highwater/explain/subject"
 	"highwater/sim/audit"
 	"highwater/sim/world"
 )
 
-// layers are the parts of a picture that show the operands of one kind of cause.
-type layers struct {
-	screen string
-	parts  []string
-	hidden []string
-	// Their picture ends at the first event of this kind from the cause on, because that takes the
-	// operands away. It is 0 if they stay.
-	until event.Kind
-}
-
-var (
-	epochLayers = layers{screen: "replicas", parts: []string{"acks", "epochs"},
-		hidden: []string{"clients"}, until: event.Truncated}
-	offsetLayers = layers{screen: "cluster", until: event.OffsetCommitted,
-		parts: []string{"positions", "commits", "client-details"}}
-	requestLayers = layers{screen: "producer", until: event.SendDone,
-		parts: []string{"requests", "producer-state", "order"}}
-	sequenceLayers = layers{screen: "replicas", parts: []string{"producer-state", "acks"}}
-	copyLayers     = layers{screen: "mirror", parts: []string{"tiles", "losses", "positions"}}
-)
-
-// segmentLayers have the settings that are in force, so they end where one changes.
-func segmentLayers(parts ...string) layers {
-	return layers{screen: "stage", parts: parts, until: event.ConfigSet}
-}
-
-var layersOfHarm = map[audit.Kind]layers{
-	audit.Lost:        epochLayers,
-	audit.Duplicated:  requestLayers,
-	audit.Reordered:   requestLayers,
-	audit.Reread:      offsetLayers,
-	audit.Skipped:     offsetLayers,
-	audit.Resurrected: {screen: "replicas", parts: []string{"tombstones", "table"}},
-	audit.Blocked: {screen: "replicas",
-		parts: []string{"transactions", "watermarks", "positions"}},
-}
-
-// layersOfDecision are those for the reasons that explain a run without harm.
-var layersOfDecision = map[why.Why]layers{
-	why.SequenceDuplicate:   requestLayers,
-	why.LocalRetentionMs:    segmentLayers("table"),
-	why.LocalRetentionBytes: segmentLayers("table"),
-	why.SegmentOld:          segmentLayers("ages"),
-	why.SegmentFull:         segmentLayers("sizes", "size-limit", "byte-scale"),
-	why.RetentionBytes:      segmentLayers("sizes", "retention-size"),
-}
-
-// cause is where and when a history's result was decided, and what shows that.
+// cause is where a history's result was decided, and what shows that.
 type cause struct {
-	layers
+	*choice.Layer
+	// step is known only once the history has been played.
 	step   int
 	broker api.NodeID
 	tp     api.TP
@@ -72,54 +27,94 @@ type cause struct {
 // AtCause returns a history that ends on the picture of what has decided it: a harm or, if that is
 // nil, a reason. It returns nil if no layer shows that.
 func (r *Run) AtCause(harm *world.Damage, reason why.Why) *Run {
-	w := r.Timeline.World(r.Timeline.Len())
-	var c *cause
-	if harm != nil {
-		c = r.causeOfHarm(w, harm)
-	} else {
-		c = r.causeOfDecision(w, reason)
-	}
-	start := r.Stops[0]
+	w, start := r.Timeline.World(r.Timeline.Len()), r.Stops[0]
+	c := r.causeOf(w, harm, reason)
 	isOwnChoice := start.Scene.Screen != "" || start.Scene.Cast.Topics != nil
 	if c == nil || isOwnChoice {
 		return nil
 	}
-	if c.screen == requestLayers.screen && !r.hasRequests(c, w) {
+	if c.Best == subject.Requests && !r.hasRequests(c, w) {
 		if harm != nil {
 			return nil
 		}
-		c.layers = sequenceLayers
+		c.Layer = choice.Sequences
 	}
 	step := max(r.lastStepOf(c), start.Step)
 	start.Scene = subject.Scene{Name: start.Scene.Name, From: start.Scene.From}
 	p := r.Timeline.World(step).Clusters[0].Partition(c.tp.Topic, c.tp.Partition)
-	for i := 0; p != nil && c.screen == epochLayers.screen && i < len(p.Replicas); i++ {
+	// The followers' files count if the history has chosen to show them.
+	own := ScreenParts(r.Lesson.Screen)
+	isOneLog := c.IsOfOneLog && (own.Arrangement != subject.Logs || own.HidesFollowers())
+	for i := 0; p != nil && c.Best == subject.Logs && !isOneLog && i < len(p.Replicas); i++ {
 		start.Scene.Cast.Brokers = append(start.Scene.Cast.Brokers, p.Replicas[i].String())
 	}
-	start.Picture, start.Focus = c.picture(), ""
-	if c.screen != offsetLayers.screen { // the others draw one partition
-		start.Focus = c.broker.String() + "/" + w.PartName(c.tp.Topic, c.tp.Partition)
+	start.Picture, start.Focus = c.picture(c.Best, c.Layer), ""
+	start.Picture.Hide = append(start.Picture.Hide, c.Hidden...)
+	if key, isHarmed := c.firstKey(); isHarmed && c.Best == subject.Sites { // offsets may differ
+		start.Picture.Subject = &subject.Subject{Keys: []subject.Key{{Name: key}}}
+	}
+	if c.Best != subject.Flow { // the others draw one partition
+		start.Focus = c.focus(w)
 	}
 	end, framed, run := start, *r.Lesson, *r
-	end.ID, end.Step, framed.Screen = HistoryEnd, step, c.screen
+	end.ID, end.Step, framed.Screen = HistoryEnd, step, screenFor(c.Best, isOneLog)
 	run.Lesson, run.Stops = &framed, []Stop{start, end}
 	return &run
 }
 
-func (r *Run) causeOfHarm(w *world.World, harm *world.Damage) *cause {
+// causeOf finds a harm, or else the first decision for a reason. It is nil if no layer shows that.
+func (r *Run) causeOf(w *world.World, harm *world.Damage, reason why.Why) (c *cause) {
+	if harm != nil {
+		c = causeOfHarm(w, harm)
+		if c != nil {
+			c.step = r.Timeline.StepAt(harm.At)
+		}
+		return c
+	} else if choice.OfReason(reason) == nil || len(w.Clusters) > 1 {
+		return nil
+	}
+	step, e := r.firstEvent(1, func(e *event.Event) bool {
+		return e.Why == reason && e.Node.IsBroker() && !w.Topics()[e.Topic].Internal()
+	})
+	if e == nil || w.Clusters[0].Partition(e.Topic, e.Part) == nil {
+		return nil
+	}
+	c = causeOfDecision(e)
+	c.step = step
+	return c
+}
+
+// causeOfHarm is nil if the harmed partition has gone.
+func causeOfHarm(w *world.World, harm *world.Damage) *cause {
 	tp, isKnown := firstClustersPartition(w, harm)
 	p := w.Clusters[0].Partition(tp.Topic, tp.Partition)
 	if !isKnown || p == nil {
 		return nil
 	}
-	c := &cause{layers: layersOfHarm[harm.Kind], step: r.Timeline.StepAt(harm.At), tp: tp,
-		harm: harm, broker: cmp.Or(p.Leader, p.Replicas[0])}
+	c := &cause{Layer: choice.OfHarm(harm), tp: tp, harm: harm,
+		broker: cmp.Or(p.Leader, p.Replicas[0])}
 	if len(w.Clusters) > 1 {
-		c.layers = copyLayers
-	} else if harm.Cause.Reason == audit.Retention {
-		c.layers = segmentLayers("positions", "ages", "table")
+		c.Layer = choice.Copy
 	}
 	return c
+}
+
+func causeOfDecision(e *event.Event) *cause {
+	return &cause{Layer: choice.OfReason(e.Why), broker: e.Node,
+		tp: api.TP{Topic: e.Topic, Partition: e.Part}}
+}
+
+// focus names its log as focus= does.
+func (c *cause) focus(w *world.World) string {
+	return c.broker.String() + "/" + w.PartName(c.tp.Topic, c.tp.Partition)
+}
+
+// firstKey is that of the first harmed record, if there is one.
+func (c *cause) firstKey() (key string, hasKey bool) {
+	if c.harm != nil {
+		key, _ = c.harm.Records[0].Whole()
+	}
+	return key, key != ""
 }
 
 // firstClustersPartition is the one by which a picture names that of a harm: itself, or the one
@@ -138,36 +133,14 @@ func firstClustersPartition(w *world.World, harm *world.Damage) (tp api.TP, isKn
 	return api.TP{}, false
 }
 
-func (r *Run) causeOfDecision(w *world.World, reason why.Why) *cause {
-	shown, hasLayers := layersOfDecision[reason]
-	if !hasLayers || len(w.Clusters) > 1 {
-		return nil
+// picture has some layers, and keeps the first harmed record in view.
+func (c *cause) picture(in subject.Arrangement, layers ...*choice.Layer) Picture {
+	p := Picture{Subject: &subject.Subject{All: true}, Show: choice.Parts(in, layers...)}
+	if in == subject.Logs && !slices.Contains(p.Show, "byte-scale") {
+		p.Hide = []string{"byte-scale"} // or else small records would be slivers
 	}
-	step, e := r.firstEvent(1, func(e *event.Event) bool {
-		return e.Why == reason && e.Node.IsBroker() && !w.Topics()[e.Topic].Internal()
-	})
-	if e == nil || w.Clusters[0].Partition(e.Topic, e.Part) == nil {
-		return nil
-	}
-	return &cause{layers: shown, step: step, broker: e.Node,
-		tp: api.TP{Topic: e.Topic, Partition: e.Part}}
-}
-
-// picture keeps the first harmed record in view.
-func (c *cause) picture() Picture {
-	p := Picture{Subject: &subject.Subject{All: true}, Show: c.parts, Hide: c.hidden}
-	if !slices.Contains(c.parts, "byte-scale") { // or else small records would be slivers
-		p.Hide = append(slices.Clip(p.Hide), "byte-scale")
-	}
-	if c.harm == nil {
-		return p
-	}
-	first := &c.harm.Records[0]
-	if first.Offset >= 0 {
-		p.KeepFrom, p.KeepTo = first.Offset, first.Offset+1
-	}
-	if key, _ := first.Whole(); key != "" && c.screen == copyLayers.screen {
-		p.Subject = &subject.Subject{Keys: []subject.Key{{Name: key}}} // offsets may differ
+	if c.harm != nil && c.harm.Records[0].Offset >= 0 {
+		p.KeepFrom, p.KeepTo = c.harm.Records[0].Offset, c.harm.Records[0].Offset+1
 	}
 	return p
 }
@@ -180,13 +153,13 @@ func (r *Run) lastStepOf(c *cause) int {
 		}
 	}
 	step, e := r.firstEvent(c.step, func(e *event.Event) bool {
-		return e.Kind == c.until && e.Topic == c.tp.Topic &&
+		return e.Kind == c.Until && e.Topic == c.tp.Topic &&
 			(e.Part == c.tp.Partition || e.Kind == event.ConfigSet)
 	})
 	switch {
 	case e == nil:
 		return r.Timeline.Len()
-	case c.until == event.SendDone: // the response belongs to its request
+	case c.Until == event.SendDone: // the response belongs to its request
 		return step
 	}
 	return step - 1
@@ -197,7 +170,7 @@ func (r *Run) lastStepOf(c *cause) int {
 func (r *Run) hasRequests(c *cause, w *world.World) bool {
 	step := r.Timeline.Step(r.lastStepOf(c))
 	return len(w.Producers) == 1 && step.At <= r.Timeline.Step(c.step).At.Add(api.Second) &&
-		slices.ContainsFunc(step.Events, func(e event.Event) bool { return e.Kind == c.until })
+		slices.ContainsFunc(step.Events, func(e event.Event) bool { return e.Kind == c.Until })
 }
 
 // stepOfCrash is the latest before a harm in which its consumer crashed, or 0.

@@ -7,6 +7,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/why"
+	"highwater/explain/choice"
 	"highwater/explain/subject"
 	"highwater/sim/world"
 )
@@ -14,68 +15,49 @@ import (
 // historyScene is the name of the scene, unless the history gives one.
 const historyScene = "history"
 
-// usage is what a history has done outside Kafka's internal topics. It alone chooses the picture.
-type usage struct {
-	events     map[event.Kind]bool
-	partitions map[api.TP]bool // that were written to
-	firstLog   string          // of those, as focus= names it
-	sites      int
-	// isReplicated says that a topic has several replicas, and isCleaned that one is compacted.
-	isReplicated, isCleaned      bool
-	hasTransactions, rollsBySize bool
+// historyCast is who has taken part in a history, outside Kafka's internal topics. It decides which
+// arrangements can hold that.
+type historyCast struct {
+	choice.Decided
+	// partitions are those that were written to, with the broker that took the first record.
+	partitions []api.TP
+	broker     api.NodeID
 	// producers and consumers are the names of those that have acted.
 	producers, consumers []string
+	// hasFaults is set if a broker has gone down, or a replica has fallen behind.
+	hasFaults bool
 }
 
-func (r *runner) usage() usage {
-	w := r.player.World()
-	u := usage{events: map[event.Kind]bool{}, partitions: map[api.TP]bool{}, sites: len(w.Clusters)}
+func castOf(w *world.World, steps []event.Step) (c historyCast) {
 	topics := w.Topics()
-	for _, step := range r.player.Last(0) {
-		for _, e := range step.Events {
-			u.hasTransactions = u.hasTransactions || e.Kind == event.TxnState
-			u.noteClient(w, &e)
+	for _, step := range steps {
+		c.Add(w, step.Events)
+		for i := range step.Events {
+			e := &step.Events[i]
+			c.noteClient(w, e)
 			if e.Topic >= 0 && int(e.Topic) < len(topics) && topics[e.Topic].Internal() {
 				continue
 			}
-			u.events[e.Kind] = true
-			if e.Kind == event.Appended {
-				u.partitions[api.TP{Topic: e.Topic, Partition: e.Part}] = true
-				if u.firstLog == "" {
-					u.firstLog = e.Node.String() + "/" + w.PartName(e.Topic, e.Part)
-				}
-			}
-			u.rollsBySize = u.rollsBySize || e.Why == why.SegmentFull
-		}
-	}
-	// The first harm matters more than the first write.
-	for _, d := range slices.Backward(w.Damage()) {
-		if p := w.Clusters[0].Partition(d.TP.Topic, d.TP.Partition); p != nil &&
-			u.partitions[d.TP] {
-			u.firstLog = cmp.Or(p.Leader, p.Replicas[0]).String() + "/" +
-				w.PartName(d.TP.Topic, d.TP.Partition)
-		}
-	}
-	seen := map[api.TP]bool{}
-	for b := range w.AllBrokers() {
-		for _, replica := range b.Replicas {
-			if tp := replica.TP(); u.partitions[tp] {
-				u.isReplicated = u.isReplicated || seen[tp]
-				u.isCleaned = u.isCleaned || replica.Log.Config.Compact
-				seen[tp] = true
+			c.hasFaults = c.hasFaults || slices.Contains(replicaFaults, e.Kind)
+			if tp := (api.TP{Topic: e.Topic, Partition: e.Part}); e.Kind == event.Appended &&
+				!slices.Contains(c.partitions, tp) {
+				c.partitions, c.broker = append(c.partitions, tp), cmp.Or(c.broker, e.Node)
 			}
 		}
 	}
-	return u
+	return c
 }
 
-func (u *usage) noteClient(w *world.World, e *event.Event) {
-	id, list := e.Node, &u.producers
+var replicaFaults = []event.Kind{event.BrokerDown, event.ISRChanged, event.Truncated,
+	event.LimitsRaised}
+
+func (c *historyCast) noteClient(w *world.World, e *event.Event) {
+	id, list := e.Node, &c.producers
 	switch e.Kind {
 	case event.Appended: // a burst has no events of its producer
 		id = e.Peer
 	case event.ConsumerRead, event.MemberFetched, event.MemberJoined:
-		list = &u.consumers
+		list = &c.consumers
 	case event.ClientAppended, event.SendDone, event.TxnCallDone:
 	default:
 		return
@@ -85,50 +67,51 @@ func (u *usage) noteClient(w *world.World, e *event.Event) {
 	}
 }
 
-func (u usage) has(kinds ...event.Kind) bool {
-	return slices.ContainsFunc(kinds, func(kind event.Kind) bool { return u.events[kind] })
-}
-
-func (u usage) screen() string {
-	replicasDiffer := u.isReplicated &&
-		u.has(event.BrokerDown, event.ISRChanged, event.Truncated, event.LimitsRaised)
-	changesSegments := u.isCleaned || u.has(event.Rolled, event.SegmentRemoved)
-	switch {
-	case u.sites > 1:
-		return "mirror"
-	case len(u.partitions) != 1:
-	case len(u.consumers) > 0, len(u.producers) > 1: // only a flow draws them all
-	case replicasDiffer && changesSegments, u.hasTransactions && !changesSegments:
-		return "replicas"
-	case changesSegments:
-		return "stage"
-	case u.has(event.Duplicate, event.ClientRetry) && !replicasDiffer:
-		return "producer"
-	}
-	return "cluster"
-}
-
-// parts are the optional parts that a screen shows for the history.
-func (u usage) parts(screen string) (parts []string) {
-	add := func(isUsed bool, name string) {
-		if isUsed && slices.Contains(partsOf(screen), name) {
-			parts = append(parts, name)
+// cause is that of the first harm, or else of the decision that says most. Without either, it is
+// what the first log is set up to decide. isAnswer is false if it only takes part in the story.
+func (c *historyCast) cause(w *world.World) (found *cause, isAnswer bool) {
+	damage := w.Damage()
+	for i := range damage {
+		if harmed := causeOfHarm(w, &damage[i]); harmed != nil {
+			return harmed, true
 		}
 	}
-	add(true, "tiles")
-	add(screen == "producer", "requests")
-	add(u.isCleaned, "tombstones")
-	add(u.isReplicated && screen == "cluster", "followers")
-	add(u.isReplicated && screen == "cluster", "acks")
-	add(u.hasTransactions, "transactions")
-	add(u.rollsBySize, "sizes")
-	add(u.has(event.Rolled), "segments")
-	add(u.has(event.Duplicate), "producer-state")
-	add(u.has(event.MemberFetched), "positions")
-	add(u.has(event.MirrorState), "site-epochs")
-	add(u.has(event.LimitHeld, event.LimitsRaised), "mtro")
-	add(u.has(event.LimitHeld, event.LimitsRaised), "cleaner")
-	return parts
+	found = &cause{Layer: choice.Replication, broker: c.broker}
+	if c.partitions != nil {
+		found.tp = c.partitions[0]
+	}
+	p := w.Clusters[0].Partition(found.tp.Topic, found.tp.Partition)
+	switch e := c.Foremost(); {
+	case len(w.Clusters) > 1:
+		found.Layer = choice.Copy
+	case e != nil && choice.OfReason(e.Why) != nil && e.Node.IsBroker():
+		return causeOfDecision(e), true
+	case e != nil:
+		found.Layer = c.Layers()[0]
+	case p != nil && w.Broker(p.Replicas[0]).Replica(found.tp.Topic, found.tp.Partition) != nil:
+		own := w.Broker(p.Replicas[0]).Replica(found.tp.Topic, found.tp.Partition).Log
+		if layer := choice.OfSetUp(w, own, 1); layer == choice.Cleaner {
+			found.Layer = layer
+		}
+	}
+	return found, false
+}
+
+// arrangementOf is the layer's best, if that can hold what else the picture must show.
+func (c *historyCast) arrangementOf(found *cause, isAnswer bool) subject.Arrangement {
+	isSmall := len(c.partitions) == 1 && len(c.consumers) == 0 && len(c.producers) <= 1
+	switch best := found.Best; {
+	case best == subject.Sites, isAnswer && best != subject.Requests:
+		return best
+	case best == subject.Requests && isSmall && !c.hasFaults:
+		return best
+	case best == subject.Requests && isAnswer:
+		return subject.Logs
+	case !isSmall || best == subject.Requests: // only a flow draws them all
+		return subject.Flow
+	default:
+		return best
+	}
 }
 
 // setUpSteps counts the first steps, in which clusters, topics and producers are only made.
@@ -146,25 +129,42 @@ func (r *runner) setUpSteps() (steps int) {
 	return steps
 }
 
-// frameHistory gives a history that has been played its scene and its stops. The screen is known
-// only now, so the run gets a copy of the lesson.
+// frameHistory gives a history that has been played its scene and its stops, with the layers of its
+// cause and of one more decision. Those are known only now, so the run gets a copy of the lesson.
 func (r *runner) frameHistory() {
+	const layersMost = 2
 	scene := subject.Scene{Name: historyScene}
 	if len(r.scenes) > 0 {
 		scene = r.scenes[0].Scene
 	}
-	used, framed := r.usage(), *r.Lesson
-	framed.Screen = cmp.Or(scene.Screen, used.screen())
 	scene.From = r.setUpSteps()
-	start := Stop{ID: "start", Step: scene.From, Scene: scene, Say: framed.Title, Declares: true,
-		Why:     []why.Why{},
-		Picture: Picture{Subject: &subject.Subject{All: true}, Show: used.parts(framed.Screen)}}
-	hasCast := len(r.scenes) > 0 && len(r.scenes[0].cast) > 0
-	if framed.Screen != "cluster" && !hasCast { // the others draw one partition
-		start.Focus = used.firstLog
+	w, framed := r.player.World(), *r.Lesson
+	start := Stop{ID: "start", Step: scene.From, Scene: scene, Say: framed.Title, Why: []why.Why{},
+		Picture: Picture{Subject: &subject.Subject{All: true}}}
+	framed.Screen = cmp.Or(scene.Screen, screenFor(subject.Flow, false))
+	if len(w.Clusters) > 0 {
+		cast := castOf(w, r.player.Last(0))
+		found, isAnswer := cast.cause(w)
+		framed.Screen = cmp.Or(scene.Screen,
+			screenFor(cast.arrangementOf(found, isAnswer), cast.showsOneLog(w, found)))
+		others := slices.DeleteFunc(cast.Layers(),
+			func(l *choice.Layer) bool { return l == found.Layer })
+		layers := append([]*choice.Layer{found.Layer}, others[:min(len(others), layersMost-1)]...)
+		arrangement := ScreenParts(framed.Screen).Arrangement
+		start.Picture = found.picture(arrangement, layers...)
+		hasCast := len(r.scenes) > 0 && len(r.scenes[0].cast) > 0
+		if arrangement != subject.Flow && !hasCast && found.broker != 0 {
+			start.Focus = found.focus(w) // the others draw one partition
+		}
 	}
 	end := start
 	end.ID, end.Step = HistoryEnd, r.player.Len()
 	start.Line = framed.Title
 	r.Lesson, r.Stops = &framed, []Stop{start, end}
+}
+
+// showsOneLog reports whether the followers of a cause's partition would add nothing.
+func (c *historyCast) showsOneLog(w *world.World, found *cause) bool {
+	p := w.Clusters[0].Partition(found.tp.Topic, found.tp.Partition)
+	return found.IsOfOneLog && (!c.hasFaults || p == nil || len(p.Replicas) == 1)
 }

@@ -36,7 +36,6 @@ type Lesson struct {
 	// History is nil unless LoadHistory has made the lesson.
 	History *History
 
-	declaresParts bool
 	declaresClock bool
 	sceneScreens  []string
 	// offersOnlyWritten keeps the general faults out of the menu "What if".
@@ -139,9 +138,8 @@ type Stop struct {
 	Remedies []Remedy
 	// Incidents are offered until the user's first action. A challenge has none.
 	Incidents []Incident
-	// Picture is what the stop declares. Declares is set if the file has any show= or hide=.
-	Picture  Picture
-	Declares bool
+	// Picture is what the stop declares.
+	Picture Picture
 	// Cure is the change that the stop offers; nil if there is none or it is already in effect.
 	Cure *Cure
 	// Outcome names the outcome that the picture shows, and Slider the parameter that the reader

@@ -82,14 +82,14 @@ func TestSubjectsAndOutcomesAreChecked(t *testing.T) {
 
 func TestASubjectHoldsUntilTheNextOne(t *testing.T) {
 	run, err := playScene("say at=a subject=(key:alice, client:ap)\nen: A.\n\n" +
-		"say at=b hide=(epochs)\nen: B.\n\nsay at=c subject=none\nen: C.\n")
+		"say at=b hide=(hash)\nen: B.\n\nsay at=c subject=none\nen: C.\n")
 	require.NoError(t, err)
 	assert.Equal(t, []subject.Key{{Name: "alice"}}, run.Stops[1].Picture.Subject.Keys)
 	assert.Nil(t, run.Stops[2].Picture.Subject)
 	require.Len(t, run.Failed, 1)
 	assert.ErrorContains(t, run.Failed[0], "did you mean app?")
 	require.Len(t, run.Warnings, 1)
-	assert.ErrorContains(t, run.Warnings[0], `the stage screen has no part "epochs"`)
+	assert.ErrorContains(t, run.Warnings[0], `the stage screen has no part "hash"`)
 }
 
 func TestWhatTheClusterScreenIgnoresGetsAWarning(t *testing.T) {

@@ -1,15 +1,26 @@
 package lesson
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
+
+	"highwater/explain/subject"
 )
 
-// partsOf returns the parts that a screen has.
-func partsOf(screen string) (names []string) {
+// partsOf returns the parts that a screen can draw: those of all screens with its arrangement.
+func partsOf(name string) (names []string) {
+	for _, s := range screens {
+		if s.arrangement == screenNamed(name).arrangement {
+			names = slices.Concat(names, listedParts(s.name), s.layers, s.hidden)
+		}
+	}
+	return names
+}
+
+// listedParts are those that the table lists for a screen.
+func listedParts(screen string) (names []string) {
 	for _, group := range partsByScreen {
-		if group.screens == nil || slices.Contains(group.screens, cmp.Or(screen, "stage")) {
+		if group.screens == nil || slices.Contains(group.screens, screen) {
 			for _, p := range group.parts {
 				names = append(names, p.name)
 			}
@@ -52,7 +63,8 @@ func (l *Lesson) MissingParts(names []string) (warnings []error) {
 
 // needsMachineFor reports whether the lesson would draw a part only with a running clock.
 func (l *Lesson) needsMachineFor(name string) bool {
-	hasRequests := slices.Contains(append([]string{l.Screen}, l.sceneScreens...), "producer")
+	hasRequests := slices.ContainsFunc(append([]string{l.Screen}, l.sceneScreens...),
+		func(screen string) bool { return l.arrangementAt(screen) == subject.Requests })
 	return !l.IsMachine() && (name == "ledgers" || name == "requests" && !hasRequests)
 }
 

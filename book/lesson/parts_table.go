@@ -87,8 +87,7 @@ var partsByScreen = []struct {
 				"form piles"},
 		{"page-cache", asSpan, "† the records that are not flushed"},
 		{"segments", asSpan,
-			"‡ an outline around the records of each segment, with an age of an " +
-				"hour or more"},
+			"‡ each segment as a file under its label, with an age of an hour or more"},
 		{"cleaner", asPointer, "‡ the cleaner of a compacted log, and how far that is compacted"},
 		{"producer-state", asChip,
 			"‡ each record's sequence number, which is pale once the replica no " +
@@ -190,6 +189,9 @@ var partsByScreen = []struct {
 				"`subject=all`, it lists every condition and the first remedy"},
 	}},
 	{[]string{"index"}, []part{
+		{"indexes", asDiagram,
+			"files in bytes with the marks of their indexes and what a search has read, unless " +
+				"hidden. The next two parts need it"},
 		{"offset-index", asDiagram, "the entries of the offset index"},
 		{"time-index", asDiagram, "the entries of the time index"},
 	}},
@@ -198,6 +200,9 @@ var partsByScreen = []struct {
 		{"source-notes", asDiagram, "how each source is stored"},
 	}},
 	{[]string{"start"}, []part{
+		{"recovery", asDiagram,
+			"files in bytes with a ring around those that a start checks, unless hidden. " +
+				"`startup` needs it"},
 		{"startup", asDiagram, "the table of what a starting broker goes by to recover its log"},
 		{"page-cache", asDiagram, "the recovery point, in the table of `startup` and on the log"},
 		{"snapshot", asDiagram, "the row for the producer snapshot in the table of `startup`"},

@@ -105,11 +105,10 @@ func (l *Lesson) checkPicture(b *Block) error {
 	if err != nil {
 		return err
 	}
-	_, hasSubject, err := parseSubject(ln)
+	_, _, err = parseSubject(ln)
 	if err != nil {
 		return err
 	}
-	l.declaresParts = l.declaresParts || p.Show != nil || p.Hide != nil || hasSubject
 	hasNote := slices.ContainsFunc(b.Says, func(c CaseSay) bool { return c.Note != Say{} })
 	switch {
 	case hasNote && p.NoteAt == "":

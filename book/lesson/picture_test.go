@@ -23,7 +23,6 @@ func TestAStopDeclaresItsPicture(t *testing.T) {
 		"say at=full focus=b1 show=(epochs, acks) hide=table keep=3..7\nru: Два.\n" +
 		"note ru: LEO равен {b1.leo}\n")
 	require.NoError(t, err)
-	require.True(t, stops[0].Declares)
 	require.Equal(t, Picture{Show: []string{"epochs", "acks"}, Hide: []string{"table"}, KeepFrom: 3,
 		KeepTo: 8, Note: Say{RU: "LEO равен 0", EN: "LEO равен 0"}, NoteAt: "b1"}, stops[1].Picture)
 }

@@ -36,7 +36,7 @@ func (r *runner) stop(b *Block, ln line.Line) error {
 	}
 	picture.Subject, picture.Time = r.subject, r.time
 	s := Stop{ID: ln.Value("at"), Step: step, Focus: ln.Value("focus"), Picture: picture,
-		Declares: r.Lesson.declaresParts, Pace: int(ln.Number("pace", 100)),
+		Pace:    int(ln.Number("pace", 100)),
 		Sandbox: ln.Verb == "sandbox", Forecast: ln.Value("forecast")}
 	_, s.Advice = ln.Get("advice")
 	cure, cured := r.cure(ln)

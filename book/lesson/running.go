@@ -3,6 +3,7 @@ package lesson
 import (
 	"errors"
 
+	"highwater/explain/subject"
 	"highwater/sim/line"
 )
 
@@ -12,7 +13,7 @@ func (l *Lesson) checkRunningClock(found *problems) {
 	if !l.declaresClock {
 		return
 	}
-	if l.Screen != "cluster" {
+	if l.Arrangement() != subject.Flow {
 		found.add(l.Blocks[0].At, errors.New("clock=running needs screen=cluster"))
 	}
 	started := false

@@ -190,7 +190,7 @@ func (r *runner) resolveCasts() {
 			case slices.Contains(r.names, name), hasTopic(r.player.World(), name):
 				cast.Topics = append(cast.Topics, name)
 				isInternal := name == metadata.ConsumerOffsets || name == metadata.TransactionState
-				if isInternal && cmp.Or(mark.Screen, r.Lesson.Screen) == "cluster" {
+				if isInternal && r.Lesson.arrangementAt(mark.Screen) == subject.Flow {
 					r.Warnings = append(r.Warnings, &Error{r.Lesson.Name, mark.line,
 						fmt.Errorf("cast=: the cluster screen does not draw the internal topic %s",
 							name)})

@@ -45,7 +45,7 @@ func TestMistakesInAScene(t *testing.T) {
 		"scene a\nscene b" + stop: "scene a has no stop",
 		"scene a\nsay at=x\nen: X\n\nscene a" + stop: `duplicate scene "a"`,
 		"scene a play=(apend)" + stop:                `there is no event "apend"`,
-		"scene a large=(epochs)" + stop:              `this screen has no part "epochs"`,
+		"scene a large=(hash)" + stop:                `this screen has no part "hash"`,
 		"scene a control=size" + stop:                `the lesson has no param "size"`,
 		"scene a as=switch" + stop:                   "add control=",
 		"scene a control=value as=switch" + stop:     "needs two values=",

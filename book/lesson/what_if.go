@@ -171,7 +171,7 @@ func (r *Run) Try(w *WhatIf) (tl *trace.Timeline, ending Stop, err error) {
 	tl, end := p.Timeline(), p.World()
 	climax := &r.Stops[Climax(r.Stops, left.Scene.Name)]
 	ending = Stop{ID: climax.ID, Step: tl.Len(), Picture: climax.Picture, Scene: climax.Scene,
-		Declares: climax.Declares, Premise: cmp.Or(w.premise, climax.Premise),
+		Premise: cmp.Or(w.premise, climax.Premise),
 		Outcome: climax.Outcome,
 		outcome: outcome{name: climax.Outcome, since: min(climax.outcome.since, left.Step),
 			cases: slices.Clone(climax.outcome.cases)}}

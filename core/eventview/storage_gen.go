@@ -55,6 +55,7 @@ type LookedUpFields struct {
 	ScannedBytes int64
 	Position     int64 // in the segment, at which the scan began
 	SegmentBase  int64
+	TimestampMS  int64 // that was asked for, if no offset was
 }
 
 // LookedUp reads the fields of e.
@@ -63,6 +64,7 @@ func LookedUp(e *event.Event) LookedUpFields {
 		ScannedBytes: e.A,
 		Position:     e.B,
 		SegmentBase:  e.C,
+		TimestampMS:  e.D,
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"highwater/core/api"
+	"highwater/explain/choice"
 	"highwater/explain/subject"
 	"highwater/viz/app/player"
 	"highwater/viz/app/sandbox"
@@ -56,15 +57,15 @@ func (s *snapshot) siteControls() (list []Control) {
 // sitesInput completes a frame of the sandbox's two sites. It reads no more than the last steps.
 func (s *snapshot) sitesInput(in *view.Input, r *player.Run) {
 	const recentTicks = int(api.Second / player.TickLength)
-	parts := []string{"tiles", "positions", "losses", "costs", "state-graph"}
+	parts := append(choice.Parts(subject.Sites, choice.Copy), "costs", "state-graph")
 	if w := r.World(r.Timeline.Len()); len(w.Members)+len(cluster.ConsumerList(w)) > 0 {
 		parts = append(parts, "group-sync")
 	}
-	if declared := r.AnswerParts("mirror"); declared != nil && s.followsExample() {
+	if declared := r.AnswerParts(subject.Sites); declared != nil && s.followsExample() {
 		parts = declared
 	}
 	in.Cue = view.Cue{Subject: &subject.Subject{All: true},
-		Parts: subject.Parts{ByName: true, Shown: parts}}
+		Parts: subject.Parts{ByName: true, Shown: parts, Arrangement: subject.Sites}}
 	in.Screen = s.sandboxBar(pictures.Screen{})
 	if in.Phase < 1 && r.IsTick(in.Step.N) { // a tick is too short for a flight
 		in.After, in.Phase = in.Before, 1

@@ -53,17 +53,8 @@ func TestTheFullPictureHasEveryRecordAndKeepsTheOutcome(t *testing.T) {
 		[]string{"carol", "leader epoch 0", "Zombie rejected"})
 }
 
-func TestALessonThatDeclaresNothingKeepsTheWordSearch(t *testing.T) {
+func TestACaptionNamesNoPart(t *testing.T) {
 	cues := cuesOf(t, "say at=a\nen: An election.", "say at=b\nen: The leader epoch; a tombstone.")
 	assert.False(t, cues[0].Parts.Wants("epochs"))
-	assert.True(t, cues[1].Parts.Wants("epochs"))
-	assert.True(t, cues[1].Parts.Wants("tombstones"))
-}
-
-func TestBuiltInLessonsDeclareTheirParts(t *testing.T) {
-	s := open(t, Options{})
-	for _, l := range allLessons(t, s) {
-		do(t, s, "lesson "+l.ID)
-		assert.True(t, s.run().Stops[0].Declares, l.ID)
-	}
+	assert.Equal(t, cues[0].Parts, cues[1].Parts)
 }

@@ -2,8 +2,8 @@
 // buttons, and the strip with the timeline. In a narrow frame the column is under the screen.
 //
 //	┌ header ───────────────────────────┐
-//	│ what is said,  │ screen: viz/screen/disk,│
-//	│ asked and done │ viz/screen/wire, …      │
+//	│ what is said,  │ the stage, or    │
+//	│ asked and done │ another screen   │
 //	├────────────────┴──────────────────┤
 //	│ transport and timeline            │
 //	└───────────────────────────────────┘

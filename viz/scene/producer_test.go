@@ -14,7 +14,6 @@ import (
 	"highwater/text/i18n"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/screen/disk"
 	"highwater/viz/screen/wire"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -77,7 +76,7 @@ func TestEveryMomentOfAProducerIsFaultless(t *testing.T) {
 // TestEveryMomentOfReplicasIsFaultless: the same of a partition with up to four replicas, of which
 // the storage stage shows the one that is selected, with its records in every size.
 func TestEveryMomentOfReplicasIsFaultless(t *testing.T) {
-	list := tapesOf(t, disk.Files{}, "replication/", "")
+	list := tapesOf(t, filesScreen{}, "replication/", "")
 	faultless(t, list)
 	for _, p := range list {
 		for _, size := range sizes {

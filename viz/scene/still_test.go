@@ -7,7 +7,6 @@ import (
 
 	"highwater/assets"
 	"highwater/text/i18n"
-	"highwater/viz/screen/disk"
 	"highwater/viz/story"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -22,7 +21,7 @@ func still(t testing.TB, f *film, step int, phase float32, w, h float32) *view.I
 	plan := story.Make(f, nil, nil)
 	in := &view.Input{W: w, H: h, Theme: theme.Light(), Texts: texts, Lang: i18n.EN, Cache: cache,
 		Overview: view.NewOverview(f, cache), Phase: phase, View: view.View{Zoom: 1},
-		Screen: disk.Files{}}
+		Screen: filesScreen{}}
 	in.After = f.World(step)
 	in.Before = in.After
 	if step > 0 {

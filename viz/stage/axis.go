@@ -23,6 +23,8 @@ type Axis struct {
 	widths []float32
 	// quiet marks the columns outside the subject; nil in the full picture.
 	quiet []bool
+	// begins marks those that begin a segment, and so stand apart. It may be nil.
+	begins []bool
 	// Elides is set if a column of several offsets is an ellipsis rather than a pile.
 	Elides bool
 	// Limit is the right edge of a window, which may have free places after the columns.
@@ -58,6 +60,9 @@ func (a *Axis) At(o int64) float32 {
 	at := float32(i)
 	for _, width := range a.widths[:min(i, len(a.widths))] {
 		at += width - 1
+	}
+	for j := range min(i+1, len(a.begins)) {
+		at += a.gapBefore(j)
 	}
 	if i == len(a.Cols) && i > 0 {
 		at += float32(o - a.Cols[i-1].To)
@@ -136,7 +141,7 @@ func (a *Axis) Ruler(k ui.Kit, row draw.Box, px float32) {
 	const quietLeast = 22
 	for i, c := range a.Cols {
 		isPile := !c.Single() && !a.Elides
-		if a.quiet != nil && a.quiet[i] && (isPile || a.Width(c.From) < quietLeast) {
+		if a.IsQuiet(i) && (isPile || a.Width(c.From) < quietLeast || a.begins != nil) {
 			continue
 		}
 		logview.Offset(k, draw.B(a.Left(c.From), row.Y, a.Width(c.From), row.H), c.From, c.To, px)

@@ -2,6 +2,7 @@ package stage
 
 import (
 	"fmt"
+	"math"
 	"slices"
 
 	"highwater/viz/parts/logview"
@@ -25,6 +26,11 @@ type Offsets struct {
 	// Keys are those that the stop names, and Notes what it would like to write in cells.
 	Keys, Notes []string
 
+	// Bases, if set, are where segments begin. Only the Named records then have cells.
+	Bases []int64
+	// IsEven gives every record of those segments the width of a cell, even in a pile.
+	IsEven bool
+
 	HasSubject bool
 	// IsCloseUp ends the axis after the last record of the subject.
 	IsCloseUp bool
@@ -40,6 +46,8 @@ type Worded struct {
 	Key, Value string
 	// Signs are other words that it must hold, and Gap those that its gap would like to.
 	Signs, Gap []string
+	// Weight says which records of segments lose their cells first.
+	Weight Weight
 }
 
 func (w *Worded) width(t *theme.Theme) float32 {
@@ -104,7 +112,11 @@ type Stops struct {
 // Widths returns the width that the axis needs for its records to be read, and the greatest width
 // that it can use.
 func (s Stops) Widths() (neededWidth, maxWidth float32) {
-	const columnsNeeded = 7
+	const columnsNeeded, filedLeastShare = 7, 0.8
+	if s.isFiled() {
+		width := s.flow(math.MaxFloat32, 1).width
+		return float32(width * filedLeastShare), width
+	}
 	if !s.hasAll() {
 		sums := s.subjectColumns(s.namedWidths(), tilesUsual).sums
 		return sums[equalWidth], sums[easyWidth]
@@ -117,6 +129,9 @@ func (s Stops) Widths() (neededWidth, maxWidth float32) {
 
 // Axis lays the offsets of all stops out in a width, folding those that matter least.
 func (s Stops) Axis(x, width float32) Axis {
+	if s.isFiled() {
+		return s.flow(width, 1).line(0, x, x+width)
+	}
 	if !s.hasAll() {
 		if a, fits := s.subjectAxis(x, width); fits {
 			return a
@@ -125,6 +140,11 @@ func (s Stops) Axis(x, width float32) Axis {
 	minPitch, _ := s.pitches()
 	columnsMax := max(int(width/minPitch), columnLimitMin)
 	return s.widen(s.columns(x, width, columnsMax), width)
+}
+
+// isFiled reports whether the columns are those of segments.
+func (s Stops) isFiled() bool {
+	return slices.ContainsFunc(s.List, func(y *Offsets) bool { return y.Bases != nil })
 }
 
 func (s Stops) hasAll() bool {

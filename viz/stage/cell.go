@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -35,6 +36,11 @@ type Cell struct {
 	Motion     Motion
 	// Tag stands on its lower edge, and says what has become of it.
 	Tag Chip
+	// Lines stand in a Sized cell. HasNeighbours keeps a Numbered one from swelling.
+	Lines         []Text
+	HasNeighbours bool
+	// Loss takes the place of a pile's offsets, and counts the records that have left it.
+	Loss Text
 	// Trace is the colour of a removed record that the cleaner has yet to reach.
 	Trace draw.RGBA
 }
@@ -58,6 +64,10 @@ const (
 	Ellipsis                   // offsets that the picture leaves out
 	Gap                        // the same, with their number
 	Rumour                     // two lines on a record that has not reached this log
+	Tile                       // a record without words, in the colour of its segment
+	Hole                       // the outline of records that a file has lost, with their number
+	Sized                      // a record without a key, as wide as its bytes
+	Numbered                   // the same if it is singled out, with its offset as its Notes
 )
 
 // Timer is a ring on a cell that runs out. Without labels, there is none.
@@ -155,6 +165,8 @@ func (c *Cell) Draw(k ui.Kit, s Slot, extra func(draw.Box)) {
 		c.drawPile(k, s)
 	case Ellipsis:
 		c.drawEllipsis(k, s.Column)
+	case Sized, Numbered:
+		c.drawSized(k, s)
 	case Gap:
 		words := k.T.Words(theme.Body)
 		if s.IsOff {
@@ -198,6 +210,9 @@ func (c *Cell) drawAt(k ui.Kit, b draw.Box, isOff bool) {
 	case Sheaf:
 		c.drawSheaf(k, b)
 		return
+	case Hole:
+		c.drawHole(k, b)
+		return
 	}
 	cell := c.FormIn(k.T, b)
 	isThere := cell.Marks&(logview.Removed|logview.Missed) == 0 && c.Selects != nil
@@ -210,7 +225,11 @@ func (c *Cell) drawAt(k ui.Kit, b draw.Box, isOff bool) {
 		plate := draw.Fill(k.T.Paper).Round(logview.Radius(b)) // a marker's name has no ground
 		k.At(draw.Boxes, func() { k.Rect(b, plate) })
 	}
-	cell.Draw(k, b)
+	if c.Shape == Tile {
+		cell.Draw(k, logview.TileBox(b))
+	} else {
+		cell.Draw(k, b)
+	}
 	if c.Selects == nil && c.Tip != "" {
 		k.Hit(draw.Hit{Box: b, Tip: c.Tip, Say: c.Tip})
 	}
@@ -234,6 +253,9 @@ func (c *Cell) drawPile(k ui.Kit, s Slot) {
 	case GamePile:
 		stack = logview.MorePile
 	}
+	if c.Forms != nil { // it has the colour of its segment
+		style = c.Forms[0].Tint.Style(1, 5)
+	}
 	if c.IsLost {
 		style = logview.LostStyle(k.T).Round(logview.Radius(b))
 	}
@@ -243,6 +265,12 @@ func (c *Cell) drawPile(k ui.Kit, s Slot) {
 		return
 	}
 	s.Box = b.Pad(2, min(8, b.H/9))
+	if c.Forms != nil {
+		k.Group(draw.Group{ID: c.Forms[0].ID, Role: draw.RoleRecord, Say: c.Forms[0].Say,
+			Names: c.Forms[0].Names, Box: s.Box}, func() { stack(k, s.Box, c.Count, style, px) })
+		k.Hit(draw.Hit{Box: s.Column, Tip: c.Tip, Say: c.Tip, Line: cmp.Or(c.Selects...)})
+		return
+	}
 	c.Motion.Draw(k, s, func(b draw.Box) { stack(k, b, c.Count, style, px) })
 	k.Hit(draw.Hit{Box: ui.Target(s.Box), Tip: c.Tip, Say: c.Tip})
 }
@@ -262,6 +290,18 @@ func (c *Cell) drawSheaf(k ui.Kit, b draw.Box) {
 		}
 	})
 	cell.Draw(k, b)
+}
+
+func (c *Cell) drawHole(k ui.Kit, b draw.Box) {
+	tile, style := logview.TileBox(b), draw.Edge(k.T.Card.Mix(k.T.Mute, 0.45), 1).Dashed(2, 3)
+	if !c.Single() {
+		tile.X, tile.W = b.X, b.W
+	}
+	if c.IsLost {
+		style = logview.LostStyle(k.T)
+	}
+	k.At(draw.Boxes, func() { k.Rect(tile, style.Round(min(5, tile.W/4))) })
+	logview.Whole(k, tile, k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle), c.Notes...)
 }
 
 func (c *Cell) drawEllipsis(k ui.Kit, b draw.Box) {

@@ -36,12 +36,6 @@ type Client struct {
 	Busy float32
 }
 
-// Gauge compares a quantity with its limit.
-type Gauge struct {
-	Labels []string
-	Share  float32
-}
-
 // Request is a client's message, on its way to a host or back. Without a host, there is none.
 type Request struct {
 	Host, Label string
@@ -210,18 +204,4 @@ func (p *painter) paintGroup(c *Client, frame *planner.Card) {
 		}
 		p.paintOutcome(k, &c.Actor, frame.Outcome)
 	})
-}
-
-func (p *painter) paintGauges(gauges []Gauge, row draw.Box) {
-	for i, g := range gauges {
-		bar := columnOf(row, i, len(gauges))
-		p.At(draw.Boxes, func() {
-			p.Rect(bar, draw.Fill(p.T.Panel))
-			if width := bar.W * min(g.Share, 1); width >= 1 {
-				p.Rect(draw.B(bar.X, bar.Y, width, bar.H), draw.Fill(p.T.Gone.Fill).MayCross())
-			}
-		})
-		nodeview.Text{Forms: g.Labels, Words: p.T.Words(theme.Tiny).At(draw.Middle)}.
-			Write(p.Kit, bar)
-	}
 }

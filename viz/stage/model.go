@@ -58,6 +58,12 @@ type Host struct {
 	Label nodeview.Label
 	// Memory follows the label, and says what the broker knows.
 	Memory Text
+	// Details follow that, where the label stands above the logs.
+	Details []Text
+	// Interim says what the cleaner has done, until the host has an outcome.
+	Interim string
+	// Bridge, if it has an ID, keeps a gap above the host.
+	Bridge Bridge
 	// Chip stands after the logs. Without labels, there is none.
 	Chip Chip
 	// Cut names the links that are down.
@@ -98,6 +104,12 @@ type Log struct {
 	Rows []Row
 	// InFiles is set if its segments have the grounds.
 	InFiles bool
+	Cursors []Cursor
+	// Body is OneLine for all logs of a scene, or for none. Shelf is for one that is OnShelf, and
+	// Room for one that is Replaced.
+	Body  Body
+	Shelf Shelf
+	Room  Room
 
 	// The rest is for a log that scrolls.
 
@@ -133,6 +145,8 @@ type Row struct {
 	// Title stands before the first column.
 	Title Text
 	Marks []Mark
+	// Room is that of an Inset.
+	Room Room
 }
 
 // RowShape is what a row holds, and so how high it is.
@@ -150,6 +164,15 @@ const (
 	Wire      // for a message between two hosts
 	Countdown // likewise
 	Air       // for a note, which can also use a Wire
+	Labels    // of segments
+	Beside    // a file that lies beside the log
+	Arcs
+	Notes  // under a record
+	Timers // the same, for a countdown
+	// These belong to a log as a whole.
+	Gauges
+	Maps
+	Inset // a diagram
 )
 
 // Place is a boundary between two offsets, or a point on the way from one to others.

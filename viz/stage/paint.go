@@ -34,6 +34,7 @@ type painter struct {
 	Painted
 	model    *Model
 	hasChips bool
+	diagrams func(Places)
 	// parcels and losses are the messages that have been drawn so far.
 	parcels, losses []draw.Box
 	// hasNamedTiles is set once the picture has said what its tiles are.
@@ -41,8 +42,11 @@ type painter struct {
 }
 
 // Paint draws a model that has the hosts and the logs of its layout.
-func Paint(k ui.Kit, l *Layout, m *Model) Painted {
-	p := &painter{Kit: k, Layout: l, model: m, hasChips: m.hasChips()}
+func Paint(k ui.Kit, l *Layout, m *Model) Painted { return PaintWith(k, l, m, func(Places) {}) }
+
+// PaintWith also draws diagrams, as parts of each log that is in files.
+func PaintWith(k ui.Kit, l *Layout, m *Model, diagrams func(Places)) Painted {
+	p := &painter{Kit: k, Layout: l, model: m, hasChips: m.hasChips(), diagrams: diagrams}
 	m.Notice.Draw(k, l.Row(rowNotice))
 	m.Header.drawParagraph(k, l.Row(m.Header.ID))
 	for i := 0; l.window == nil && i < len(m.Partitions); i++ {
@@ -57,6 +61,7 @@ func Paint(k ui.Kit, l *Layout, m *Model) Painted {
 	for i := range m.Hosts {
 		p.paintDividers(i, Zone)
 		p.paintHost(i)
+		p.paintBridge(i)
 	}
 	for _, row := range m.Footer {
 		if b := l.Row(row.Name).Pad(filedGap, 0); !b.Empty() && row.Marks != nil {
@@ -103,6 +108,10 @@ type rowPainter struct {
 	// row is the name of the one in box.
 	row string
 	box draw.Box
+	// isInBody is set for one line or file of a log.
+	isInBody bool
+	// isFiled marks the cells of the log that a segment has drawn.
+	isFiled []bool
 }
 
 // paintShared draws above all logs of a partition either its lines, or everything else.
@@ -137,7 +146,7 @@ func (p *painter) paintShared(partition int, areLines bool) {
 
 // inPartition keeps the marks of several partitions apart, since those have the same IDs.
 func (r *rowPainter) inPartition(id string, paint func()) {
-	if len(r.Axes) == 1 || r.window != nil && r.log != nil {
+	if len(r.Axes) == 1 || r.log != nil && (r.window != nil || r.log.Body != OneLine) {
 		paint()
 		return
 	}
@@ -172,10 +181,10 @@ func (r *rowPainter) paintRuler(row draw.Box) {
 }
 
 func (r *rowPainter) paintRow(row *Row, box draw.Box) {
-	if r.log != nil && box.H == 0 && (r.window != nil || row.Shape != Flags) {
+	if r.log != nil && box.H == 0 && (r.window != nil || row.Shape != Flags) && !r.isInBody {
 		r.paintUnlabelled(row)
 	}
-	if box.H == 0 && (row.Shape != Tables || r.table == 0) {
+	if box.H == 0 && row.Shape != Labels && (row.Shape != Tables || r.table == 0) {
 		return
 	}
 	r.row, r.box = row.Name, box
@@ -184,6 +193,7 @@ func (r *rowPainter) paintRow(row *Row, box draw.Box) {
 	}
 	var lines []Line
 	var pointers []Pointer
+	var arcs []Arc
 	for _, mark := range row.Marks {
 		switch mark := mark.(type) {
 		case Line:
@@ -194,12 +204,15 @@ func (r *rowPainter) paintRow(row *Row, box draw.Box) {
 			}
 		case Pointer:
 			pointers = append(pointers, mark)
+		case Arc:
+			arcs = append(arcs, mark)
 		case interface{ paint(*rowPainter) }:
 			mark.paint(r)
 		}
 	}
 	r.paintLines(lines)
 	r.paintPointers(pointers)
+	r.paintArcs(arcs)
 }
 
 // paintTitle writes before the columns or, where there is no room, in a line above the marks.
@@ -247,24 +260,39 @@ func (p *painter) paintHost(i int) {
 		y = place.logs[0].records.Mid().Y
 	}
 	broker, buttons := p.withoutButtons(h.Buttons, *place.Broker)
+	for j := range h.Logs {
+		if row := p.vacatedRow(&h.Logs[j], &place.logs[j]); !row.Empty() {
+			broker.Box.H = row.Y - broker.Box.Y
+		}
+	}
 	h.DrawBroker(p.Kit, &broker, label, y, func(words ui.Kit, afterName draw.Box) {
 		memory := afterName
 		if !place.NameInLine && p.window == nil {
 			memory.H = min(memory.H, memoryLine)
 		}
 		if p.Name > 0 || !p.hasChips {
-			h.Memory.write(words, memory)
+			_, memory = memory.CutLeft(h.Memory.write(words, memory), 0)
+		}
+		if place.NameInLine && h.Details != nil {
+			for _, text := range h.Details {
+				_, memory = memory.CutLeft(sideGap/2, 0)
+				_, memory = memory.CutLeft(text.write(words, memory), sideGap/2)
+			}
 		}
 		for j := range h.Logs {
 			log := &h.Logs[j]
 			r := rowPainter{painter: p, words: words, partition: log.Partition,
 				axis: &p.Axes[log.Partition], host: h, place: place, log: log,
 				logPlace: &place.logs[j]}
+			if log.InFiles && p.window == nil {
+				r.isFiled = make([]bool, len(log.Cells))
+			}
 			r.inPartition("log", r.paintLog)
 		}
 		p.paintButtons(h.Buttons, buttons)
 		p.paintChip(&h.Chip, place, afterName)
 		p.paintOutcome(words, &h.Actor, place.Outcome)
+		paintInterim(words, h.Interim, place.Outcome)
 	})
 }
 
@@ -279,7 +307,7 @@ func (p *painter) paintOutcome(k ui.Kit, a *Actor, room draw.Box) {
 func (r *rowPainter) records() draw.Box { return r.spanning(r.logPlace.records) }
 
 func (r *rowPainter) spanning(row draw.Box) draw.Box {
-	return draw.B(r.axis.X, row.Y, row.Right()-r.table-r.axis.X, row.H)
+	return draw.B(r.axis.X, row.Y, row.Right()-sizeIf(!r.isInBody, r.table)-r.axis.X, row.H)
 }
 
 // tableBox is the part of a row that the column of the tables takes.
@@ -306,119 +334,6 @@ func (r *rowPainter) end() float32 { return cmp.Or(r.axis.Limit, r.axis.Left(r.a
 // column is the part of a row that an offset has.
 func (r *rowPainter) column(offset int64, row draw.Box) draw.Box {
 	return draw.B(r.axis.Left(offset), row.Y, r.axis.Width(offset), row.H)
-}
-
-func (r *rowPainter) paintLog() {
-	if r.log.Absent.Forms != nil {
-		r.paintName()
-		r.log.Absent.write(r.words, r.records())
-		return
-	}
-	rows := r.log.Rows
-	first := slices.IndexFunc(rows, func(row Row) bool { return row.Rank > 0 })
-	if first < 0 {
-		first = len(rows)
-	}
-	paint := func(rows []Row) {
-		for i := range rows {
-			box := r.spanning(find(r.logPlace.rows, rows[i].Name, rows[i].Index))
-			if rows[i].InRuler && r.logPlace.hasShared {
-				box = r.ground(find(r.shared[r.partition], rowRuler, 0))
-				// Their words need room.
-			} else if rows[i].Shape == Tables || rows[i].Shape == Pointers {
-				box.X, box.W = box.X-r.title, box.W+r.title
-			}
-			r.paintRow(&rows[i], box)
-		}
-	}
-	if r.window != nil {
-		r.paintWindow(func() {
-			r.paintHeads()
-			paint(rows)
-		})
-		return
-	}
-	paint(rows[:first])
-	r.paintRecords()
-	paint(rows[first:])
-}
-
-// paintRecords draws the log's ground and its cells.
-func (r *rowPainter) paintRecords() {
-	const margin, widthLeast = 3, 90
-	b, name := r.records(), r.model.Partitions[r.partition].Name
-	ground := draw.B(b.X-r.title, b.Y, r.title+max(r.end()-b.X, min(widthLeast, b.W)), b.H).
-		Pad(-margin, 0)
-	log := logview.Log{ID: name, Partition: name, InFiles: r.log.InFiles}
-	if r.log.IsOff {
-		log.Role = logview.Offline
-	} else if r.log.Leads && r.title > 0 {
-		log.Edge = r.T.Ink
-	}
-	log.Draw(r.Kit, ground, func() {
-		r.paintName()
-		for i := range r.log.Cells {
-			r.paintCell(&r.log.Cells[i])
-		}
-		r.paintOthers()
-	})
-	if r.log.Select != "" {
-		r.Hit(draw.Hit{Box: ui.Target(ground), Line: r.log.Select, Say: name})
-	}
-	if asked := &r.log.Asked; asked.Labels != nil {
-		PointAt(r.Kit, r.column(asked.Offset, b), asked.Labels[0], theme.Body)
-	}
-	if r.log.Visit.Label != "" {
-		r.paintVisit(&r.log.Visit)
-	}
-	for _, offset := range r.log.Clashes {
-		r.At(draw.Back, func() { r.Rect(r.column(offset, b).Pad(0, 1), draw.Fill(r.T.Gone.Fill)) })
-	}
-	_, rest := ground.CutLeft(r.axis.After(r.log.End)-b.X+r.title, sideGap)
-	r.log.Rest.write(r.words, rest)
-}
-
-// paintName writes the partition and the replica's state before a log, in a picture of several.
-func (r *rowPainter) paintName() {
-	if r.title == 0 {
-		return
-	}
-	const inset = 3
-	b, words := r.records(), r.T.Data(theme.Body).In(r.words.T.Ink)
-	name := draw.B(b.X-r.title+inset, b.Y, r.title-narrowEdge, b.H)
-	if r.log.State.Forms != nil {
-		var state draw.Box
-		name, state = name.Pad(0, max(b.H/2-textRow, 0)).CutTop(min(textRow, b.H/2), 0)
-		r.log.State.write(r.words, state)
-	}
-	whole := r.model.Partitions[r.partition].Name
-	logview.Whole(r.words, name, words, whole, logview.ShortenPartition(words, whole, name.W))
-}
-
-func (r *rowPainter) paintCell(c *Cell) {
-	const clearance, widthLeast = 4, 16 // a cell leaves room for the pole that stops a cleaner
-	column := r.column(c.From, r.records())
-	s := Slot{Column: column, Px: theme.Body, IsOff: r.log.IsOff,
-		Box: CellIn(column, r.model.Partitions[r.partition].HasSubject, r.isCompact)}
-	poles := r.poles[r.partition]
-	if r.Name > 0 && s.Box.W >= widthLeast && slices.Contains(poles, c.From) {
-		_, s.Box = s.Box.CutLeft(clearance, 0)
-	}
-	if r.Name > 0 && s.Box.W >= widthLeast && slices.Contains(poles, c.To) {
-		s.Box.W -= clearance
-	}
-	if c.Motion.Kind == Arrives && c.Motion.Done < 1 {
-		if card := r.card(c.Motion.From); card != nil {
-			s.Sender = card.Box
-		} else if source := r.logOn(c.Motion.From, r.partition); source != nil {
-			s.Fall = source.records.Y - column.Y
-		}
-	}
-	if c.Timer.Labels == nil {
-		c.Draw(r.Kit, s, nil)
-		return
-	}
-	c.Draw(r.Kit, s, func(b draw.Box) { r.paintTimer(c, b) })
 }
 
 // logOn returns the place of a partition's log on a host, or nil.

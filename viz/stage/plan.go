@@ -17,8 +17,10 @@ const (
 	logLeast   = 260 // what a short log keeps for the words around it
 	logPointed = 400 // the same, with pointers under it
 	logLegible = 440 // the most that a log takes from the clients and the names
-	sideGap    = 10
-	narrowEdge = 6 // between a narrow broker's edge and its columns
+	// filedWidthLeast is what short segments keep for their labels.
+	filedWidthLeast = 560
+	sideGap         = 10
+	narrowEdge      = 6 // between a narrow broker's edge and its columns
 
 	chipWidth                  = 176
 	tableWidth, headingWidth   = 200, 190
@@ -37,6 +39,8 @@ type Scene struct {
 	IsCompact bool
 	// IsCentred is set if the picture will have free room on both sides.
 	IsCentred bool
+	// HasNamesAbove gives the logs the whole width of their hosts.
+	HasNamesAbove bool
 	// Window is set if the logs scroll. Such a scene has no Merged models.
 	Window *Window
 }
@@ -60,6 +64,8 @@ type Layout struct {
 	// nameLines is the height of the most words under a broker's state.
 	nameLines            float32
 	isCompact, isCentred bool
+	// px is the size of the labels of files.
+	px float32
 
 	// window is that of the scene, and cell and gap are the sizes of its records.
 	window *Window
@@ -86,6 +92,11 @@ type logPlace struct {
 	// hasShared is set if the partition's own rows stand above it.
 	hasShared        bool
 	isMinor, inFiles bool
+
+	// The rest is for a log that has a body.
+	body    draw.Box
+	lines   []linePlace
+	shelves shelves
 }
 
 // rowPlace is empty if its row has found no room.
@@ -103,6 +114,12 @@ type planning struct {
 	// headings is the most that a table has, and 0 without any.
 	headings              int
 	hasPointers, hasSweep bool
+	hasBodies             bool
+	// inset is the room of the diagrams that would stand beside the logs.
+	inset Room
+	// fillsWidth is set if a log or a diagram can use any width.
+	fillsWidth bool
+	flows      map[flowKey]*flowed
 	// abreast and gap are those of a window's layout.
 	abreast int
 	gap     float32
@@ -118,26 +135,45 @@ func Plan(s Scene) *Layout {
 	s.Area, s.Cast.Dense = s.Area.Pad(0, 2), s.IsCompact
 	s.Demands.Large = slices.DeleteFunc(slices.Clone(s.Demands.Large),
 		func(name string) bool { return name == rowRecords }) // they grow along the axis
-	p := &planning{Scene: &s}
+	p := &planning{Scene: &s, hasBodies: s.Apart[0].hasBodies(), flows: map[flowKey]*flowed{}}
 	p.survey()
 	apart, merged := newSeating(s.Apart, 0), newSeating(s.Merged, 0)
+	choices := []choice{{seating: apart, lines: linesMost}, {seating: merged, lines: linesMost},
+		{seating: merged, lines: linesMost, isCramped: true}}
+	if p.hasBodies { // fewer lines go before squeezed ones
+		choices = slices.Insert(choices, 2, choice{seating: merged, lines: 3},
+			choice{seating: merged, lines: 2}, choice{seating: merged, lines: 1})
+		choices[len(choices)-1].lines = 1
+	}
 	width := p.logWidth(apart)
-	tight, cramped := p.brokers(merged, width, false), p.brokers(merged, width, true)
-	l := &Layout{Layout: planner.Plan(s.Stage, s.Cast, p.brokers(apart, width, false), tight,
-		cramped), title: p.title, isCompact: s.IsCompact, isCentred: s.IsCentred, abreast: 1}
-	chosen := merged
+	brokers := make([]planner.Brokers, len(choices))
+	for i, ch := range choices {
+		brokers[i] = p.brokers(ch, width)
+	}
+	l := &Layout{Layout: planner.Plan(s.Stage, s.Cast, brokers...), title: p.title,
+		isCompact: s.IsCompact, isCentred: s.IsCentred, abreast: 1, px: p.px()}
 	isNarrow := l.Name == 0 || s.Area.W < phoneWidth // squeezed, it has side names
 	if isNarrow && s.Grows && len(merged.hosts) < len(apart.hosts) {
-		l.Layout = planner.Plan(s.Stage, s.Cast, tight, cramped) // or it would outgrow a phone
-	} else if l.Choice == 0 {
-		chosen = apart
+		// Or it would outgrow a phone.
+		l.Layout, choices = planner.Plan(s.Stage, s.Cast, brokers[1:]...), choices[1:]
 	}
-	l.IsMerged = chosen == merged
-	_, l.nameLines = p.measureNames(chosen)
-	l.table = p.tableBeside(l.Columns)
-	l.place(chosen)
+	chosen := choices[l.Choice]
+	l.IsMerged = chosen.seating == merged
+	_, l.nameLines = p.measureNames(chosen.seating)
+	l.table = p.besideLogs(l.Columns)
+	l.place(chosen.seating)
 	p.addAxes(l)
+	if p.hasBodies {
+		p.placeBodies(l, chosen)
+	}
 	return l
+}
+
+// choice is one way to fit the logs: on which hosts, and in how many lines each.
+type choice struct {
+	*seating
+	lines     int
+	isCramped bool
 }
 
 // survey reads what the stops ask of the width.
@@ -163,14 +199,22 @@ func (p *planning) survey() {
 		p.offsets[i].Theme = p.Theme
 		legible, _ := p.offsets[i].Widths()
 		p.legible = max(p.legible, legible)
-		if len(partitions) > 1 {
+		if len(partitions) > 1 && !p.hasBodies {
 			name := p.Theme.Data(theme.Body).Width(partitions[i].Name) + sideGap
 			p.title = max(p.title, name)
 		}
 	}
 	for _, m := range p.Apart {
 		for _, h := range m.Hosts {
-			for _, log := range h.Logs {
+			for j := range h.Logs {
+				log := &h.Logs[j]
+				p.fillsWidth = p.fillsWidth || log.Body >= OnShelf
+				for _, row := range log.Rows {
+					p.fillsWidth = p.fillsWidth || row.Shape == Inset
+					if row.Room.Width > 0 {
+						p.inset = p.inset.join(row.Room)
+					}
+				}
 				if state := log.State.styled(p.Theme); state.Forms != nil {
 					p.title = max(p.title,
 						state.Words.Width(state.Forms[len(state.Forms)-1])+sideGap)
@@ -200,6 +244,10 @@ func (p *planning) addAxes(l *Layout) {
 		})
 	}
 	indent = max(indent, l.title)
+	if p.hasBodies {
+		l.Axes = make([]Axis, len(p.offsets))
+		return
+	}
 	for _, stops := range p.offsets {
 		l.Axes = append(l.Axes,
 			stops.Axis(l.Brokers[0].Rows[0].X+indent, max(l.Rows-l.table-indent, 1)))
@@ -211,13 +259,14 @@ func (p *planning) legibleWidth() float32 {
 }
 
 // brokers describes a seating to the planner.
-func (p *planning) brokers(s *seating, width planner.Width, cramped bool) planner.Brokers {
+func (p *planning) brokers(ch choice, width planner.Width) planner.Brokers {
 	// A name with its state and a remark, with its state and some air, and with its state alone.
 	const usualHeight, compactHeight, leastHeight, leastWidth = 59, 47, 43, 84
+	s := ch.seating
 	nameWidth, lines := p.measureNames(s)
 	b := planner.Brokers{Width: width, Name: draw.P(nameWidth, usualHeight),
 		NameLeast: draw.P(leastWidth, leastHeight), NameRow: sizeIf(p.IsCompact, flagRow+1),
-		Rows: func(c planner.Columns) planner.Rows { return p.rows(s, c, cramped) }}
+		Rows: func(c planner.Columns) planner.Rows { return p.rows(ch, c) }}
 	if s.anyHost(func(h *Host) bool { return h.Memory.Forms != nil }) {
 		b.NameLeast.Y = usualHeight
 	} else if p.IsCompact && lines == 0 {
@@ -229,6 +278,12 @@ func (p *planning) brokers(s *seating, width planner.Width, cramped bool) planne
 		b.Note = draw.P(chipWidth, flagRow)
 	} else if savesRows {
 		b.Names = planner.NamesBeside
+	}
+	if p.hasBodies && len(p.offsets) > 1 { // their names are only titles
+		b.Name.Y, b.NameLeast.Y = flagRow, flagRow
+	}
+	if p.HasNamesAbove {
+		b.Names, b.Head = planner.NamesAbove, p.measureHeads(s)
 	}
 	for i := range s.hosts {
 		b.Owners = append(b.Owners, s.stops[0].Hosts[i].Owners)
@@ -254,6 +309,21 @@ func (p *planning) measureNames(s *seating) (width, linesHeight float32) {
 	return width, linesHeight
 }
 
+// measureHeads returns the width of the widest label in one line, with all that follows it.
+func (p *planning) measureHeads(s *seating) (most float32) {
+	for _, m := range s.stops {
+		for i := range m.Hosts {
+			h := &m.Hosts[i]
+			width := h.Label.WidthInLine(p.Theme)
+			for _, text := range append([]Text{h.Memory}, h.Details...) {
+				width += text.styled(p.Theme).Words.Width(cmp.Or(text.Forms...)) + sideGap
+			}
+			most = max(most, width)
+		}
+	}
+	return most
+}
+
 // logWidth is that of a log with its table. A figure grows, and so never narrows its logs.
 func (p *planning) logWidth(s *seating) planner.Width {
 	const leastShare, besideLog = 0.75, 140
@@ -270,8 +340,15 @@ func (p *planning) logWidth(s *seating) planner.Width {
 	}
 	width.Most = width.Usual
 	for _, stops := range p.offsets {
+		if stops.isFiled() {
+			width.Most = max(width.Most, filedWidthLeast, stops.flow(p.Area.W, linesMost).width)
+			continue
+		}
 		axis := stops.Axis(p.title, p.Area.W)
 		width.Most = max(width.Most, axis.Left(axis.End()))
+	}
+	if p.fillsWidth {
+		width.Most = p.Area.W
 	}
 	if !p.Grows {
 		width.Least = max(float32(leastShare*legible), logLeast)
@@ -288,7 +365,7 @@ func (p *planning) logWidth(s *seating) planner.Width {
 func (p *planning) tableBeside(c planner.Columns) float32 {
 	width := tableWidth + float32(headingWidth*float32(p.headings-1))
 	hasRoom := c.Name > 0 && p.legibleWidth()+width <= c.Rows
-	return sizeIf(p.headings > 0 && hasRoom && len(p.offsets) == 1, width)
+	return sizeIf(p.headings > 0 && hasRoom && len(p.offsets) == 1 && !p.hasBodies, width)
 }
 
 // place takes the boxes of all rows from the planner, in the order in which rows has listed them.

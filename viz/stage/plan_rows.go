@@ -15,6 +15,7 @@ const (
 	rowRuler   = "offsets"
 	rowNotice  = "weakened"
 	rowHeld    = "announcement"
+	rowBridge  = "bridge"
 )
 
 // The heights of rows, in points.
@@ -28,6 +29,7 @@ const (
 	logRowCompact       = logview.RecordHeight + 2*logview.LogPaddingLeast
 	logRowLeast         = 46
 	logRowCramped       = 36
+	bridgeRow           = 28
 )
 
 // The values of Row.Keep, in the order in which rows are dropped. The planner drops the clients'
@@ -88,7 +90,7 @@ func newSeating(stops []*Model, abreast int) *seating {
 		s.gaps, s.below = unite(s.gaps, m.Gaps), unite(s.below, m.Footer)
 	}
 	for i := range s.shared {
-		if !first.Partitions[i].IsMinor {
+		if !first.Partitions[i].IsMinor && !first.hasBodies() {
 			s.shared[i] = append(s.shared[i], Row{Name: rowRuler, Keep: keepRuler, Named: true})
 		}
 	}
@@ -140,7 +142,12 @@ func (s *seating) fill(line *seatedLine, host int, hasHead []bool) {
 			line.rows[0] = Row{Name: rowMinor, Keep: KeepAir}
 		}
 		for _, m := range s.stops {
-			line.rows = unite(line.rows, m.Hosts[host].Logs[j].Rows)
+			log := &m.Hosts[host].Logs[j]
+			for i := range log.Rows {
+				if log.Body == OneLine || log.Rows[i].isWhole() {
+					line.rows = unite(line.rows, log.Rows[i:i+1])
+				}
+			}
 		}
 		if s.hasSharedInside && !hasHead[partition] {
 			line.heads, hasHead[partition] = append(line.heads, j), true
@@ -161,7 +168,7 @@ func unite(known, rows []Row) []Row {
 		}
 		old := &known[i]
 		old.Keep, old.Named = max(old.Keep, row.Keep), old.Named || row.Named
-		old.IsForNarrow = old.IsForNarrow && row.IsForNarrow
+		old.IsForNarrow, old.Room = old.IsForNarrow && row.IsForNarrow, old.Room.join(row.Room)
 	}
 	sorting.Stable(known, byRank)
 	return known
@@ -179,10 +186,19 @@ func (s *seating) anyHost(test func(*Host) bool) bool {
 }
 
 // rows lists every row of the picture with its heights.
-func (p *planning) rows(s *seating, c planner.Columns, cramped bool) planner.Rows {
+func (p *planning) rows(ch choice, c planner.Columns) planner.Rows {
+	s, cramped := ch.seating, ch.isCramped
+	var body Room
+	if p.hasBodies {
+		body = p.bodyRoom(ch, c)
+	}
 	sized := func(rows []Row) (list []planner.Row) {
 		for _, row := range rows {
-			list = append(list, p.sized(row, c, cramped))
+			own := p.sized(row, c, cramped)
+			if p.hasBodies && row.Name == rowRecords {
+				own.Size, own.Least = max(body.Height, 1), body.Least
+			}
+			list = append(list, own)
 		}
 		return list
 	}
@@ -217,6 +233,10 @@ func (p *planning) held(s *seating, host int) planner.Row {
 			return message.Shape == Held && !message.IsRefused && m.host(message.To) == host
 		})
 	})
+	if s.stops[0].Hosts[host].Bridge.ID != "" {
+		return planner.Row{Name: rowBridge, Size: bridgeRow, Least: flagRow - 2,
+			Priority: fit.Essential}
+	}
 	return planner.Row{Name: rowHeld, Size: sizeIf(waits && p.IsCompact, flagRow), Least: 1,
 		Priority: KeepAir}
 }
@@ -234,6 +254,8 @@ var heights = [...][2]float32{
 	Flags: {flagRow, logview.MarkerHeight}, Bars: {barRow, barRowLeast}, Pills: {flagRow},
 	Tags: {textRow}, Pointers: {flagRow, textRow}, Sweep: {cleanerHeight + 6, cleanerHeight},
 	Tables: {}, Wire: {20}, Countdown: {36}, Air: {16, 1},
+	Labels: {labelRow}, Beside: {labelRow + logRow, labelRow + logRowCramped}, Arcs: {22, 6},
+	Notes: {34, 1}, Timers: {48, 1}, Gauges: {48, 34}, Maps: {28}, Inset: {},
 }
 
 func (p *planning) sized(r Row, c planner.Columns, cramped bool) planner.Row {
@@ -249,11 +271,16 @@ func (p *planning) sized(r Row, c planner.Columns, cramped bool) planner.Row {
 		if cramped {
 			row.Least = logRowCramped
 		}
+	case r.Name == rowRuler && p.HasNamesAbove: // it would stand far from the records
+		row.Size = 0
 	case r.Name == rowRuler:
 		row.Size, row.Least = flagRow-sizeIf(p.IsCompact, flagRow-textRow), textRow-1
+	case r.Shape == Inset && (r.Room.Width == 0 || p.besideLogs(c) == 0):
+		row.Size, row.Least = r.Room.Height, r.Room.Least
 	case r.Shape == Tables:
 		row.Size = sizeIf(p.tableBeside(c) == 0, float32(tableRow*float32(p.headings))+4)
-	case r.Title.Forms != nil && (c.Name == 0 || len(p.offsets) > 1): // it has a line of its own
+	// It has a line of its own.
+	case r.Title.Forms != nil && !p.hasBodies && (c.Name == 0 || len(p.offsets) > 1):
 		row.Size += textRow
 	}
 	return row

@@ -37,7 +37,9 @@ func (m *Model) String() string {
 			}
 			add(0, append(line, d.End.String())...)
 		}
-		add(0, h.Say, h.Memory.String(), quoted(h.Chip.Labels), h.Cut.String(), h.outcome())
+		add(0, h.Bridge.Label.String())
+		add(0, h.Say, h.Memory.String(), quoted(h.Chip.Labels), h.Cut.String(),
+			quoted([]string{h.Interim}), h.outcome())
 		for _, log := range h.Logs {
 			line := []string{m.Partitions[log.Partition].Name + ":", log.State.String(),
 				log.Absent.String()}
@@ -45,6 +47,10 @@ func (m *Model) String() string {
 				line = append(line, log.Cells[i].String())
 			}
 			add(1, append(line, log.Rest.String(), quoted(log.Asked.Labels))...)
+			add(2, log.Shelf.Limit.String())
+			for i := range log.Shelf.Files {
+				add(2, log.Shelf.Files[i].String())
+			}
 			addRows(2, log.Rows)
 			if log.Visit.Label != "" {
 				add(2, log.Visit.String())
@@ -94,6 +100,8 @@ func (c *Cell) String() string {
 	text := "…"
 	if c.Count > 0 {
 		text = fmt.Sprint("×", c.Count)
+	} else if c.Shape == Hole {
+		text = cmp.Or(cmp.Or(c.Notes...), "–")
 	} else if c.Forms != nil {
 		text = cmp.Or(c.Forms[0].Say, c.Forms[0].Words())
 	}

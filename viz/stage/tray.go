@@ -25,6 +25,8 @@ type Tray struct {
 	Count int
 	// First is the offset above which Batches begin.
 	First int64
+	// Instead stands in an outline where no record has come.
+	Instead Text
 }
 
 // TrayKind is how a tray places its cells.
@@ -149,6 +151,8 @@ func (p *painter) paintTray(t *Tray, card *planner.Card, room draw.Box) {
 	switch {
 	case t.Kind >= Batches:
 		p.paintInColumns(t, card)
+	case t.Instead.Forms != nil:
+		p.paintInstead(t.Instead, room)
 	case room.Empty():
 	case p.window == nil:
 		p.paintNarrowed(t.Cells, room)
@@ -163,6 +167,21 @@ func (p *painter) paintTray(t *Tray, card *planner.Card, room draw.Box) {
 	default:
 		p.paintLatest(t.Cells, room.Pad(0, max(room.H-p.cell.Y, 0)/2))
 	}
+}
+
+func (p *painter) paintInstead(text Text, room draw.Box) {
+	const margin, radius = 12, 6
+	text.IsBold, text.Anchor = true, draw.Middle
+	styled := text.styled(p.T)
+	room.W = min(room.W, styled.Words.Width(text.Forms[0])+2*margin)
+	if room.H < labelRow {
+		return
+	}
+	logview.Note(p.Kit, "response", room, func() {
+		outline := draw.Edge(text.Tone.Pair(p.T).Edge, 1.4).Round(radius).Dashed(5, 4)
+		p.At(draw.Boxes, func() { p.Rect(room, outline) })
+		styled.Write(p.Kit, room)
+	})
 }
 
 // paintVacancy outlines a place that is empty for now.

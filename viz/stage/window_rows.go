@@ -22,7 +22,7 @@ const (
 // windowRows lists every row of a picture whose logs scroll.
 func (p *planning) windowRows(s *seating, c planner.Columns) planner.Rows {
 	const ledgerLink = 7
-	rows, cell := p.rows(s, c, p.Window.IsCrowded), p.cellIn(c)
+	rows, cell := p.rows(choice{seating: s, isCramped: p.Window.IsCrowded}, c), p.cellIn(c)
 	rows.Record.X, rows.Record.Y = cell.X+cellGap, cell.Y
 	for i := range rows.Over {
 		rows.Over[i] = planner.Row{Name: rowLane + strconv.Itoa(i), Priority: fit.Essential}

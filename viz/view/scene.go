@@ -35,7 +35,7 @@ func (in *Input) Stops() []*Input {
 	}
 	for _, stop := range in.Scene.Stops {
 		stop.W, stop.H, stop.Theme = in.W, in.H, in.Theme
-		stop.Chrome, stop.Bare, stop.Compact = in.Chrome, in.Bare, in.Compact
+		stop.Chrome, stop.Bare, stop.Compact, stop.View = in.Chrome, in.Bare, in.Compact, in.View
 		if stop.Beside != nil {
 			stop.Beside.W, stop.Beside.H, stop.Beside.Theme = in.W, in.H, in.Theme
 		}

@@ -29,7 +29,6 @@ const joiningWeight = 4
 
 // attention decides what is worth watching on the way to a stop.
 type attention struct {
-	screen     string       // as the lesson declares it
 	world      *world.World // at the end of the run, when every topic is known
 	stop       *lesson.Stop
 	parts      subject.Parts
@@ -52,7 +51,7 @@ func (a attention) weight(e event.Event) float32 {
 		return 0
 	case e.Kind == event.MemberFetched && eventview.MemberFetched(&e).Records == 0:
 		return 0 // it has passed only markers or aborted records
-	case a.screen == "mirror" && e.Kind == event.ClientMade: // it travels to its site
+	case a.is(subject.Sites) && e.Kind == event.ClientMade: // it travels to its site
 		return subjectWeight
 	case e.Kind == event.Fetched && a.draws(e) && a.parts.Names("tiles"), // through the pipe
 		e.Kind == event.LeaderChanged && a.draws(e) && a.parts.Names("site-epochs"):
@@ -79,7 +78,7 @@ func (a attention) weight(e event.Event) float32 {
 		return story.Aside
 	case e.Kind == event.Faulted && e.Why == why.DroppedByCommand: // the loss itself comes later
 		return story.Aside
-	case a.inFocus(e), a.screen == "cluster" && e.Kind == event.Appended: // it crosses the stage
+	case a.inFocus(e), a.is(subject.Flow) && e.Kind == event.Appended: // it crosses the stage
 		return namedWeight
 	}
 	return 1
@@ -87,7 +86,7 @@ func (a attention) weight(e event.Event) float32 {
 
 // showsFetches reports whether the requests of an event's follower are seen to travel.
 func (a attention) showsFetches(e event.Event) bool {
-	return a.stop.Scene.Play != nil && a.screen == "cluster" && a.draws(e) &&
+	return a.stop.Scene.Play != nil && a.is(subject.Flow) && a.draws(e) &&
 		a.parts.Names("followers")
 }
 
@@ -105,12 +104,12 @@ func (a attention) isOnStage(e event.Event) bool {
 
 // isCopyOffStage reports whether an event changes a replica that has no row of its own.
 func (a attention) isCopyOffStage(e event.Event) bool {
-	if a.screen == "mirror" && e.Kind == event.Fetched && e.Node.Cluster() == e.Peer.Cluster() {
+	if a.is(subject.Sites) && e.Kind == event.Fetched && e.Node.Cluster() == e.Peer.Cluster() {
 		return !a.parts.Names("replicas") || !a.stop.Scene.Cast.Brokers.Allows(e.Node.String())
 	}
 	isCleaners := e.Kind == event.MapBuilt || e.Kind == event.CleanSkipped
 	changesCopy := (movesRecords(e.Kind) || isCleaners) && e.Kind != event.Appended
-	return a.screen == "replicas" && changesCopy &&
+	return a.parts.ComparesReplicas() && changesCopy &&
 		!a.stop.Scene.Cast.Brokers.Allows(e.Node.String())
 }
 
@@ -121,7 +120,7 @@ func (a attention) transition(steps story.Source, from int) story.Transition {
 	t := story.Transition{From: from, To: a.stop.Step, Weight: a.weight, Travels: a.travels,
 		ClockWeight: a.clockWeight(), ClockUnseen: !a.drawsClock()}
 	plays := func(kind event.Kind) bool { return slices.Contains(a.stop.Scene.Play, kind.String()) }
-	ringsAreOnlyClock := a.screen == "replicas" && len(a.stop.Picture.Time) == 0
+	ringsAreOnlyClock := a.parts.ComparesReplicas() && len(a.stop.Picture.Time) == 0
 	if !ringsAreOnlyClock || from == 0 || !plays(event.Waited) || !plays(event.RecordRemoved) {
 		return t
 	}
@@ -135,7 +134,7 @@ func (a attention) transition(steps story.Source, from int) story.Transition {
 
 // clockWeight is how much longer than usual time passes: it is the cause where it is drawn.
 func (a attention) clockWeight() float32 {
-	if a.screen == "calendar" || len(a.stop.Picture.Time) > 0 {
+	if slices.Contains(a.parts.Usual, "time-axis") || len(a.stop.Picture.Time) > 0 {
 		return namedWeight
 	}
 	return 1
@@ -151,7 +150,7 @@ func (a attention) drawsClock() bool {
 	if slices.Contains(a.stop.Scene.Play, event.Waited.String()) {
 		return true
 	}
-	return a.screen == "producer" || len(a.stop.Picture.Time) > 0 ||
+	return a.is(subject.Requests) || len(a.stop.Picture.Time) > 0 ||
 		slices.ContainsFunc(clockParts, a.parts.Shows)
 }
 
@@ -161,16 +160,16 @@ func (a attention) isTurn(e event.Event) bool {
 	case event.Truncated:
 		return e.To < e.From
 	case event.Lost:
-		return a.screen == "producer"
+		return a.is(subject.Requests)
 	case event.PositionReset: // a consumer jumps over records
 		reset := eventview.PositionReset(&e)
 		return reset.Deleted+reset.PassedOver > 0
 	case event.LimitsRaised: // the leader's line moves
 		return e.Peer == 0
 	case event.CleanSkipped: // the cleaner runs into that line
-		return a.screen == "replicas" && a.stop.Scene.Play != nil && a.parts.Names("mtro")
+		return a.parts.ComparesReplicas() && a.stop.Scene.Play != nil && a.parts.Names("mtro")
 	case event.LeaderChanged: // a mirror bumps its epoch
-		return a.screen == "mirror" && e.From == e.To && e.Node.Cluster() > 0
+		return a.is(subject.Sites) && e.From == e.To && e.Node.Cluster() > 0
 	case event.MirrorConnected:
 		return true
 	case event.MirrorState: // a failover
@@ -184,7 +183,7 @@ func (a attention) isTurn(e event.Event) bool {
 
 // followsOffsets reports whether the screen draws a subject among other records, in several logs.
 func (a attention) followsOffsets() bool {
-	return a.subject != nil && (a.screen == "replicas" || a.screen == "mirror")
+	return a.subject != nil && (a.parts.ComparesReplicas() || a.is(subject.Sites))
 }
 
 // accompanies reports whether a kind follows every write, and the stop is not about it.
@@ -217,7 +216,8 @@ func (a attention) mayMoveSubject(e *event.Event) bool {
 		from = asked
 	}
 	l := cluster.Log(a.world, e.Node, e.Topic, e.Part)
-	if l == nil && a.screen == "replicas" && a.worldAt != nil { // a later scene deletes the topic
+	// A later scene deletes the topic.
+	if l == nil && a.parts.ComparesReplicas() && a.worldAt != nil {
 		l = cluster.Log(a.worldAt(a.stop.Step), e.Node, e.Topic, e.Part)
 	}
 	if l == nil || to-from > searched {
@@ -255,10 +255,10 @@ func (a attention) draws(e event.Event) bool {
 		e.Kind != event.TxnState {
 		return a.focus != nil && a.focus.Topic == e.Topic
 	}
-	if a.isUnseenRetry(e) || a.screen == "mirror" && a.isUnseenMirrorWork(e) {
+	if a.isUnseenRetry(e) || a.is(subject.Sites) && a.isUnseenMirrorWork(e) {
 		return false
 	}
-	network, clusters := a.screen == "producer", a.screen == "mirror"
+	network, clusters := a.is(subject.Requests), a.is(subject.Sites)
 	switch e.Kind {
 	case event.Sent, event.Arrived:
 		return network && (a.newLeaders || !events.Of(e).IsMetadata())
@@ -271,7 +271,7 @@ func (a attention) draws(e event.Event) bool {
 	case event.Disconnected, event.ClientDisconnected, event.ClientAppended, event.ClientDrained,
 		event.ClientPartition, event.ClientEpoch, event.ClientRetry, event.ClientMade,
 		event.ClientGone, event.Lost:
-		return network || a.screen == "cluster"
+		return network || a.is(subject.Flow)
 	case event.Fetched: // the mirror screen shows a follower only as its progress
 		return !clusters || e.Node.Cluster() != e.Peer.Cluster()
 	case event.Truncated: // and of a cluster's truncations, that of its leader, which comes first
@@ -281,16 +281,16 @@ func (a attention) draws(e event.Event) bool {
 	case event.RecordRemoved, event.RecordKept: // the mirror screen draws only a pass's result
 		return !clusters
 	case event.MapBuilt: // replicas draw it as the growth of an MCCO
-		return !clusters && (a.screen != "replicas" || a.hasMCCO(e))
+		return !clusters && (!a.lacksFiles() || a.hasMCCO(e))
 	case event.CleanStarted, event.CleanDone:
-		return !clusters && a.screen != "replicas"
+		return !clusters && !a.lacksFiles()
 	case event.Rolled, event.GroupSwapped: // replicas are drawn without their segments
-		return a.screen != "replicas"
+		return !a.lacksFiles()
 	case event.FileGone, event.FileSettled:
-		return a.showsFiles()
+		return a.parts.NeedsFiles()
 	case event.Fenced, event.Unfenced, event.ISRChanged, event.LeaderChanged,
-		event.TxnState: // the storage screens have no coordinator; they draw the marker
-		return !a.showsFiles()
+		event.TxnState: // one log alone has no coordinator; it has the marker
+		return !a.is(subject.Logs) || a.parts.ComparesReplicas()
 	}
 	return true
 }
@@ -334,9 +334,12 @@ func (a attention) hasMCCO(e event.Event) bool {
 	return r != nil && r.Agreed != nil
 }
 
-func (a attention) showsFiles() bool {
-	return slices.Contains([]string{"stage", "calendar", "checklist", "index", "start"}, a.screen)
+func (a attention) is(arrangement subject.Arrangement) bool {
+	return a.parts.Arrangement == arrangement
 }
+
+// lacksFiles reports whether replicas are drawn without their segments.
+func (a attention) lacksFiles() bool { return a.is(subject.Logs) && !a.parts.NeedsFiles() }
 
 // travels reports whether the screen shows a message on its way in the time before a step.
 func (a attention) travels(step event.Step) bool {
@@ -344,16 +347,16 @@ func (a attention) travels(step event.Step) bool {
 		return slices.ContainsFunc(step.Events,
 			func(e event.Event) bool { return match(e.Kind) && a.weight(e) > 0 })
 	}
-	switch a.screen {
-	case "producer": // requests are also in flight during a short wait
+	switch {
+	case a.is(subject.Requests): // requests are also in flight during a short wait
 		return a.inFlight[step.N] && !dropsMessage(step) && (step.Cause.Kind == event.CauseLine ||
 			shows(func(k event.Kind) bool { return k != event.Waited }))
-	case "replicas": // fetches of __transaction_state are not drawn
+	case a.parts.ComparesReplicas(): // fetches of __transaction_state are not drawn
 		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k != event.TxnState })
-	case "cluster": // the Fetch that moves the high watermark
+	case a.is(subject.Flow): // the Fetch that moves the high watermark
 		return isFetch(step.Cause) && !step.Cause.Answer && a.parts.Names("watermarks") &&
 			shows(func(k event.Kind) bool { return k == event.HighWatermarkMoved })
-	case "mirror": // only fetches between the clusters are drawn
+	case a.is(subject.Sites): // only fetches between the clusters are drawn
 		return isFetch(step.Cause) && shows(func(k event.Kind) bool { return k == event.Fetched })
 	}
 	return false

@@ -64,16 +64,22 @@ func TestOnlyWhatIsOnStageTakesPlaybackTime(t *testing.T) {
 		{"in the graph of states", "mirror", "state-graph", free, state(mirror.Stopping), 1},
 		{"a failover", "mirror", "", free, state(mirror.Stopped), subjectWeight},
 	} {
-		a := attention{screen: c.screen, world: w, stop: &lesson.Stop{Scene: c.scene},
-			parts: subject.Parts{ByName: true, Shown: []string{c.part}}}
+		a := attention{world: w, stop: &lesson.Stop{Scene: c.scene},
+			parts: partsOn(c.screen, c.part)}
 		assert.Equal(t, c.want, a.weight(c.event), c.name)
 	}
 }
 
+// partsOn are those of a stop that names one on a screen.
+func partsOn(screen, part string) subject.Parts {
+	parts := lesson.ScreenParts(screen)
+	parts.ByName, parts.Shown = true, append(parts.Shown, part)
+	return parts
+}
+
 func TestAWaitIsPlayedOnlyWhereItCanBeSeen(t *testing.T) {
 	isSeen := func(screen, part string, stop lesson.Stop) bool {
-		parts := subject.Parts{ByName: true, Shown: []string{part}}
-		return attention{screen: screen, stop: &stop, parts: parts}.drawsClock()
+		return attention{stop: &stop, parts: partsOn(screen, part)}.drawsClock()
 	}
 	assert.False(t, isSeen("disk", "epochs", lesson.Stop{}))
 	assert.True(t, isSeen("disk", "timers", lesson.Stop{}))

@@ -138,7 +138,7 @@ func (f *Figure) AddParts(c *view.Cue, names []string) {
 	}
 }
 
-// SetParts lets a cue show these parts and no others.
+// SetParts lets the cue of a flow show these parts and no others.
 func (f *Figure) SetParts(c *view.Cue, names []string) {
-	c.Parts = f.override(subject.Parts{ByName: true, Shown: names})
+	c.Parts = f.override(subject.Parts{ByName: true, Shown: names, Arrangement: subject.Flow})
 }

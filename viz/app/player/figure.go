@@ -145,7 +145,7 @@ func (f *Figure) override(p subject.Parts) subject.Parts {
 	}
 	show, hide := f.Show, f.Hide
 	return subject.Parts{
-		ByName: p.ByName,
+		ByName: p.ByName, Usual: p.Usual, Arrangement: p.Arrangement,
 		Wanted: append(without(slices.Clone(p.Wanted), hide), show...),
 		Shown:  append(without(slices.Clone(p.Shown), hide), show...),
 		Hidden: append(without(slices.Clone(p.Hidden), show), hide...),

@@ -7,6 +7,7 @@ import (
 	"highwater/book/course"
 	"highwater/book/lesson"
 	"highwater/book/lessonfile"
+	"highwater/explain/subject"
 	"highwater/sim/line"
 )
 
@@ -94,9 +95,9 @@ func (r *Run) GoalRun() *Run {
 	return cmp.Or(r.Written.Goal.Scenario, r)
 }
 
-// AnswerParts are the optional parts that an example has declared for a screen, or nil.
-func (r *Run) AnswerParts(screen string) []string {
-	if scenario := r.GoalRun(); !scenario.Live() && scenario.Lesson.Screen == screen {
+// AnswerParts are the optional parts that an example has declared for an arrangement, or nil.
+func (r *Run) AnswerParts(in subject.Arrangement) []string {
+	if scenario := r.GoalRun(); !scenario.Live() && scenario.Lesson.Arrangement() == in {
 		return scenario.Stops[0].Picture.Show
 	}
 	return nil

@@ -72,10 +72,10 @@ func (f *Figure) Intervals(r *Run, stop int) []interval.Interval {
 
 // intervalsOfParts is the strip of a stop without time=, which its optional parts ask for.
 func (r *Run) intervalsOfParts(parts *subject.Parts, step int) (names []interval.Name) {
-	if r.Lesson.Screen == "mirror" && parts.Shows("retries") {
+	if parts.Arrangement == subject.Sites && parts.Shows("retries") {
 		return []interval.Name{{Kind: interval.Retries}}
 	}
-	if r.Lesson.Screen != "calendar" || !parts.Shows("time-axis") {
+	if parts.Arrangement != subject.Logs || !parts.Shows("time-axis") {
 		return nil
 	}
 	w := r.World(step)

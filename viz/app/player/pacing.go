@@ -35,7 +35,7 @@ func planOf(r *Run, paces []story.Pace) story.Plan {
 	for i := range r.Stops {
 		if stop := &r.Stops[i]; stop.Step > from {
 			from = max(from, stop.Scene.From)
-			a := attention{screen: r.ScreenAt(i), world: w, stop: stop, inFlight: inFlight,
+			a := attention{world: w, stop: stop, inFlight: inFlight,
 				records: r.caches.records, asked: asked, truncated: r.truncating(from, stop.Step),
 				newLeaders: r.learnsLeaders(from, stop.Step), parts: r.partsAt(i, false),
 				worldAt: r.World}

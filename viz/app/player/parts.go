@@ -2,10 +2,11 @@ package player
 
 import (
 	"slices"
-	"strings"
 
 	"highwater/book/lesson"
+	"highwater/explain/choice"
 	"highwater/explain/subject"
+	"highwater/sim/world"
 )
 
 // partsAt follows a scene's declarations up to a stop, which may be the one after the last.
@@ -14,6 +15,7 @@ func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 	if known.pictures == nil {
 		known.pictures = picturesOf(r.Home().Stops)
 	}
+	p = lesson.ScreenParts(r.ScreenAt(stop))
 	for i := range min(stop+1, len(r.Stops)) {
 		if r.Stops[i].Scene.Name != r.SceneAt(stop).Name {
 			continue
@@ -32,6 +34,7 @@ func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 			p.Wanted = picture.Show
 		}
 	}
+	p.Shown = append(p.Shown, without(r.partsOfTry(p.Arrangement), p.Hidden)...)
 	declared := r.stopInForce(stop)
 	if declared == nil || declared.Picture.Subject == nil {
 		return p
@@ -40,7 +43,7 @@ func (r *Run) partsAt(stop int, full bool) (p subject.Parts) {
 		p.Wanted = declared.Picture.Show
 	}
 	if full {
-		p.Hidden = nil
+		p.Hidden = without(lesson.ScreenParts(r.ScreenAt(stop)).Hidden, p.Shown)
 	}
 	p.ByName = !full
 	return p
@@ -50,57 +53,40 @@ func without(list, removed []string) []string {
 	return slices.DeleteFunc(list, func(name string) bool { return slices.Contains(removed, name) })
 }
 
-// picturesOf returns the pictures of a lesson's stops, by stop name. Lesson files from before show=
-// existed declare nothing, and get the parts that their English captions mention.
+// picturesOf returns the pictures of a lesson's stops, by stop name.
 func picturesOf(stops []lesson.Stop) map[string]lesson.Picture {
-	declared := slices.ContainsFunc(stops, func(st lesson.Stop) bool { return st.Declares })
 	pictures := map[string]lesson.Picture{}
-	var mentioned []string
 	for i := range stops {
-		picture := stops[i].Picture
-		if !declared {
-			picture.Show = mentionedParts(stopText(&stops[i]).EN, mentioned)
-			mentioned = append(mentioned, picture.Show...)
-		}
-		pictures[stops[i].ID] = picture
+		pictures[stops[i].ID] = stops[i].Picture
 	}
 	return pictures
 }
 
-// partTerms are the words by which an English caption refers to a part.
-var partTerms = map[string][]string{
-	"acks":              {"are acknowledged"},
-	"ages":              {"`segment.ms`"},
-	"coordinator":       {"coordinator"},
-	"dirty-ratio":       {"dirty"},
-	"epoch-ruler":       {"leader epoch", "Leader epoch"},
-	"epochs":            {"leader epoch", "Leader epoch", "leader-epoch", "mirror epoch", "LME"},
-	"horizon":           {"horizon"},
-	"mirror-batches":    {"decompress"},
-	"mirror-components": {"MirrorMetadataManager"},
-	"mirror-metadata":   {"ACL"},
-	"mirror-states": {"__mirror_state", "LOG_ALIGNMENT", "EPOCH_FENCING", "MIRRORING", "PAUSING",
-		"PAUSED", "STOPPING", "STOPPED", "FAILED", "ULE_RECOVERY"},
-	"mtro":            {"MCCO", "MTRO"},
-	"mxro":            {"MXFO", "MXRO"},
-	"offset-syncs":    {"offset sync"},
-	"page-cache":      {"page cache"},
-	"producer-epochs": {"epoch"},
-	"state-graph":     {"state machine"},
-	"table":           {"consumer", "Consumer"},
-	"tombstones":      {"tombstone"},
-}
-
-// mentionedParts returns the parts that a caption refers to, after captions with the earlier ones.
-func mentionedParts(caption string, earlier []string) (names []string) {
-	isInCaption := func(term string) bool { return strings.Contains(caption, term) }
-	for _, name := range lesson.PictureParts() {
-		// "epoch" is short for a term that is already in use.
-		isShortened := (name == "epochs" || name == "epoch-ruler") && isInCaption("epoch") &&
-			slices.Contains(earlier, name)
-		if isShortened || slices.ContainsFunc(partTerms[name], isInCaption) {
-			names = append(names, name)
+// partsOfTry show the cause of a harm that a try has and its scene has not.
+func (r *Run) partsOfTry(in subject.Arrangement) []string {
+	if !r.IsTry || r.IsHarmless {
+		return nil
+	}
+	known := r.Home().World(r.Home().Timeline.Len()).Damage()
+	for _, harm := range r.World(r.Timeline.Len()).Damage() {
+		if !slices.ContainsFunc(known, func(d world.Damage) bool { return d.Kind == harm.Kind }) {
+			return choice.Parts(in, choice.OfHarm(&harm))
 		}
 	}
-	return names
+	return nil
+}
+
+// DecidedParts show the decisions in the steps after one and up to another.
+func (r *Run) DecidedParts(in subject.Arrangement, from, to int) []string {
+	var decided choice.Decided
+	w := r.World(to)
+	for n := from + 1; n <= to; n++ {
+		decided.Add(w, r.Timeline.Step(n).Events)
+	}
+	return choice.Parts(in, decided.Layers()...)
+}
+
+// ArrangementAt is that of a stop's picture.
+func (r *Run) ArrangementAt(stop int) subject.Arrangement {
+	return lesson.ScreenParts(r.ScreenAt(stop)).Arrangement
 }

@@ -9,6 +9,7 @@ import (
 	"highwater/core/api"
 	"highwater/core/event"
 	"highwater/core/log"
+	"highwater/explain/subject"
 	"highwater/sim/line"
 	"highwater/sim/trace"
 	"highwater/sim/world"
@@ -106,7 +107,7 @@ func (r *Run) Home() *Run { return cmp.Or(r.base, r) }
 func (r *Run) Live() bool { return r.Lesson.ClockRuns }
 
 // OnClusterScreen reports whether the lesson shows whole clusters, and not one partition.
-func (r *Run) OnClusterScreen() bool { return r.Lesson.Screen == "cluster" }
+func (r *Run) OnClusterScreen() bool { return r.Lesson.Arrangement() == subject.Flow }
 
 // ValueOf is what a parameter is set to, given its default value.
 func (r *Run) ValueOf(name, value string) string {

@@ -25,7 +25,7 @@ func (r *Run) Running() *Run {
 	if r.Forked {
 		sceneEnd = max(min(sceneEnd, r.ForkStep), 1)
 	}
-	stop := lesson.Stop{ID: written.Stops[0].ID, Step: sceneEnd, Sandbox: true, Declares: true,
+	stop := lesson.Stop{ID: written.Stops[0].ID, Step: sceneEnd, Sandbox: true,
 		Picture: lesson.Picture{Subject: &subject.Subject{All: true}}}
 	written.giveGoal(&stop)
 	whole := r.Timeline.Unpinned().WithBoundary(r.Timeline.Len())

@@ -19,7 +19,7 @@ func twoScenes() *Run {
 		Lesson: &lesson.Lesson{Screen: "replicas",
 			Params: []lesson.Param{{Name: "acks"}, {Name: "outage"}}},
 		Stops: []lesson.Stop{
-			{ID: "a", Scene: first, Slider: "acks", Declares: true, Say: lesson.Say{EN: "One"},
+			{ID: "a", Scene: first, Slider: "acks", Say: lesson.Say{EN: "One"},
 				Picture: lesson.Picture{Show: []string{"positions"}, Hide: []string{"outcome"}}},
 			{ID: "b", Scene: first, Outcome: "lost", Say: lesson.Say{EN: "Longest", RU: "Да"}},
 			{ID: "c", Scene: first, Say: lesson.Say{RU: "Третий"}},

@@ -46,8 +46,9 @@ func (r *Run) addSubject(c *view.Cue, stop int, scene []int, full bool) {
 			len(named.Keys)+len(named.Offsets) == 0 { // a task about new records starts afresh
 			c.Subject.Since = declared.Step
 		}
-		// On these screens a record is followed by its offset, and its key decides nothing.
-		c.Subject.OneHue = r.ScreenAt(stop) == "replicas" || r.ScreenAt(stop) == "mirror"
+		// Among several copies a record is followed by its offset, and its key decides nothing.
+		parts := lesson.ScreenParts(r.ScreenAt(stop))
+		c.Subject.OneHue = parts.ComparesReplicas() || parts.Arrangement == subject.Sites
 	}
 	if full { // its legend must not list the keys of other variants
 		c.Subjects = slices.DeleteFunc(c.Subjects, func(s view.Subject) bool {
@@ -111,7 +112,7 @@ const ownSendsMax = 6
 // ownSends returns the records that the learner has sent without waiting for the result. They may
 // never get an offset.
 func (r *Run) ownSends() (keys []subject.Key) {
-	if !r.Forked || r.Lesson.Screen != "producer" {
+	if !r.Forked || r.Lesson.Arrangement() != subject.Requests {
 		return nil
 	}
 	deliveries, sent := r.Overview().Deliveries, map[int]int{}

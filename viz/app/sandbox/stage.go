@@ -7,7 +7,8 @@ import (
 	"strings"
 
 	"highwater/core/api"
-	"highwater/core/log"
+	"highwater/explain/choice"
+	"highwater/explain/subject"
 	"highwater/sim/trace"
 	"highwater/sim/world"
 	"highwater/text/cast"
@@ -81,7 +82,7 @@ func (s *Stages) Of(r *player.Run) *Stage {
 		latest, _, _ := strings.Cut(key.deleted, " ")
 		s.stage, s.of = newStage(layout, latest), key
 		s.stage.SentKey = spareKey(strings.Fields(key.deleted + s.stage.Key))
-		if declared := r.AnswerParts("cluster"); declared != nil {
+		if declared := r.AnswerParts(subject.Flow); declared != nil {
 			s.stage.Parts = declared
 		}
 	}
@@ -151,7 +152,7 @@ func newStage(state *player.State, deletedKey string) *Stage {
 	}
 	tp := partitions[0]
 	stage := &Stage{Layout: state, Parts: partsOf(w, tp.Topic), Key: deletedKey}
-	if !slices.Equal(stage.Parts, partsOf(w, partitions[len(partitions)-1].Topic)) {
+	if LayerOf(w, tp.Topic) != LayerOf(w, partitions[len(partitions)-1].Topic) {
 		return &Stage{} // the logs share their rows
 	}
 	if stage.Key == "" && slices.Contains(stage.Parts, partCleaner) {
@@ -171,48 +172,23 @@ func brokersOf(w *world.World) (brokers []api.NodeID) {
 	return slices.Compact(brokers)
 }
 
-const partCleaner = "cleaner"
+const partCleaner, partFollowers = "cleaner", "followers"
 
-// partsOf chooses the parts of the picture by what a topic and its clients are set up to do. It
-// asks the first partition, because one that was added may have no log yet.
+// partsOf has the layer of what a topic is set up to decide. That of a harm would move the
+// buttons under the reader's finger.
 func partsOf(w *world.World, topic int32) []string {
-	parts := []string{"followers", "timers"}
+	parts := slices.DeleteFunc(choice.Parts(subject.Flow, LayerOf(w, topic)),
+		func(name string) bool { return name == partFollowers })
+	return append([]string{partFollowers, "timers"}, parts...)
+}
+
+// LayerOf is that of what a topic is set up to decide. It asks the first partition, because one
+// that was added may have no log yet.
+func LayerOf(w *world.World, topic int32) *choice.Layer {
 	for replica := range cluster.Assigned(w, topic, 0) {
-		config := replica.Log.Config
-		switch {
-		case config.Compact && len(cluster.PartitionOf(w, topic, 0).Replicas) == 1:
-			// Segments are shown only for a single replica. More replicas would need their room.
-			return append(parts, partCleaner, "segments")
-		case config.Compact:
-			return append(parts, partCleaner)
-		case rollsSoon(replica.Log):
-			return append(parts, "segments")
-		}
+		return choice.OfSetUp(w, replica.Log, len(cluster.PartitionOf(w, topic, 0).Replicas))
 	}
-	isTransactional := func(p *world.Producer) bool { return p.Client.Config.TransactionalID != "" }
-	if slices.ContainsFunc(w.Producers, isTransactional) {
-		return append(parts, "transactions")
-	}
-	return append(parts, "watermarks", "acks")
-}
-
-func rollsSoon(l *log.Log) bool {
-	const week, defaultSegmentBytes = 7 * 24 * 3_600_000, 1 << 30 // of segment.ms and retention.ms
-	config := l.Config
-	return config.SegmentMs < week || config.SegmentSize() < defaultSegmentBytes ||
-		config.RetentionMs > 0 && config.RetentionMs < week
-}
-
-// RollsSoon reports whether the segments of some users' topic are worth drawing.
-func RollsSoon(w *world.World) bool {
-	for _, tp := range cluster.Partitions(w) {
-		for replica := range cluster.Assigned(w, tp.Topic, tp.Partition) {
-			if rollsSoon(replica.Log) {
-				return true
-			}
-		}
-	}
-	return false
+	return choice.Replication
 }
 
 // quietestKey is the key whose latest record is the oldest, and so the least likely to be written

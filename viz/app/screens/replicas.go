@@ -33,7 +33,10 @@ func (Replicas) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 }
 
 // Complete adds what the replicas have held so far.
-func (Replicas) Complete(in *view.Input, _, after *player.State) {
+func (Replicas) Complete(in *view.Input, before, after *player.State) {
+	if in.Cue.Parts.NeedsFiles() {
+		files{}.Complete(in, before, after)
+	}
 	in.Copies = after.Run.Copies()
 }
 

@@ -1,9 +1,10 @@
 package screens
 
 import (
+	"highwater/book/lesson"
+	"highwater/explain/subject"
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
-	"highwater/viz/screen/disk"
 	"highwater/viz/screen/wire"
 	"highwater/viz/view"
 )
@@ -26,22 +27,20 @@ type Screen interface {
 	RunsOn() bool
 }
 
-// all are the screens, by the names that lessons call them.
-var all = map[string]Screen{
-	"stage":     stageScreen{Screen: disk.Files{}},     // in bytes
-	"calendar":  stageScreen{Screen: disk.Calendar{}},  // along time
-	"checklist": stageScreen{Screen: disk.Checklist{}}, // with what keeps the cleaner away
-	"index":     stageScreen{Screen: disk.Index{}},     // with the indexes of one file
-	"producer":  producerScreen{},
-	"replicas":  Replicas{},
-	"mirror":    mirrorScreen{},
-	"start":     stageScreen{Screen: disk.Start{}}, // with what a broker reads when it starts
-	"settings":  settingsScreen{stageScreen{Screen: disk.Settings{}}},
-	"cluster":   Cluster{},
-}
-
 // Named is the screen that a lesson calls so.
-func Named(name string) Screen { return all[name] }
+func Named(name string) Screen {
+	switch parts := lesson.ScreenParts(name); {
+	case parts.Arrangement == subject.Flow:
+		return Cluster{}
+	case parts.Arrangement == subject.Sites:
+		return mirrorScreen{}
+	case parts.Arrangement == subject.Requests:
+		return producerScreen{}
+	case parts.HidesFollowers():
+		return files{}
+	}
+	return Replicas{}
+}
 
 // Of is the screen of a run's lesson, whose name the grammar has checked.
 func Of(r *player.Run) Screen { return Named(r.Lesson.Screen) }

@@ -5,24 +5,29 @@ import (
 
 	"highwater/viz/app/player"
 	"highwater/viz/cluster"
+	"highwater/viz/draw"
+	"highwater/viz/ui"
 	"highwater/viz/view"
 )
 
-// stageScreen shows the files of a partition, in one of the pictures of viz/screen/disk.
-type stageScreen struct {
-	view.Screen
-	usualScreen
+// files shows the segments of one replica.
+type files struct{ usualScreen }
+
+// Draw implements view.Screen.
+func (files) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
+	Replicas{}.Draw(k, in, area, f)
 }
 
-// settingsScreen shows them with the places where a setting may stand.
-type settingsScreen struct{ stageScreen }
-
-// Complete adds what the cleaner says of the logs, what consumers have read, and when what
-// happened.
-func (stageScreen) Complete(in *view.Input, before, after *player.State) {
+// Complete adds what the cleaner says of the logs, what consumers have read, when what happened,
+// and the setting that the latest line was about.
+func (files) Complete(in *view.Input, before, after *player.State) {
 	in.Cleanings = [2][]view.Cleaning{before.Cleanings(), after.Cleanings()}
 	r := after.Run
 	in.Diary, in.Readings = r.Diary()
+	if in.Cue.Parts.Shows("sources") {
+		in.Setting = r.LatestSetting(after.Step)
+	}
+	in.Copies = &view.Copies{}
 	if !r.OnClusterScreen() { // too costly after every tick
 		in.Copies = r.Copies()
 	}
@@ -30,7 +35,7 @@ func (stageScreen) Complete(in *view.Input, before, after *player.State) {
 
 // Tables adds what the picture has room for only in part: the consumers' tables, and the history of
 // compaction.
-func (sc stageScreen) Tables(d Moment) []Table {
+func (sc files) Tables(d Moment) []Table {
 	w := d.World
 	step := d.Step
 	diary, readings := d.Run.Diary()
@@ -39,7 +44,7 @@ func (sc stageScreen) Tables(d Moment) []Table {
 }
 
 // Facts adds the ages of a segment's records.
-func (sc stageScreen) Facts(d Moment, sel *view.Selection, out *Selected) bool {
+func (sc files) Facts(d Moment, sel *view.Selection, out *Selected) bool {
 	w := d.World
 	found := sc.usualScreen.Facts(d, sel, out)
 	l := cluster.Log(w, sel.Node, sel.Topic, sel.Part)
@@ -49,10 +54,4 @@ func (sc stageScreen) Facts(d Moment, sel *view.Selection, out *Selected) bool {
 	return found
 }
 
-func (stageScreen) RunsOn() bool { return false }
-
-// Complete adds the setting that the latest line was about.
-func (sc settingsScreen) Complete(in *view.Input, before, after *player.State) {
-	sc.stageScreen.Complete(in, before, after)
-	in.Setting = after.Run.LatestSetting(after.Step)
-}
+func (files) RunsOn() bool { return false }

@@ -5,6 +5,7 @@ import (
 
 	"highwater/core/event"
 	"highwater/explain/conversation"
+	"highwater/explain/subject"
 	"highwater/text/i18n"
 	"highwater/viz/app/player"
 	"highwater/viz/parts/stepview"
@@ -52,6 +53,8 @@ type Stepper struct {
 	// isBeforeArrival marks the Middle of a Way.
 	isBeforeArrival bool
 	scripts         map[i18n.Lang]*stepview.Script
+	// decided has the DecidedParts of each arrangement that has been asked for.
+	decided [subject.Requests + 1][]string
 }
 
 // toldTurn is a turn, with what has been worked out for it.
@@ -99,6 +102,16 @@ func unread(texts *i18n.Texts, head player.Playhead, steps turns.Range) *Stepper
 
 // Range returns the part of the run that the stepper tells.
 func (s *Stepper) Range() turns.Range { return s.steps }
+
+// DecidedParts show the decisions that the turns tell. They are the same at every press, so that
+// the picture holds still.
+func (s *Stepper) DecidedParts(in subject.Arrangement) []string {
+	if s.decided[in] == nil {
+		s.decided[in] = append([]string{},
+			s.Head.Run.DecidedParts(in, s.steps.First, s.steps.Last)...)
+	}
+	return s.decided[in]
+}
 
 func (s *Stepper) current() *toldTurn { return s.toldTurns[s.at] }
 

@@ -28,7 +28,7 @@ func (s *Scene) keptStops(stepOf func(int) int, end int) (stops []lesson.Stop) {
 			continue
 		}
 		stop := lesson.Stop{ID: told.ID, Aliases: told.Aliases, Step: stepOf(told.Step),
-			Focus: told.Focus, Pace: told.Pace, Picture: told.Picture, Declares: told.Declares,
+			Focus: told.Focus, Pace: told.Pace, Picture: told.Picture,
 			Scene: told.Scene, Premise: told.Premise}
 		stop.Picture.Note, stop.Picture.NoteAt = lesson.Say{}, ""
 		stop.Scene.From, stop.Scene.Control, stop.Scene.Form = stepOf(told.Scene.From), "", ""

@@ -52,6 +52,16 @@ func (l Label) Width(t *theme.Theme) float32 {
 		l.Note.Words.Width(cmp.Or(l.Note.Forms...)))
 }
 
+// WidthInLine is what Above needs.
+func (l Label) WidthInLine(t *theme.Theme) float32 {
+	const gap = 8
+	width := l.Shape.Width(l.Px) + t.Words(l.Px).Bold().Width(l.Name) + gap + 1
+	if l.State != nil {
+		width += t.Words(theme.Body).Bold().Width(l.State[0]) + tagMargins + gap
+	}
+	return width + l.Note.Words.Width(cmp.Or(l.Note.Forms...))
+}
+
 // Beside draws the name above the state and the note, as near to the height y as a box allows. It
 // returns what is left under them.
 func (l Label) Beside(k ui.Kit, b draw.Box, y float32) (under draw.Box) {

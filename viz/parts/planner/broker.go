@@ -6,6 +6,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/parts/fit"
+	"highwater/viz/parts/nodeview"
 )
 
 // Broker is the place of a broker.
@@ -28,14 +29,25 @@ const headRows, footRows = 3, 3
 // outcomeAir is the space between an outcome and the rows, in points.
 const outcomeAir = 2
 
+// headAir is that under a name with a Head.
+const headAir = 5
+
 // nameBesideOutcome is the most that a name takes of the row that it shares with an outcome.
 const nameBesideOutcome = 122
 
-func (d *draft) nameWidthAbove() float32 { return min(d.brokers.Name.X+cardGap, nameBesideOutcome) }
+func (d *draft) nameWidthAbove() float32 {
+	if d.brokers.Head > 0 {
+		return min(d.brokers.Head, d.Rows/2)
+	}
+	return min(d.brokers.Name.X+cardGap, nameBesideOutcome)
+}
 
 // hasOutcomesBelow reports whether names above the rows leave the outcomes to the brokers' feet.
 // Under a note, an outcome takes a row of its own, and at the foot it shares that of the buttons.
-func (d *draft) hasOutcomesBelow() bool { return d.cast.Dense && d.brokers.Note.Y > 0 }
+func (d *draft) hasOutcomesBelow() bool {
+	const sharedLeast = 520 // the width in which an outcome stands beside a whole line
+	return d.cast.Dense && d.brokers.Note.Y > 0 || d.brokers.Head > 0 && d.Rows < sharedLeast
+}
 
 // brokerRows puts a broker's padding, name and outcome around the screen's rows.
 func (d *draft) brokerRows(i int, rows *Rows) []Row {
@@ -51,13 +63,21 @@ func (d *draft) brokerRows(i int, rows *Rows) []Row {
 			name.Size, name.Least = d.brokers.NameRow, d.brokers.NameRow
 		}
 	}
+	if d.brokers.Head > 0 {
+		name.Size += headAir
+	}
 	// An outcome without a column stands beside a name that is above the rows, or else under them.
 	above := Row{Name: rowOutcome, Priority: KeepOutcomes, Named: true}
 	under, owners := above, slices.Concat(d.brokers.Owners...)
 	switch owns := d.cast.hasOutcome(d.brokers.Owners[i]); {
-	case !owns && d.brokers.Names == NamesAbove: // such a name is only a title
+	// Such a name is only a title.
+	case !owns && d.brokers.Names == NamesAbove && d.brokers.Head == 0:
 		name.Priority = 0
 	case !owns, d.Outcome > 0:
+	case d.brokers.Head > 0 && !d.hasOutcomesBelow():
+		size, least := d.cast.outcomeSize(d.stage.Theme, owners, d.Rows-d.nameWidthAbove())
+		above.Size = max(size.Y+headAir-name.Size, 1)
+		above.Least = max(least-name.Least, 1)
 	case d.Name == 0 && !d.hasOutcomesBelow():
 		size, least := d.cast.outcomeSize(d.stage.Theme, owners, d.Rows-d.nameWidthAbove())
 		size.Y = max(size.Y+outcomeAir+d.brokers.Note.Y, d.brokers.Name.Y)
@@ -66,6 +86,9 @@ func (d *draft) brokerRows(i int, rows *Rows) []Row {
 	default:
 		size, least := d.cast.outcomeSize(d.stage.Theme, owners, d.Name+d.Rows)
 		under.Size, under.Least = size.Y+outcomeAir, least
+		if d.brokers.Head > 0 {
+			under.Size += headAir
+		}
 	}
 	foot := Row{Name: rowFoot + strconv.Itoa(i), Priority: fit.Essential,
 		Size: d.stage.Demands.Feet.Of(d.brokers.Owners[i]...)}
@@ -98,6 +121,12 @@ func (d *draft) placeBroker(rows []Row, top float32, heights fit.Table[struct{}]
 		hasOutcome = outcome.H > 0
 		if !hasOutcome {
 			b.Name, b.NameInLine = name, true
+		} else if d.brokers.Head > 0 {
+			size, _ := d.cast.outcomeSize(d.stage.Theme, slices.Concat(d.brokers.Owners...),
+				b.Aside.W)
+			b.Aside, b.Name = name.CutRight(size.X+1, cardGap)
+			b.Aside.H = min(b.Aside.H, max(size.Y, nodeview.NameHeight))
+			b.NameInLine = true
 		}
 	} else {
 		foot := boxes[len(boxes)-footRows+1]

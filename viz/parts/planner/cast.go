@@ -83,6 +83,9 @@ type Brokers struct {
 	Names           NamePlace
 	// NameRow, if set, is the height of a name's row above the others, in place of the usual one.
 	NameRow float32
+	// Head, if set, is the width of a name above the rows that stays in one line. An outcome then
+	// stands at the end of that line or, where that is short, at the broker's foot.
+	Head float32
 	// Note is room for the screen's own words, above a broker's outcome.
 	Note draw.Pt
 	// AsideLeast is the width that stays of that room where narrow names stand beside the rows.

@@ -95,10 +95,16 @@ func (d *draft) chooseColumns() {
 
 // edge is the padding at a broker's left and right.
 func (d *draft) edge() float32 {
-	if d.Name == 0 || d.narrowNames {
+	if d.Name == 0 && !d.hasWideHead() || d.narrowNames {
 		return narrowEdge
 	}
 	return nodeview.Padding
+}
+
+// hasWideHead reports whether a name above the rows leaves room for the usual padding.
+func (d *draft) hasWideHead() bool {
+	const wideLeast = 576
+	return d.brokers.Head > 0 && d.stage.Area.W >= wideLeast
 }
 
 // frame is the width of a broker without its rows.

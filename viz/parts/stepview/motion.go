@@ -60,8 +60,8 @@ type Motion struct {
 	prelude, effect *morph.Pairing
 }
 
-// waitingBatch is the name of a group in which a screen draws the Tested batch outside its log.
-const waitingBatch = "waiting-batch"
+// WaitingBatch is the name of a group in which a screen draws the Tested batch outside its log.
+const WaitingBatch = "waiting-batch"
 
 // Behind lets a view draw only its picture, amid the words of another that has just been drawn.
 // So the words stand still during a motion.
@@ -87,8 +87,8 @@ func NewMotion(from, middle, to Still, pace Pace) *Motion {
 
 // entrances says from where each new record comes.
 func (m *Motion) entrances(before *View) (list []morph.Entrance) {
-	traffic, waiting := &m.to.traffic, before.drawn.named[waitingBatch]
-	if comes := m.to.drawn.named[waitingBatch]; comes != nil && waiting == nil {
+	traffic, waiting := &m.to.traffic, before.drawn.named[WaitingBatch]
+	if comes := m.to.drawn.named[WaitingBatch]; comes != nil && waiting == nil {
 		b := comes[0].Box
 		list = append(list, morph.Entrance{Group: comes[0].index, From: b.Shift(-b.W, 0).Mid()})
 	}

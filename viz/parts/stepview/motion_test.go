@@ -169,7 +169,7 @@ func stage(v *View, things string) Still {
 				v.Takes(k, toBroker)
 			case "batch":
 				group(k, draw.Group{Box: cell(1, 1)})
-				v.HasDrawnTested(k)
+				k.Groups[len(k.Groups)-1].Names += " " + WaitingBatch
 			case "source":
 				group(k, draw.Group{Nodes: "b2", Box: cell(2, 0)})
 			case "original":

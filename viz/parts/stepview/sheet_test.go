@@ -272,7 +272,7 @@ func TestTheLineOfNumbers(t *testing.T) {
 		{rule: "Nor is it beside its message.", want: "1>0",
 			view: View{Test: "1>0", Tested: one, Overflow: roll, tokens: make([]token, 1)}},
 		{rule: "Nor if the screen draws it.", want: "1>0", view: View{Test: "1>0", Tested: one,
-			Overflow: roll, drawn: scene{named: map[string][]*thing{waitingBatch: {{}}}}}},
+			Overflow: roll, drawn: scene{named: map[string][]*thing{WaitingBatch: {{}}}}}},
 		{rule: "Nor if it has two records.", want: "1>0",
 			view: View{Test: "1>0", Tested: slices.Repeat(one, 2), Overflow: roll}},
 		{rule: "Nor if it has no key.", want: "1>0",

@@ -117,13 +117,6 @@ func (v *View) TellsRequest(id int64) bool {
 // steps are shown, because they draw the messages that they tell of. The View may be nil.
 func (v *View) HidesMessages() bool { return v != nil }
 
-// HasDrawnTested declares that the latest group is the Tested batch, which later enters its log.
-func (v *View) HasDrawnTested(k ui.Kit) {
-	if v.isDrawing(k) {
-		k.Groups[len(k.Groups)-1].Names += " " + waitingBatch
-	}
-}
-
 // EndsAt declares the picture's lower edge, up to which the words move. The View may be nil.
 func (v *View) EndsAt(k ui.Kit, y float32) {
 	if v.isDrawing(k) {

@@ -57,7 +57,7 @@ func tieEnding(text string) string {
 
 // numbers is the line of a turn's comparison, or else of its message's deciding fields.
 func (v *View) numbers() string {
-	isUnseen := v.Overflow != nil && v.tokens == nil && v.drawn.named[waitingBatch] == nil
+	isUnseen := v.Overflow != nil && v.tokens == nil && v.drawn.named[WaitingBatch] == nil
 	if v.Test != "" && isUnseen && len(v.Tested) == 1 && v.Tested[0].Key != "" {
 		return markup.Escape(v.Tested[0].Words()) + ": " + v.Test
 	}

@@ -27,17 +27,25 @@ func (s *partition) rowOf(l *lane) *logrow.Row {
 func (b *draft) addCells() {
 	l := b.lane
 	b.log.Cells = make([]stage.Cell, 0, len(b.columns.Cols))
+	if b.isFiled {
+		b.addFiledCells()
+	}
 	for _, c := range b.columns.Cols {
-		b.addColumn(c)
+		if !b.isFiled {
+			b.addColumn(c)
+		}
 		if c.Single() && l.Has.At(c.From) != nil && !b.in.Cue.Question && b.clash(c.From) {
 			b.log.Clashes = append(b.log.Clashes, c.From)
 		}
 	}
 	source := b.hostOf(cmp.Or(b.play.Source(&l.Log), b.leader))
 	for i := range b.log.Cells {
-		if motion := &b.log.Cells[i].Motion; motion.Kind == stage.Arrives {
+		if motion := &b.log.Cells[i].Motion; motion.Kind == stage.Arrives && !b.isAlone {
 			motion.From = source
 		}
+	}
+	if b.isFiled { // its files have labels and targets of their own
+		return
 	}
 	if len(l.Has) == 0 { // a note about an empty log has nothing else to point at
 		b.log.Select = "select " + b.in.After.PartName(b.topic, b.part) + "/" + l.Node.String()
@@ -150,6 +158,9 @@ func (b *draft) record(r *view.Record) stage.Cell {
 // withMarks has the marks of a record in its log, and those of what the replica has missed.
 func (b *draft) withMarks(r *view.Record) logview.Cell {
 	l, c := b.lane, b.row.Cell(r)
+	if b.isFiled {
+		c = l.files.Refined(c, r)
+	}
 	c.Dim = c.Dim && !b.in.Cue.Parts.Shows(partWatermarks) // there, pale means unreadable
 	// A newer record has put a quiet one right. In a close-up, the gap has words instead of a ring.
 	isExplained := r.Kind == view.KindValue && b.isCloseUp()

@@ -28,6 +28,9 @@ var (
 
 func (b *draft) addCleaner() {
 	l := b.lane
+	if b.isFiled {
+		b.addCleanersTraces()
+	}
 	isStopped := func(id api.NodeID) bool { return slices.Contains(b.cleaners, id) }
 	switch {
 	case b.hasSweep(l):
@@ -38,7 +41,7 @@ func (b *draft) addCleaner() {
 	default:
 		b.add(cleanerRow)
 	}
-	if b.columns != nil {
+	if b.columns != nil && !b.isFiled {
 		b.log.Visit = b.visit()
 	}
 	if b.in.Cue.Parts.Names(partCleaner) && len(b.rounds) == 0 && l.After.Config.Compact {

@@ -120,7 +120,7 @@ func (f *flow) addGroupLines(frame *stage.Client, d *world.GroupDescription) {
 			time = f.in.Say("countdown.time", "ms", ms)
 		}
 		frame.Gauges = append(frame.Gauges,
-			stage.Gauge{Share: float32(p.Unread) / float32(unreadScale),
+			stage.Gauge{Amounts: []int64{int64(p.Unread)}, Most: int64(unreadScale),
 				Labels: []string{slices.MinFunc(f.partitionForms(p.TP), byLength) + ": " + time,
 					time}})
 	}

@@ -36,6 +36,9 @@ func (m moment) nameHost(seat *seat, host *stage.Host) {
 	a.Leads = l != nil && l.state == leads
 	a.Follows = l != nil && !a.Leads && !a.Down()
 	a.Selected = slices.ContainsFunc(seat.names, s.in.Selects)
+	if s.isFiled { // an outcome may belong to the topic
+		m.nameFiledHost(s, seat, host, &a)
+	}
 	host.Actor = a.Model()
 }
 
@@ -56,11 +59,13 @@ func (s *partition) stateOf(l *lane) stage.Text {
 
 // actorOf is the broker whose replica a seat shows.
 func (s *partition) actorOf(seat *seat) actor.Actor {
-	id := seat.nodes[0]
-	if l := s.laneIn(seat); l != nil {
+	id, w := seat.nodes[0], s.in.Current()
+	if l := s.laneIn(seat); l != nil && l.files != nil {
+		id, w = l.Node, l.files.Current()
+	} else if l != nil {
 		id = l.Node
 	}
-	return actor.Broker(s.in, s.in.Current(), id)
+	return actor.Broker(s.in, w, id)
 }
 
 // label names a seat's brokers, with their state and what is wrong with them.

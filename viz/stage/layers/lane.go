@@ -6,6 +6,7 @@ import (
 	"highwater/core/cleaner"
 	"highwater/core/coordinate"
 	"highwater/viz/cluster"
+	"highwater/viz/parts/logfiles"
 	"highwater/viz/parts/node"
 	"highwater/viz/parts/strip"
 	"highwater/viz/view"
@@ -24,8 +25,9 @@ type lane struct {
 	// cleaning are the rules of its cleaner.
 	agreed, agreedBefore *coordinate.Coordinator
 	cleaning             cleaner.Settings
-	reads                table // what a read_committed consumer gets from this very log
-	dirty                table // what a read_uncommitted one gets
+	reads                table         // what a read_committed consumer gets from this very log
+	files                *logfiles.Log // nil unless the picture has them
+	dirty                table         // what a read_uncommitted one gets
 }
 
 // The states that the layout depends on.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"highwater/core/log"
+	"highwater/explain/subject"
 	"highwater/viz/stage"
 	"highwater/viz/view"
 )
@@ -21,8 +22,6 @@ type layer struct {
 	// onWindow and onWindows do the same where the logs scroll.
 	onWindow  func(*draft)
 	onWindows func(*partition, *stage.Model)
-	// marks reports whether one of them stands before an offset, so that no pile hides that place.
-	marks func(*partition, int64) bool
 	// differs reports whether two logs with the same records get other marks, and so need a host
 	// each.
 	differs func(a, b *log.Log) bool
@@ -45,8 +44,9 @@ var layers = []layer{
 		onPartition: (*partition).addBounds, onWindows: (*partition).addMTRO},
 	{parts: []string{partPositions}, isImplied: true, onLog: (*draft).addPointers,
 		onWindow: (*draft).addGroupPointers},
-	{parts: []string{partSegments}, onLog: (*draft).addSegments, onWindow: (*draft).addSegments,
-		marks: (*partition).beginsSegment, differs: rollOtherwise},
+	{parts: subject.FileParts, isImplied: true, onLog: (*draft).addSegments, differs: rollOtherwise,
+		onWindow: (*draft).addSegmentsInWindow},
+	{isImplied: true, onPartition: (*partition).addRemoteTier},
 	{parts: []string{partTable}, onLog: (*draft).addTable},
 }
 
@@ -104,5 +104,5 @@ func (s *partition) stepsImply(part string) bool {
 // later records to roll its segments, and a scene with large records has no use for them.
 func (s *partition) isCloseUp() bool {
 	return slices.Contains(s.in.Cue.Scene.Large, partRecords) && !s.in.Cue.Subject.HasAll() &&
-		s.lanes[0].After.Config.Compact
+		s.lanes[0].After.Config.Compact && !s.isFiled
 }

@@ -46,12 +46,17 @@ func (b *draft) remember(text stage.Text) {
 // only for planning.
 func (m moment) model(c *cast, axes []stage.Axis) *stage.Model {
 	in := m[0].in
-	model := &stage.Model{Hosts: make([]stage.Host, len(c.seats)), HasWires: in.InSteps,
-		Notice: in.Notice(cluster.Weakened(in.After, m[0].at))}
+	model := &stage.Model{Hosts: make([]stage.Host, len(c.seats)), HasWires: in.InSteps}
+	if m[0].at < cluster.Clusters(in.After) {
+		model.Notice = in.Notice(cluster.Weakened(in.After, m[0].at))
+	}
 	for i, s := range m {
 		s.cast, s.columns = c, nil
 		if axes != nil {
 			s.columns = &axes[i]
+		}
+		if axes != nil && c.hasBodies && axes[i].Cols == nil && s.lanes != nil {
+			s.columns = s.newestColumns()
 		}
 		model.Partitions = append(model.Partitions, s.heading())
 	}
@@ -66,13 +71,34 @@ func (m moment) model(c *cast, axes []stage.Axis) *stage.Model {
 	}
 	for _, s := range m {
 		for _, l := range shown {
-			if l.onPartition != nil && s.lanes != nil {
+			if l.onPartition != nil && (s.lanes != nil || l.parts == nil) {
 				l.onPartition(s, model)
 			}
+		}
+		if c.hasBodies {
+			moveIntoLog(model, s.index)
 		}
 	}
 	model.Header, model.Gaps = m.header(c), append(model.Gaps, roomForNotes(in)...)
 	return model
+}
+
+// moveIntoLog gives a partition's rows to its first log, where the logs share no columns. Messages
+// between them then have no place.
+func moveIntoLog(m *stage.Model, partition int) {
+	rows := m.Partitions[partition].Rows
+	m.Partitions[partition].Rows, m.Messages = nil, nil
+	for i := range m.Hosts {
+		for j := range m.Hosts[i].Logs {
+			if log := &m.Hosts[i].Logs[j]; log.Partition == partition {
+				for _, row := range rows {
+					row.Rank = cmp.Or(row.Rank, -1) * 2 // the offsets stay next to the records
+					log.Rows = append(log.Rows, row)
+				}
+				return
+			}
+		}
+	}
 }
 
 // heading names the partition over its offsets, unless each of its logs does.
@@ -102,18 +128,26 @@ func (s *partition) fill(seat *seat, host *stage.Host, log *stage.Log, shown []l
 		if s.lanes == nil { // the partition does not exist
 			log.Absent.Forms = []string{"–"}
 		}
+		if s.hasBodies {
+			log.Body = stage.Replaced
+		}
 		return
 	}
 	b := &draft{partition: s, seat: seat, lane: l, row: s.rowOf(l), host: host, log: log}
 	log.Leads, log.IsOff, log.End = l.state == leads, l.state.Halted(), l.After.EndOffset
-	if s.isOneOfMany {
+	if s.isOneOfMany && !s.isAlone {
 		log.State = s.stateOf(l)
 	}
-	if s.columns != nil {
+	if s.isFiled {
+		log.Body = s.bodyOf(l.files)
+	}
+	if s.columns != nil && log.Body <= stage.InLines {
 		b.addCells()
 	}
 	for _, layer := range shown {
-		layer.onLog(b)
+		if layer.onLog != nil {
+			layer.onLog(b)
+		}
 	}
 	sorting.Stable(log.Rows, func(a, b stage.Row) int { return a.Rank - b.Rank })
 }
@@ -137,6 +171,13 @@ var airRow = stage.Row{Name: "room for notes", Shape: stage.Air, Rank: 2}
 // header has the configs of each topic, and counts the partitions that have no log in the picture.
 func (m moment) header(c *cast) stage.Words {
 	header, in := stage.Words{ID: partConfigs, Names: stage.PartName(partConfigs)}, m[0].in
+	if m[0].isAlone && m.differInPolicy() {
+		header.Texts = []stage.Text{{Forms: []string{"cleanup.policy"}, Tone: stage.Muted}}
+		return header
+	} else if m[0].isFiled && !m[0].isOneOfMany {
+		header.Texts = m[0].fileConfigs()
+		return header
+	}
 	var drawn int
 	for i, s := range m {
 		isDrawn := func(x seat) bool { return slices.Contains(x.partitions, i) }
@@ -148,7 +189,7 @@ func (m moment) header(c *cast) stage.Words {
 			header.Texts = append(header.Texts, s.configs()...)
 		}
 	}
-	if !m[0].isOneOfMany {
+	if !m[0].isOneOfMany || m[0].isAlone {
 		return header
 	}
 	if more := len(partitionsOfCast(in, m[0].at)) - drawn; more > 0 {

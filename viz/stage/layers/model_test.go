@@ -97,8 +97,8 @@ Broker 1 (leader)
 partition t-0
 Broker 1 (leader)
   t-0: [0 a 1] [1 a 2] [2 b 3]
-    span 0..2 "rolled segment"
-    span 2..3 "active segment"
+    segment 0 "rolled segment"
+    segment 2 "active segment"
 `},
 	{name: "a position runs ahead of its commit", part: partPositions,
 		commands: "cluster; topic t; consumer c t group=g auto.offset.reset=earliest; " +

@@ -47,7 +47,9 @@ var replicaLayers = []layer{
 	{part: "cleaner", mark: "cleaner"},
 	{part: "mtro", mark: "MCCO"},
 	{part: "positions", mark: "pointer "},
-	{part: "segments", mark: "segment-"},
+	{part: "segments", mark: "00000000000000000000.log"},
+	{part: "byte-scale", mark: "00000000000000000000.log"},
+	{part: "dirty-ratio", mark: "dirty-ratio"},
 	{part: "table", mark: "table"},
 }
 

@@ -37,6 +37,8 @@ type partition struct {
 	// index is its place among the partitions of the picture.
 	index       int
 	isOneOfMany bool
+	// isFiled is set if the picture has the files of its logs, and isAlone if only those of one.
+	isFiled, isAlone bool
 	// The rest is set while a model is built. columns is nil for one that is only planned from.
 	*cast
 	columns *stage.Axis
@@ -95,7 +97,7 @@ func Chosen(in *view.Input) api.TP {
 	if ok && topics.Allows(cluster.TopicName(in.After, topic)) {
 		return api.TP{Topic: topic, Partition: part}
 	}
-	if topic, ok := cluster.TopicNamed(in.After, cmp.Or(topics...)); ok {
+	if topic, ok := cluster.TopicNamed(in.AtStop().After, cmp.Or(topics...)); ok {
 		return api.TP{Topic: topic}
 	}
 	return api.TP{Topic: cluster.FirstTopic(in.After)}
@@ -104,7 +106,16 @@ func Chosen(in *view.Input) api.TP {
 // shownPartitions are the first that the cast's topics have at some stop of a scene that asks for
 // them, and otherwise the chosen one.
 func shownPartitions(in *view.Input, at int) (list []api.TP) {
-	if asksForPartitions(in) {
+	if topics := in.Cue.Scene.Cast.Topics; len(topics) > 1 && showsOneReplica(in) {
+		for _, name := range topics {
+			if topic, ok := cluster.TopicNamed(in.Stops()[len(in.Stops())-1].After, name); ok {
+				list = append(list, api.TP{Topic: topic})
+			}
+		}
+		if list != nil {
+			return list[:min(len(list), PartitionsMost)]
+		}
+	} else if asksForPartitions(in) {
 		for _, stop := range in.Stops() {
 			list = append(list, partitionsOfCast(stop, at)...)
 		}
@@ -183,15 +194,16 @@ func (s *partition) span() (lo, hi int64) {
 func (s *partition) offsets() stage.Offsets {
 	if s.lanes == nil {
 		return stage.Offsets{HasSubject: !s.in.Cue.Subject.HasAll()}
+	} else if s.isFiled {
+		return s.filedOffsets()
 	}
-	shown := layersOf(&s.in.Cue)
+	return s.plainOffsets()
+}
+
+// plainOffsets is that without regard to segments.
+func (s *partition) plainOffsets() stage.Offsets {
 	y := strip.Layout{In: s.in, Keep: s.unfolded(), CloseUp: s.isCloseUp(),
-		AlsoNamed: s.namedTombstones(),
-		Bound: func(o int64) bool {
-			return s.bound(o) ||
-				slices.ContainsFunc(shown,
-					func(l layer) bool { return l.marks != nil && l.marks(s, o) })
-		}}
+		AlsoNamed: s.namedTombstones(), Bound: s.bound}
 	y.Lo, y.Hi = s.span()
 	for i := range s.lanes {
 		l := &s.lanes[i]

@@ -18,6 +18,9 @@ func readAll(in *view.Input, at int, partitions []api.TP) (m moment) {
 	for i, tp := range partitions {
 		s := read(in, at, tp)
 		s.index, s.isOneOfMany = i, len(partitions) > 1
+		if asksForFiles(in) {
+			s.readFiles()
+		}
 		m = append(m, s)
 	}
 	return m
@@ -43,6 +46,11 @@ type cast struct {
 	explainsLimit bool
 	// hasLevels is set if read_committed and read_uncommitted consumers ever get different values.
 	hasLevels bool
+	// hasCells and hasTiers are set if some stop draws files so. With hasBodies, each log divides
+	// its room by itself.
+	hasCells, hasTiers, hasBodies bool
+	// width is that of the picture, for its diagrams.
+	width float32
 }
 
 // plan is a scene's layout with the cast that it is for.
@@ -60,17 +68,26 @@ func (m moment) planIn(area draw.Box) *plan {
 		cluster int
 		first   api.TP
 		parted  string
+		// replica is the one that is shown alone.
+		replica  api.NodeID
+		isZoomed bool
 	}
 	s := m[0]
 	ofScene := func(parted []api.NodeID) *plan {
-		k := key{area: area, cluster: s.at, first: api.TP{Topic: s.topic, Partition: s.part}}
+		k := key{area: area, cluster: s.at, first: api.TP{Topic: s.topic, Partition: s.part},
+			isZoomed: s.in.View.Zoom > 1}
+		if s.isAlone {
+			k.replica = s.in.Select.Node
+		}
 		if parted != nil {
 			k.parted = fmt.Sprint(parted)
 		}
 		return view.Once(s.in, k, func() *plan { return planStops(s.in, m.stops(), parted, area) })
 	}
 	shared := ofScene(nil)
-	if shared == nil {
+	if shared == nil && !m.exists() {
+		return planStops(s.in, []moment{readAll(s.in.AtStop(), s.at, m.names())}, nil, area)
+	} else if shared == nil {
 		return planStops(s.in, []moment{m}, nil, area)
 	}
 	parted := s.disagreeing(shared.seats)
@@ -89,7 +106,8 @@ func (m moment) planIn(area draw.Box) *plan {
 func (m moment) stops() (list []moment) {
 	at, names := m[0].at, m.names()
 	for _, in := range m[0].in.Stops() {
-		if in.Cue.Cluster(in.Select) != at || Chosen(in) != names[0] && !asksForPartitions(in) {
+		isOfOthers := Chosen(in) != names[0] && len(names) == 1 && !asksForPartitions(in)
+		if in.Cue.Cluster(in.Select) != at || isOfOthers {
 			continue
 		}
 		if stop := readAll(in, at, names); stop.exists() {
@@ -103,8 +121,9 @@ func planStops(in *view.Input, stops []moment, parted []api.NodeID, area draw.Bo
 	if len(stops) == 0 {
 		return nil
 	}
-	var apart cast
+	apart := cast{width: area.W}
 	for _, s := range slices.Concat(stops...) {
+		s.noteForms(&apart)
 		apart.hasLevels = apart.hasLevels || s.isolated
 		if s.showsCleaner() || s.lead() != nil && s.in.Cue.Parts.Names(partCleaner) {
 			apart.cleaners = append(apart.cleaners, s.leader)
@@ -114,8 +133,14 @@ func planStops(in *view.Input, stops []moment, parted []api.NodeID, area draw.Bo
 	merged := apart
 	apart.seats, merged.seats = seatsIn(stops, parted, false), seatsIn(stops, parted, true)
 	scene := stage.Scene{IsCompact: in.Compact, IsCentred: in.Scene != nil,
-		Stage: planner.Stage{Area: area, Theme: in.Theme, Grows: in.Bare, Demands: in.Demands()},
-		Cast:  clientsAt{Input: in}.cast(stops[0][0].isOnCard)}
+		Stage: planner.Stage{Area: area, Theme: in.Theme, Grows: in.Bare,
+			Demands: in.Demands()},
+		HasNamesAbove: stops[0][0].isFiled && len(apart.seats) == 1}
+	if stops[0].hasReaders() {
+		scene.Cast = readersCast(stops, apart.hasTiers)
+	} else {
+		scene.Cast = clientsAt{Input: in}.cast(stops[0][0].isOnCard)
+	}
 	for _, stop := range stops {
 		model := stop.model(&apart, nil)
 		for i, s := range stop {

@@ -7,6 +7,7 @@ import (
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/stepview"
 	"highwater/viz/parts/strip"
+	"highwater/viz/screen/refusal"
 	"highwater/viz/stage"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -59,7 +60,7 @@ func DrawRuns(k ui.Kit, in *view.Input, area draw.Box, f view.Form,
 // record.
 func (s *Shown) markDifference(k ui.Kit, other *Shown, y float32) {
 	a, b := s.moment[0].leading(), other.moment[0].leading()
-	if a == nil || b == nil {
+	if a == nil || b == nil || s.moment[0].hasBodies {
 		return
 	}
 	for _, c := range s.layout.Axes[0].Cols {
@@ -78,8 +79,11 @@ func (s *Shown) markDifference(k ui.Kit, other *Shown, y float32) {
 func DrawRun(k ui.Kit, in *view.Input, area draw.Box) *Shown {
 	at := in.Cue.Cluster(in.Select)
 	now := readAll(in, at, shownPartitions(in, at))
-	if !now.exists() {
-		logview.Placeholder(k, area, in.Say("stage.empty"))
+	// Files that are made on the way to a stop have their broker from the start.
+	if !now.exists() && !(now[0].isFiled && readAll(in.AtStop(), at, now.names()).exists()) {
+		if !now[0].isFiled || !refusal.DrawAlone(k, in, area) {
+			logview.Placeholder(k, area, in.Say("stage.empty"))
+		}
 		return nil
 	}
 	plan := now.planIn(area)
@@ -90,8 +94,13 @@ func DrawRun(k ui.Kit, in *view.Input, area draw.Box) *Shown {
 			told = append(told, r.From)
 		}
 	}
-	now.addClients(model, plan, told)
-	painted := stage.Paint(k, plan.Layout, model)
+	if now.hasReaders() {
+		now.addReaders(model, plan)
+	} else {
+		now.addClients(model, plan, told)
+	}
+	painted := stage.PaintWith(k, plan.Layout, model,
+		func(at stage.Places) { now[at.Partition].drawDiagrams(k, at) })
 	in.Report(plan.Shortage)
 	in.Room.Outcome = cmp.Or(painted.Outcome, in.Room.Outcome)
 	for _, symbol := range painted.Legend {

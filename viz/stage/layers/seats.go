@@ -21,7 +21,9 @@ type seat struct {
 // seatsIn has the seats of a scene. Only the replicas of a single partition can share one.
 func seatsIn(stops []moment, parted []api.NodeID, merge bool) []seat {
 	all := slices.Concat(stops...)
-	if len(stops[0]) == 1 {
+	if stops[0][0].isAlone {
+		return loneSeats(stops)
+	} else if len(stops[0]) == 1 {
 		return seatsOf(all, parted, merge)
 	}
 	var seats []seat
@@ -93,6 +95,8 @@ func (s *partition) shownIn(seat *seat) []api.NodeID {
 	shown := s.laneIn(seat)
 	if shown == nil {
 		return seat.nodes
+	} else if s.isAlone {
+		return []api.NodeID{shown.Node}
 	}
 	return slices.DeleteFunc(slices.Clone(seat.nodes), func(id api.NodeID) bool {
 		i := s.laneAt(id)
@@ -193,8 +197,10 @@ func (c *cast) seatOf(id api.NodeID) *seat {
 }
 
 // hostOf is the ID of the host that has a broker, or empty.
-func (c *cast) hostOf(id api.NodeID) string {
-	if seat := c.seatOf(id); seat != nil {
+func (s *partition) hostOf(id api.NodeID) string {
+	if s.isAlone && s.laneAt(id) >= 0 {
+		return s.loneHost()
+	} else if seat := s.seatOf(id); seat != nil && !s.isAlone {
 		return seat.names[0]
 	}
 	return ""
@@ -205,6 +211,8 @@ func (c *cast) hostOf(id api.NodeID) string {
 func (s *partition) laneIn(seat *seat) (shown *lane) {
 	if !slices.Contains(seat.partitions, s.index) { // no stop has kept room for it
 		return nil
+	} else if s.isAlone && s.lanes != nil {
+		return &s.lanes[0]
 	}
 	for _, id := range seat.nodes {
 		if i := s.laneAt(id); i >= 0 && (shown == nil || id == s.leader) {

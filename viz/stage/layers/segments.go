@@ -1,142 +1,300 @@
 package layers
 
 import (
+	"math"
 	"slices"
 
 	"highwater/core/api"
-	"highwater/core/log"
+	"highwater/viz/cluster"
+	"highwater/viz/parts/logfiles"
+	"highwater/viz/parts/node"
 	"highwater/viz/stage"
 	"highwater/viz/view"
 )
 
-// The layer of segments: a ground for the records of each file, with its age.
+// The layer of segments: each file of a log with its label, on offsets or to the scale of its
+// bytes.
 
-var segmentRow = stage.Row{Name: partSegments, Shape: stage.Tags, Rank: 5, Keep: stage.KeepSpans,
-	Named: true}
+var (
+	besideRow = stage.Row{Name: "staged", Shape: stage.Beside, Rank: 5, Keep: stage.KeepLimits,
+		Named: true}
+	logStartRow = stage.Row{Name: "log-start", Shape: stage.Flags, Rank: -25,
+		Keep: stage.KeepLines}
+)
 
-// filePlaces is how many records, or free places, of a scrolling log's active segment stay in view.
-const filePlaces = 2
+// asksForFiles reports whether some stop of a scene names a part that needs them.
+func asksForFiles(in *view.Input) bool {
+	asks := func(in *view.Input) bool { return in.Cue.Parts.NeedsFiles() }
+	return asks(in) || in.Scene != nil && slices.ContainsFunc(in.Scene.Stops, asks)
+}
 
-// Columns that are in no one file have these in place of a segment's index.
-const deletedFiles, noFile = -1, -2
+// showsOneReplica reports whether a picture of files leaves out the followers.
+func showsOneReplica(in *view.Input) bool {
+	return in.Cue.Parts.HidesFollowers() && asksForFiles(in)
+}
+
+// readFiles gives each lane its files, once those that the picture leaves out have gone.
+func (s *partition) readFiles() {
+	s.isFiled, s.isAlone = true, showsOneReplica(s.in)
+	if s.isAlone && s.lanes != nil {
+		i := max(s.laneAt(s.shownReplica()), 0)
+		s.lanes = s.lanes[i : i+1]
+	}
+	for i := range s.lanes {
+		l := &s.lanes[i]
+		l.files = logfiles.Read(s.in, l.Node, s.topic, s.part)
+		l.status = node.ReplicaOf(l.files.Current(), l.Node, s.topic, s.part)
+		l.state = l.status.State()
+	}
+}
+
+// shownReplica is the leader's, unless the cast or the reader has chosen another.
+func (s *partition) shownReplica() api.NodeID {
+	cue := &s.in.Cue
+	switch {
+	case s.laneAt(s.in.Select.Node) >= 0:
+		return s.in.Select.Node
+	case cue.Pinned && s.laneAt(cue.Place.Node) >= 0:
+		return cue.Place.Node
+	}
+	shown, cast := cluster.LeaderOf(s.in.After, s.topic, s.part), cue.Scene.Cast.Brokers
+	if s.at > 0 {
+		shown = s.leader
+	}
+	for i := 0; i < len(s.lanes) && !cast.Allows(shown.String()); i++ {
+		if cast.Allows(s.lanes[i].Node.String()) {
+			shown = s.lanes[i].Node
+		}
+	}
+	return shown
+}
+
+// noteForms tells a scene's cast how the files are drawn at one of its stops.
+func (s *partition) noteForms(c *cast) {
+	for i := 0; s.isFiled && i < len(s.lanes); i++ {
+		files := s.lanes[i].files
+		_, isReplaced := replacing(files)
+		form := files.Form()
+		c.hasTiers = c.hasTiers || form == logfiles.AsTiers
+		c.hasCells = c.hasCells || !isReplaced && isOnOffsets(form)
+		c.hasBodies = c.hasBodies || isReplaced || !isOnOffsets(form) ||
+			s.isAlone && form != logfiles.AsTiers
+	}
+}
+
+func isOnOffsets(f logfiles.Form) bool { return f == logfiles.AsCells || f == logfiles.AsTiers }
+
+// bodyOf is the form of a log at this moment, as far as its scene has room for that.
+func (s *partition) bodyOf(files *logfiles.Log) stage.Body {
+	switch _, isReplaced := replacing(files); {
+	case !s.hasBodies:
+		return stage.OneLine
+	case isReplaced:
+		return stage.Replaced
+	case s.hasCells && isOnOffsets(files.Form()):
+		return stage.InLines
+	}
+	return stage.OnShelf
+}
 
 func (b *draft) addSegments() {
-	if !b.in.Cue.Parts.Names(partSegments) {
+	files := b.lane.files
+	if files == nil {
 		return
 	}
 	b.log.InFiles = true
-	var files []stage.Mark
-	l, last := b.lane.Now, noFile
-	for first, i := 0, 0; b.columns != nil && i < len(b.columns.Cols); i++ {
-		columns := b.columns.Cols
-		index := b.fileOf(columns[i])
-		if i+1 < len(columns) && b.fileOf(columns[i+1]) == index {
+	switch b.log.Body {
+	case stage.OnShelf:
+		b.addShelf()
+	case stage.OneLine, stage.InLines:
+		b.add(stage.SegmentRow, b.segments()...)
+		b.addStaged()
+	}
+	if now := files.Now(); marksLogStart(files) && now.LogStart >= now.Segments[0].BaseOffset {
+		b.add(logStartRow, b.logStart(files))
+	}
+	b.addGauges()
+	b.addDiagrams()
+}
+
+// marksLogStart reports whether a line stands there, in the tier that has that offset. So it does
+// unasked if a file stays with records that nobody can read.
+func marksLogStart(files *logfiles.Log) bool {
+	now := files.Now()
+	return now.LogStart > basesOf(now)[0] || files.Asks("log-start") ||
+		files.Draws("log-start") && files.Form() == logfiles.AsTiers
+}
+
+func (s *partition) logStart(files *logfiles.Log) stage.Line {
+	start := files.Now().LogStart
+	return stage.Line{At: stage.At(start), Tone: stage.State,
+		Tag:    stage.Tag{ID: "log-start", Names: stage.PartName("log-start")},
+		Labels: []string{s.in.Say("tiers.log-start", "n", start)}}
+}
+
+// filedOffsets is what a stop asks of an axis that goes segment by segment.
+func (s *partition) filedOffsets() stage.Offsets {
+	o := stage.Offsets{From: math.MaxInt64, Bases: []int64{}, HasSubject: true,
+		IsLarge: slices.Contains(s.in.Cue.Scene.Large, partRecords)}
+	for i := range s.lanes {
+		files := s.lanes[i].files
+		for _, l := range files.Logs() {
+			o.From, o.To = min(o.From, l.LogStart), max(o.To, l.EndOffset)
+			o.Bounds = append(o.Bounds, l.LogStart)
+			o.Bases = append(o.Bases, basesOf(l)...)
+		}
+		if !isOnOffsets(files.Form()) {
+			o.Bases = o.Bases[:0]
 			continue
 		}
-		if index != noFile {
-			files, last = append(files, b.file(index, columns[first].From, columns[i].To)), index
+		for _, p := range s.pointers(&s.lanes[i]) {
+			o.Bounds = append(o.Bounds, p.Offset)
 		}
-		first = i + 1
+		for _, unread := range files.Unread() {
+			o.From, o.Bounds = min(o.From, unread.From), append(o.Bounds, unread.From)
+		}
+		o.Named, o.IsEven = append(o.Named, files.Wanted()...), files.ComparesSegments()
+		o.IsLarge = o.IsLarge || files.Form() == logfiles.AsTiers
 	}
-	if active := len(l.Segments) - 1; b.columns != nil && last != active && b.flow == nil &&
-		l.Segments[active].BaseOffset == l.EndOffset { // it has no record yet
-		files = append(files, b.file(active, l.EndOffset, l.EndOffset))
+	if !s.isAlone {
+		s.addDifferences(&o)
 	}
-	row := segmentRow
-	if b.flow != nil && b.flow.isWhole {
-		row.Keep, row.Named = stage.KeepAir, false
-	}
-	b.add(row, files...)
+	o.End = o.To
+	return o
 }
 
-// freePlaces is how many more batches like its newest a scrolling log's active segment takes.
-func (s *partition) freePlaces(l *log.Log) int {
-	active := l.ActiveSegment()
-	if s.flow == nil || !s.flow.names(partSegments) {
-		return 0
-	} else if len(active.Batches) == 0 {
-		return filePlaces
-	}
-	room := int(l.Config.SegmentSize()) - int(active.Size)
-	return min(room/int(active.Batches[len(active.Batches)-1].Size()), filePlaces)
-}
-
-// fileOf is the index of the segment that has a whole column.
-func (b *draft) fileOf(c stage.Column) int {
-	l := b.lane.Now
-	switch index := l.SegmentIndex(c.From); {
-	case c.To <= l.Segments[0].BaseOffset:
-		return deletedFiles
-	case c.From >= l.EndOffset+int64(b.freePlaces(l)) || index != l.SegmentIndex(c.To-1):
-		return noFile
-	default:
-		return index
-	}
-}
-
-// file is the ground of a segment's columns. It reaches to the middle of each pile that it shares
-// with other files.
-func (b *draft) file(index int, from, to int64) stage.Span {
-	l := b.lane.Now
-	file := stage.Span{Look: stage.File, From: stage.At(from), To: stage.At(to),
-		Tag:  stage.Tag{ID: "deleted"},
-		Base: stage.Deleted, Tone: stage.Waiting,
-		Labels: []string{b.in.Say("flow.expired-files"), b.in.Say("flow.expired")}}
-	if index == deletedFiles {
-		return file
-	}
-	file.Base, file.Tone = l.Segments[index].BaseOffset, stage.Muted
-	// While the clock runs, nothing but the age shows that a wait has passed.
-	file.Labels = segmentLabels(b.in, l, index, b.flow == nil || b.flow.live != nil ||
-		l.Config.Delete)
-	file.ID = "segment-" + number(file.Base)
-	if index == len(l.Segments)-1 {
-		file.Tone, file.IsSolid = stage.Plain, true
-	}
-	for _, c := range b.columns.Cols {
-		middle := stage.At(c.From).Toward(c.To, 0.5)
-		switch {
-		case c.Single() || b.fileOf(c) != noFile:
-		case c.To <= from && l.SegmentIndex(c.To-1) == index:
-			file.From = middle
-		case c.From >= to && l.SegmentIndex(c.From) == index:
-			file.To = middle
+// addDifferences lets columns begin where the replicas differ, or where one of them has a mark.
+func (s *partition) addDifferences(o *stage.Offsets) {
+	const cutsMost = 12
+	plain, kept := s.plainOffsets(), s.unfolded()
+	o.To = max(o.To, plain.To)
+	for _, weight := range []stage.Weight{stage.CutEnd, stage.CutDifference, stage.CutMark} {
+		for _, cut := range plain.Cuts {
+			if cut.Weight == weight && len(o.Bounds) < cutsMost {
+				o.Bounds = append(o.Bounds, cut.Offset)
+			}
 		}
 	}
-	return file
+	for i := range o.Named {
+		if r := &o.Named[i]; kept[r.Offset] {
+			r.Weight = max(r.Weight, stage.CutDifference)
+		}
+	}
 }
 
-func rollOtherwise(a, b *log.Log) bool {
-	return !slices.EqualFunc(a.Segments, b.Segments,
-		func(x, y log.Segment) bool { return x.BaseOffset == y.BaseOffset })
+// segments has a ground for each file, and the outlines of those that retention has deleted.
+func (b *draft) segments() (list []stage.Mark) {
+	files := b.lane.files
+	start := files.Now().LogStart
+	for _, f := range files.Files() {
+		if f.Seg != nil && f.State != stage.Staged && f.Here > 0 && stands(files, &f) {
+			segment := files.Segment(&f)
+			segment.Column = stage.Column{From: f.Base, To: b.endOf(&f)}
+			list, start = append(list, segment), min(start, f.Base)
+		}
+	}
+	return slices.Concat(b.expired(start), b.leftDisk(), list)
 }
 
-func (s *partition) beginsSegment(offset int64) bool {
-	return s.in.Cue.Parts.Names(partSegments) && slices.ContainsFunc(s.lanes, func(l lane) bool {
-		segment := l.After.Holding(offset)
-		return offset == l.After.LogStart || segment != nil && segment.BaseOffset == offset
-	})
+// stands picks one of two files with the same offsets: the old one until it is swapped out.
+func stands(files *logfiles.Log, f *logfiles.File) bool {
+	if f.IsFresh {
+		return files.Sweep.Swap >= 0.5
+	}
+	return f.IsOld || f.Here >= 0.5 || f.Base >= files.Before.EndOffset
 }
 
-// segmentLabels name a segment, the fullest first. With hasAge they tell one of an hour or more.
-func segmentLabels(in *view.Input, l *log.Log, index int, hasAge bool) []string {
-	segment := &l.Segments[index]
-	long, short := in.Say("flow.rolled-segment"), in.Say("flow.rolled")
-	if segment == l.ActiveSegment() {
-		long, short = in.Say("flow.active-segment"), in.Say("flow.active")
+// endOf is the base of the next file. An open one leaves the columns of a segment that is still to
+// come.
+func (b *draft) endOf(f *logfiles.File) int64 {
+	files, l := b.lane.files, b.lane.files.After
+	if f.Is.State == stage.Renamed {
+		l = files.Before
 	}
-	var age api.Span
-	if n := len(segment.Batches); n > 0 && hasAge {
-		age = api.Span(in.Clock() - api.FromMS(segment.Batches[n-1].MaxTimestamp))
+	end := int64(math.MaxInt32) + l.EndOffset
+	if i := l.SegmentIndex(f.Base) + 1; i < len(l.Segments) {
+		end = l.Segments[i].BaseOffset
 	}
-	if age < api.Hour {
-		return []string{long, short}
+	if b.columns == nil || !files.IsOpen(f) {
+		return end
 	}
-	ms := (age - age%api.Hour).MS()
-	old, time := in.Say("flow.age", "ms", ms), in.Say("flow.age-short", "ms", ms)
-	labels := []string{long + ", " + old, short + ", " + old, short + ", " + time}
-	if segment == l.ActiveSegment() {
-		return append(labels, short)
+	for _, c := range b.columns.Segments() {
+		if c.From > f.Base && c.From >= view.SegEnd(f.Seg) {
+			return min(end, c.From)
+		}
 	}
-	return append(labels, old, time)
+	return end
+}
+
+// expired outlines the segments below an offset, under one label.
+func (b *draft) expired(end int64) (list []stage.Mark) {
+	files := b.lane.files
+	if b.columns == nil {
+		return nil
+	}
+	for _, c := range b.columns.Segments() {
+		if c.From >= end {
+			break
+		}
+		labels := b.expiredLabels()
+		gone := stage.Segment{Column: stage.Column{From: c.From, To: min(c.To, end)}, Reach: end,
+			Base: c.From, State: stage.Gone,
+			Tag: stage.Tag{ID: logfiles.NameAt(c.From), Say: labels[0]}}
+		if list == nil {
+			gone.Label = []stage.Text{{Forms: labels, Tone: stage.Waiting, IsBold: true}}
+		}
+		for _, f := range files.Files() {
+			if f.Base == c.From && f.State == stage.Renamed {
+				own := files.Segment(&f)
+				gone.Select, gone.Tip = own.Select, own.Tip
+			}
+		}
+		list = append(list, gone)
+	}
+	return list
+}
+
+// expiredLabels also count the deleted records that a group has not read. The fullest is first.
+func (b *draft) expiredLabels() []string {
+	start := b.lane.files.Now().LogStart
+	if b.in.Overview.DeletedBelowStart(b.lane.Node, api.TP{Topic: b.topic, Partition: b.part},
+		start) {
+		return []string{b.in.Say("disk.deleted")}
+	}
+	var unread int64
+	for _, o := range b.lane.files.Unread() {
+		unread = max(unread, min(o.To, start)-o.From)
+	}
+	if unread == 0 {
+		return []string{b.in.Say("disk.expired"), b.in.Say("disk.expired-badge"),
+			b.in.Say("disk.deleted")}
+	}
+	return []string{b.in.Say("disk.expired-unread", "n", unread),
+		b.in.Say("disk.unread-count", "n", unread), b.in.Say("disk.deleted")}
+}
+
+// addStaged puts under the log the files of a pass that has died, each in the columns that it is to
+// replace, or else one that waits for its deletion on an offline broker.
+func (b *draft) addStaged() {
+	files := b.lane.files
+	var list []stage.Mark
+	for _, f := range files.Files() {
+		waits := f.State == stage.Renamed && f.Base >= files.Now().LogStart && !f.IsOld &&
+			!cluster.Up(b.in.After, b.lane.Node) && list == nil && len(files.After.Staged) == 0
+		if f.State != stage.Staged && !waits {
+			continue
+		}
+		segment := files.Segment(&f)
+		segment.Column = stage.Column{From: f.Base, To: b.endOf(&f)}
+		if waits {
+			segment.ID, segment.Inside, segment.Label = "file "+segment.ID, segment.Label, nil
+		} else {
+			segment.To = max(view.SegEnd(f.Seg), f.Base+1)
+			segment.Cells = b.stagedCells(f.Seg, segment.Column)
+		}
+		list = append(list, segment)
+	}
+	if list != nil {
+		b.add(besideRow, list...)
+	}
 }

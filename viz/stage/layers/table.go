@@ -25,7 +25,7 @@ type keyComparison struct {
 
 func (b *draft) addTable() {
 	const entriesMost = 12
-	if !b.hasTable() {
+	if !b.hasTable() || b.isAlone {
 		return
 	}
 	l := b.lane

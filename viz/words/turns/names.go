@@ -9,6 +9,7 @@ import (
 	"highwater/core/coordinate"
 	"highwater/core/event"
 	"highwater/explain/conversation"
+	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/text/i18n"
 	"highwater/text/markup"
@@ -60,7 +61,7 @@ func (c *Told) namesKafka(w *world.World) bool {
 	r := c.run
 	stop := stopAt(r, c.Last)
 	hasOneBroker := len(w.Clusters) == 1 && len(cluster.Brokers(w)) == 1
-	drawsOneBroker := hasOneBroker && len(r.Stops) > 0 && r.ScreenAt(stop) == "cluster"
+	drawsOneBroker := hasOneBroker && len(r.Stops) > 0 && r.ArrangementAt(stop) == subject.Flow
 	if !drawsOneBroker || r.Live() && !r.IsMachine() {
 		return false
 	}

@@ -9,6 +9,7 @@ import (
 	"highwater/core/event"
 	"highwater/explain/conversation"
 	"highwater/explain/fate"
+	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/viz/app/player"
 	"highwater/viz/words/damage"
@@ -18,7 +19,7 @@ import (
 func (c *Told) ask(steps Range) (first int) {
 	r, q := c.run, &c.Question
 	end, stop := r.World(steps.Last), stopAt(r, steps.Last)
-	c.drawsSites = r.ScreenAt(stop) == "mirror" || r.IsMachine() && len(end.Clusters) > 1
+	c.drawsSites = r.ArrangementAt(stop) == subject.Sites || r.IsMachine() && len(end.Clusters) > 1
 	c.namesClusters = c.drawsSites && len(r.SceneAt(stop).Cast.Brokers) == 0
 	c.isChosen = steps.Follow != ""
 	q.Branch, q.WithRest, q.WithMoves = steps.Branch, !c.isChosen, isHistory(r)

@@ -1,0 +1,3 @@
+package logfiles_test
+
+import _ "highwater/tests/support/fixedseed"

@@ -1,3 +1,0 @@
-package disk
-
-import _ "highwater/tests/support/fixedseed"
