@@ -166,9 +166,15 @@ func (r *Run) lastStepOf(c *cause) int {
 }
 
 // hasRequests reports whether a diagram of requests can end on the response to a cause's own. It
-// has one producer, and produce tells only what has reached the log.
+// has one producer and one leader, and produce tells only what has reached the log.
 func (r *Run) hasRequests(c *cause, w *world.World) bool {
 	step := r.Timeline.Step(r.lastStepOf(c))
+	election, _ := r.firstEvent(1, func(e *event.Event) bool {
+		return e.Kind == event.LeaderChanged && e.From > 0 && e.Topic == c.tp.Topic
+	})
+	if election > 0 && election <= step.N {
+		return false
+	}
 	return len(w.Producers) == 1 && step.At <= r.Timeline.Step(c.step).At.Add(api.Second) &&
 		slices.ContainsFunc(step.Events, func(e event.Event) bool { return e.Kind == c.Until })
 }

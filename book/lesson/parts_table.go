@@ -87,7 +87,7 @@ var partsByScreen = []struct {
 				"form piles"},
 		{"page-cache", asSpan, "† the records that are not flushed"},
 		{"segments", asSpan,
-			"‡ each segment as a file under its label, with an age of an hour or more"},
+			"‡ each segment as a file under its label. A rolled one has its age, from an hour on"},
 		{"cleaner", asPointer, "‡ the cleaner of a compacted log, and how far that is compacted"},
 		{"producer-state", asChip,
 			"‡ each record's sequence number, which is pale once the replica no " +

@@ -34,12 +34,17 @@ type decision struct {
 // decisions has first those that say most about a run. A reason can be all of its answer.
 var decisions = []decision{
 	{reason: why.SequenceDuplicate, layer: Retries},
+	{reason: why.StoreFails, layer: Tiers},
 	{reason: why.LocalRetentionMs, layer: Tiers},
 	{reason: why.LocalRetentionBytes, layer: Tiers},
 	{reason: why.RetentionBytes, layer: Quota},
 	{kind: event.LimitHeld, layer: Bounds},
 	{kind: event.LimitsRaised, layer: Bounds},
+	{reason: why.TombstoneExpired, layer: Cleaner},
+	{reason: why.RecordSuperseded, layer: Cleaner},
+	{reason: why.RecordAborted, layer: Cleaner},
 	{kind: event.RecordRemoved, layer: Cleaner},
+	{reason: why.RetentionMs, layer: Retention},
 	{reason: why.SegmentFull, layer: Sizes},
 	{reason: why.SegmentOld, layer: Ages},
 	{kind: event.RemoteCopied, layer: Tiers},
@@ -108,18 +113,24 @@ func (d *Decided) Foremost() *event.Event {
 	return nil
 }
 
+// RollsSoon reports whether a log's segments end or expire sooner than by default.
+func RollsSoon(l *log.Log) bool {
+	const week, defaultSegmentBytes = 7 * 24 * 3_600_000, 1 << 30 // of segment.ms and retention.ms
+	c := l.Config
+	return c.SegmentMs < week || c.SegmentSize() < defaultSegmentBytes ||
+		c.RetentionMs > 0 && c.RetentionMs < week
+}
+
 // OfSetUp is the layer of what a log and its clients are set up to decide, before anything has
 // happened.
 func OfSetUp(w *world.World, l *log.Log, replicas int) *Layer {
-	const week, defaultSegmentBytes = 7 * 24 * 3_600_000, 1 << 30 // of segment.ms and retention.ms
 	isTransactional := func(p *world.Producer) bool { return p.Client.Config.TransactionalID != "" }
 	switch c := l.Config; {
 	case c.Compact && replicas == 1: // more would need the room of its segments
 		return Cleaner
 	case c.Compact:
 		return Tombstones
-	case c.SegmentMs < week, c.SegmentSize() < defaultSegmentBytes,
-		c.RetentionMs > 0 && c.RetentionMs < week:
+	case RollsSoon(l):
 		return Segments
 	case slices.ContainsFunc(w.Producers, isTransactional):
 		return Transactions

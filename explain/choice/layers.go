@@ -34,8 +34,8 @@ var (
 		requests: []string{"producer-state"}}
 	Transactions = &Layer{logs: []string{"transactions", "watermarks", "positions"},
 		flow: []string{"transactions"}}
-	Cleaner = &Layer{logs: []string{"segments"}, flow: []string{"cleaner", "segments"},
-		IsOfOneLog: true}
+	Cleaner = &Layer{logs: []string{"segments", "configs"},
+		flow: []string{"cleaner", "segments"}, IsOfOneLog: true}
 	Tombstones = &Layer{logs: []string{"tombstones", "table"}, flow: []string{"cleaner"}}
 	Bounds     = &Layer{logs: []string{"mtro", "cleaner", "tombstones"}, flow: []string{"cleaner"}}
 	Offsets    = &Layer{Best: subject.Flow, logs: []string{"positions"},
@@ -45,10 +45,10 @@ var (
 
 	Segments  = inFiles()
 	Sizes     = inFiles("sizes", "size-limit", "byte-scale")
-	Ages      = inFiles("ages")
-	Retention = inFiles("positions", "ages", "table")
+	Ages      = inFiles("ages", "configs")
+	Retention = inFiles("positions", "ages", "table", "configs")
 	Quota     = inFiles("sizes", "retention-size")
-	Tiers     = inFiles("table")
+	Tiers     = inFiles("table", "configs")
 )
 
 // inFiles has the settings that are in force, so its picture ends where one changes.

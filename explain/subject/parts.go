@@ -69,7 +69,7 @@ var FileParts = []string{"segments", "ages", "batches", "byte-scale", "checklist
 	"recovery", "retention-size", "size-limit", "sizes", "sources", "startup", "time-axis",
 	"time-index", "zoom"}
 
-// NeedsFiles reports whether a picture of Logs has one of those.
+// NeedsFiles reports whether a picture of Logs has one of those, or only one replica.
 func (p *Parts) NeedsFiles() bool {
-	return p.Arrangement == Logs && slices.ContainsFunc(FileParts, p.Names)
+	return p.Arrangement == Logs && (p.HidesFollowers() || slices.ContainsFunc(FileParts, p.Names))
 }

@@ -220,18 +220,21 @@ func writeLabel(k ui.Kit, label []Text, row draw.Box, px, gap float32) draw.Box 
 		return row
 	}
 	texts := make([]nodeview.Text, len(label))
-	var others, second float32
+	var others, inFull, second float32
 	for i, text := range slices.Backward(label) {
 		texts[i] = text.sized(k.T, px)
 		if i > 0 {
 			second = texts[i].Words.Width(text.Forms[len(text.Forms)-1]) + gap
 			others += second
+			inFull += texts[i].Words.Width(text.Forms[0]) + gap
 		}
 	}
 	first, shape := &texts[0], nodeview.File.Width(px)
 	shortest := first.Words.Width(first.Forms[min(1, len(first.Forms)-1)])
 	room := row.W
-	if shortest+others <= row.W && label[0].IsData {
+	if shortest+inFull <= row.W && label[0].IsData {
+		room -= inFull
+	} else if shortest+others <= row.W && label[0].IsData {
 		room -= others
 	} else if shortest+second <= row.W && len(label) > 1 && label[1].Tone != Muted {
 		room -= second

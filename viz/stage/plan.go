@@ -437,4 +437,4 @@ func sizeIf(shown bool, size float32) float32 {
 	return 0
 }
 
-func byRank(a, b Row) int { return cmp.Or(a.Rank-b.Rank, a.Index-b.Index) }
+func byRank(a, b Row) int { return cmp.Or(cmp.Compare(a.Rank, b.Rank), a.Index-b.Index) }

@@ -36,6 +36,9 @@ func (in *Input) Worded(c logview.Cell) logview.Cell {
 		if c.Marks&m.mark == 0 {
 			continue
 		}
+		if m.mark == logview.Removed && c.IsBelowStart {
+			m.symbol = SymbolBelowStart
+		}
 		in.Explain(m.symbol)
 		if c.Note == "" && m.note != "" {
 			c.Note = in.Say(m.note)

@@ -250,7 +250,7 @@ func (in *Input) describe(s Subject) string {
 func (s Symbol) draw(k ui.Kit, b draw.Box) {
 	t, m, r := k.T, b.Mid(), b.H/2
 	for _, e := range markSymbols {
-		if e.symbol == s {
+		if e.symbol == s || e.symbol == SymbolRemoved && s == SymbolBelowStart {
 			logview.Cell{Marks: e.mark}.Draw(k, b.Pad(0, 1))
 			return
 		}
@@ -303,8 +303,6 @@ func (s Symbol) style(t *theme.Theme) draw.Style {
 		return draw.Edge(t.Gone.Edge, 1.4).Round(3).Dashed(3, 2)
 	case SymbolStale, SymbolMisplaced:
 		return draw.Edge(t.Gone.Edge, 2.2).Round(3)
-	case SymbolBelowStart:
-		return t.Grey().Style(1, 3)
 	case SymbolActive:
 		return draw.Fill(t.Card).Edged(t.Wood, 1).Round(3).Dashed(3, 2)
 	}

@@ -251,6 +251,10 @@ func commonPrefix(list []string) string {
 // remember notes the segments that a step takes away.
 func (c *Overview) remember(before *world.World, st event.Step) {
 	for _, e := range st.Events {
+		if e.Kind == event.RemoteRemoved {
+			c.ends = append(c.ends, deletedFile{topic: e.Topic, part: e.Part, base: e.From,
+				reason: e.Why})
+		}
 		if e.Kind != event.SegmentRemoved && e.Kind != event.GroupSwapped {
 			continue
 		}
@@ -278,6 +282,14 @@ func (c *Overview) DeletedBelowStart(node api.NodeID, tp api.TP, before int64) b
 	return slices.ContainsFunc(c.ends, func(f deletedFile) bool {
 		return f.node == node && f.topic == tp.Topic && f.part == tp.Partition && f.base < before &&
 			f.reason == why.BelowLogStart
+	})
+}
+
+// ExpiredInStore reports whether retention removes a segment before an offset from remote storage.
+func (c *Overview) ExpiredInStore(tp api.TP, before int64) bool {
+	return slices.ContainsFunc(c.ends, func(f deletedFile) bool {
+		return f.topic == tp.Topic && f.part == tp.Partition && f.base < before &&
+			(f.reason == why.TotalRetentionMs || f.reason == why.TotalRetentionBytes)
 	})
 }
 

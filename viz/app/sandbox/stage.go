@@ -152,7 +152,7 @@ func newStage(state *player.State, deletedKey string) *Stage {
 	}
 	tp := partitions[0]
 	stage := &Stage{Layout: state, Parts: partsOf(w, tp.Topic), Key: deletedKey}
-	if LayerOf(w, tp.Topic) != LayerOf(w, partitions[len(partitions)-1].Topic) {
+	if layerOf(w, tp.Topic) != layerOf(w, partitions[len(partitions)-1].Topic) {
 		return &Stage{} // the logs share their rows
 	}
 	if stage.Key == "" && slices.Contains(stage.Parts, partCleaner) {
@@ -177,14 +177,14 @@ const partCleaner, partFollowers = "cleaner", "followers"
 // partsOf has the layer of what a topic is set up to decide. That of a harm would move the
 // buttons under the reader's finger.
 func partsOf(w *world.World, topic int32) []string {
-	parts := slices.DeleteFunc(choice.Parts(subject.Flow, LayerOf(w, topic)),
+	parts := slices.DeleteFunc(choice.Parts(subject.Flow, layerOf(w, topic)),
 		func(name string) bool { return name == partFollowers })
 	return append([]string{partFollowers, "timers"}, parts...)
 }
 
-// LayerOf is that of what a topic is set up to decide. It asks the first partition, because one
+// layerOf is that of what a topic is set up to decide. It asks the first partition, because one
 // that was added may have no log yet.
-func LayerOf(w *world.World, topic int32) *choice.Layer {
+func layerOf(w *world.World, topic int32) *choice.Layer {
 	for replica := range cluster.Assigned(w, topic, 0) {
 		return choice.OfSetUp(w, replica.Log, len(cluster.PartitionOf(w, topic, 0).Replicas))
 	}

@@ -5,8 +5,10 @@ import (
 	"slices"
 	"strconv"
 
+	"highwater/book/lesson"
 	"highwater/core/api"
 	"highwater/core/event"
+	"highwater/explain/subject"
 	"highwater/sim/world"
 	"highwater/text/sorting"
 	"highwater/viz/app/player"
@@ -34,7 +36,11 @@ func (Replicas) Draw(k ui.Kit, in *view.Input, area draw.Box, f view.Form) {
 
 // Complete adds what the replicas have held so far.
 func (Replicas) Complete(in *view.Input, before, after *player.State) {
-	if in.Cue.Parts.NeedsFiles() {
+	hasFiles := func(stop lesson.Stop) bool { // then every stop of its scene has them
+		parts := subject.Parts{Shown: stop.Picture.Show}
+		return stop.Scene.Name == in.Cue.Scene.Name && parts.NeedsFiles()
+	}
+	if in.Cue.Parts.NeedsFiles() || slices.ContainsFunc(after.Run.Stops, hasFiles) {
 		files{}.Complete(in, before, after)
 	}
 	in.Copies = after.Run.Copies()

@@ -30,7 +30,7 @@ func (s *Log) Refined(c logview.Cell, r *view.Record) logview.Cell {
 		c.Marks &^= logview.Skipped | logview.ReadTwice
 	}
 	if r.Offset < s.Now().LogStart { // its file has it, but nobody can read it
-		c.Marks |= logview.Removed
+		c.Marks, c.IsBelowStart = c.Marks|logview.Removed, true
 	}
 	if r.NoKey {
 		c.Tint = s.In.Theme.Flight

@@ -73,6 +73,8 @@ type Cell struct {
 	ID, Say string
 	// Names are those that prose has for it, besides that of its key or its kind.
 	Names string
+	// IsBelowStart says that it is Removed because the log starts after it.
+	IsBelowStart bool
 }
 
 // The usual size of a record, and the least height that holds its key and its value, in points.

@@ -98,7 +98,7 @@ func sharesIn(s *inset.Canvas, f *logfiles.File) [][]share {
 // packedBatches draws each batch as a frame that is as long as its bytes. Where the common part
 // is too small for its name, the first file's label explains its sign.
 func packedBatches(s *inset.Canvas, f *logfiles.File, label, row draw.Box, scale float32) {
-	shares, isNamed := sharesIn(s, f), true
+	shares, hasSign := sharesIn(s, f), false
 	for i := range f.Seg.Batches {
 		batch := &f.Seg.Batches[i]
 		way := s.Fallen(batch.BaseOffset)
@@ -107,11 +107,12 @@ func packedBatches(s *inset.Canvas, f *logfiles.File, label, row draw.Box, scale
 			float32(int(batch.Size())+extra)*scale, row.H).Meet(row).Pad(1, 0)
 		s.Shown(theme.Phase(way, 0, logfiles.AppearsBy), func() {
 			batchFrame(s, batch, frame, draw.Edge(s.T.Ink, frameEdge))
-			isNamed = packedRecords(s, batch, parts, frame.Pad(frameEdge, inset.CellInset))
+			isNamed := packedRecords(s, batch, parts, frame.Pad(frameEdge, inset.CellInset))
+			hasSign = hasSign || !isNamed
 			batchTarget(s, batch, frame)
 		})
 	}
-	if !isNamed && f.Base == s.After.Segments[0].BaseOffset && !label.Empty() {
+	if hasSign && f.Base == s.After.Segments[0].BaseOffset && !label.Empty() {
 		explainCommon(s, label)
 	}
 }
@@ -219,7 +220,7 @@ func commonPart(s *inset.Canvas, b draw.Box, text string) (isNamed bool) {
 
 // explainCommon explains the common part's sign in what a label leaves free.
 func explainCommon(s *inset.Canvas, label draw.Box) {
-	const signWidth, columnMost, widthLeast = 22, 210, 140
+	const signWidth, columnMost, widthLeast = 22, 210, 116
 	whole := s.Body
 	_, b := label.CutLeft(max(whole.X+min(whole.W/2, columnMost)-label.X, 0), 0)
 	if b.W < widthLeast {

@@ -175,7 +175,7 @@ func (m moment) header(c *cast) stage.Words {
 		header.Texts = []stage.Text{{Forms: []string{"cleanup.policy"}, Tone: stage.Muted}}
 		return header
 	} else if m[0].isFiled && !m[0].isOneOfMany {
-		header.Texts = m[0].fileConfigs()
+		header.Texts = m[0].withFileConfigs()
 		return header
 	}
 	var drawn int

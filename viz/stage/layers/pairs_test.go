@@ -170,3 +170,15 @@ func checkPair(t *testing.T, s *app.Session, width float32, pair ...layer) {
 		paths[f.Path(i)] = true
 	}
 }
+
+func TestASegmentsLabelAndItsOffsetsStandAboveItsRecords(t *testing.T) {
+	s := open(t, clusters[0].lesson("stage", "segments"), "lang=en")
+	require.NoError(t, s.Do("seek stop=open"))
+	ops := s.Frame(720, s.FigureHeight(720)).Ops
+	y := func(text string) float32 {
+		i := slices.IndexFunc(ops, func(o draw.Op) bool { return o.Text == text })
+		require.GreaterOrEqual(t, i, 0, text)
+		return ops[i].Box.Y
+	}
+	assert.IsIncreasing(t, []float32{y("rolled segment"), y("0"), y("alice")})
+}

@@ -106,7 +106,7 @@ func Chosen(in *view.Input) api.TP {
 // shownPartitions are the first that the cast's topics have at some stop of a scene that asks for
 // them, and otherwise the chosen one.
 func shownPartitions(in *view.Input, at int) (list []api.TP) {
-	if topics := in.Cue.Scene.Cast.Topics; len(topics) > 1 && showsOneReplica(in) {
+	if topics := in.Cue.Scene.Cast.Topics; len(topics) > 1 && in.Cue.Parts.HidesFollowers() {
 		for _, name := range topics {
 			if topic, ok := cluster.TopicNamed(in.Stops()[len(in.Stops())-1].After, name); ok {
 				list = append(list, api.TP{Topic: topic})

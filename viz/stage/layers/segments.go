@@ -28,14 +28,9 @@ func asksForFiles(in *view.Input) bool {
 	return asks(in) || in.Scene != nil && slices.ContainsFunc(in.Scene.Stops, asks)
 }
 
-// showsOneReplica reports whether a picture of files leaves out the followers.
-func showsOneReplica(in *view.Input) bool {
-	return in.Cue.Parts.HidesFollowers() && asksForFiles(in)
-}
-
 // readFiles gives each lane its files, once those that the picture leaves out have gone.
 func (s *partition) readFiles() {
-	s.isFiled, s.isAlone = true, showsOneReplica(s.in)
+	s.isFiled, s.isAlone = true, s.in.Cue.Parts.HidesFollowers()
 	if s.isAlone && s.lanes != nil {
 		i := max(s.laneAt(s.shownReplica()), 0)
 		s.lanes = s.lanes[i : i+1]
@@ -256,9 +251,10 @@ func (b *draft) expired(end int64) (list []stage.Mark) {
 
 // expiredLabels also count the deleted records that a group has not read. The fullest is first.
 func (b *draft) expiredLabels() []string {
-	start := b.lane.files.Now().LogStart
-	if b.in.Overview.DeletedBelowStart(b.lane.Node, api.TP{Topic: b.topic, Partition: b.part},
-		start) {
+	start, tp := b.lane.files.Now().LogStart, api.TP{Topic: b.topic, Partition: b.part}
+	isTiered := b.lane.files.Form() == logfiles.AsTiers
+	if b.in.Overview.DeletedBelowStart(b.lane.Node, tp, start) ||
+		isTiered && !b.in.Overview.ExpiredInStore(tp, start) {
 		return []string{b.in.Say("disk.deleted")}
 	}
 	var unread int64

@@ -56,7 +56,10 @@ func (m moment) nameFiledHost(s *partition, seat *seat, host *stage.Host, a *act
 	}
 	a.ID, a.Leads, a.Follows = s.loneHost(), false, false
 	if s.isOneOfMany {
-		a.Owners = []string{topic}
+		a.Owners, host.Number = []string{topic}, ""
+		if slices.ContainsFunc(m, func(p *partition) bool { return p != s && p.topic == s.topic }) {
+			topic = s.heading().Name
+		}
 		host.Label = nodeview.Label{Name: topic, Px: nodeview.NameSize, Target: host.Label.Target}
 		if m.differInPolicy() {
 			host.Label.Name = s.policy()
@@ -116,6 +119,21 @@ func (s *partition) troubles() (list []stage.Text) {
 		text.Forms = []string{s.in.Say("stage.broker", "n", cluster.Number(id)) + ": " +
 			state.Text(s.in, draw.Words{}).Forms[0]}
 		list = append(list, text)
+	}
+	return list
+}
+
+// withFileConfigs begins with the configs that replicas are compared by, if a stop shows those.
+func (s *partition) withFileConfigs() (list []stage.Text) {
+	if !s.isAlone && s.lanes != nil && s.in.Cue.Parts.ShowsHere(partConfigs) {
+		list = s.configs()
+	}
+	for _, own := range s.fileConfigs() {
+		key, _, _ := strings.Cut(own.Forms[0], "=")
+		if !slices.ContainsFunc(list,
+			func(t stage.Text) bool { return strings.HasPrefix(t.Forms[0], key+"=") }) {
+			list = append(list, own)
+		}
 	}
 	return list
 }

@@ -53,6 +53,9 @@ func (b *draft) leftDisk() (list []stage.Mark) {
 		return nil
 	}
 	what, where, _ := strings.Cut(b.in.Say("tiers.left-disk"), " ")
+	if b.isOneOfMany { // the picture has no room for that host
+		what, where, _ = strings.Cut(b.in.Say("tiers.only-remote"), " ")
+	}
 	for _, c := range b.columns.Segments() {
 		if !b.hasLeftDisk(c.To - 1) {
 			continue
@@ -140,17 +143,19 @@ func (s *partition) fillRemote(files *logfiles.Log, remote *stage.Log) {
 }
 
 func remoteSegment(files *logfiles.Log, c stage.Column, presence float32) stage.Segment {
-	f := logfiles.File{Base: c.From, Here: presence}
+	f, count := logfiles.File{Base: c.From, Here: presence}, 0
 	for _, r := range files.After.Remote {
-		if c.From <= r.BaseOffset && r.BaseOffset < c.To {
-			f.Size += int64(r.Size)
+		if c.From < r.Next && r.BaseOffset < c.To {
+			f.Base, f.Size, count = min(f.Base, r.BaseOffset), f.Size+int64(r.Size), count+1
 		}
 	}
 	label := []stage.Text{{Forms: files.OffsetsWords(c.From, c.To-1)}}
-	if ages := files.AgeLabels(c.From); ages[0] != "" && files.NamedRecords(c.From, c.To) != nil {
+	if ages := files.AgeLabels(f.Base); ages[0] != "" && files.NamedRecords(c.From, c.To) != nil {
 		label[0].Forms = ages
 	}
-	if files.Draws("file-names") {
+	if count > 1 { // the oldest of many share a column
+		label = []stage.Text{{Forms: []string{files.In.Say("tiers.folded", "n", count)}}}
+	} else if files.Draws("file-names") {
 		label = slices.Insert(label, 0,
 			stage.Text{Forms: files.Names(&f), IsData: true, IsBold: true})
 	}
@@ -162,7 +167,7 @@ func remoteSegment(files *logfiles.Log, c stage.Column, presence float32) stage.
 		label = append(label, stage.Text{Forms: []string{i18n.Size(files.In.Lang, f.Size)}})
 	}
 	return stage.Segment{Column: c, Base: c.From, Fade: 1 - presence, Label: label,
-		Select: files.Selecting(c.From), IsSelected: files.Selects(view.SelectSegment, c.From),
+		Select: files.Selecting(f.Base), IsSelected: files.Selects(view.SelectSegment, f.Base),
 		Tag: stage.Tag{ID: f.Name(), Say: logfiles.Sentence(label),
 			Tip: f.Name() + " · " + i18n.Bytes(files.In.Lang, f.Size)}}
 }

@@ -196,6 +196,7 @@ func (r Run) uncommitted(sections []fate.Section) (list []Finding) {
 func (r Run) failedUploads() (list []Finding) {
 	for _, e := range r.FailedUploads {
 		list = append(list, Finding{Tone: fateview.Warn, topic: r.TopicName(e.Topic),
+			Reason: e.Why.Key(),
 			Text: r.say("fate.failed-upload", "part", r.place(placeOf(e.Node, &e)),
 				"offset", e.From),
 			Short: r.say("fate.failed-upload-short"), Cause: r.say("fate.failed-upload-rule")})
