@@ -2,11 +2,12 @@ package packed
 
 import (
 	"bytes"
-	"compress/flate"
 	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
+
+	"github.com/klauspost/compress/flate"
 )
 
 // Mark is the first letter of a link: what follows is the text, deflated, then in base64url
