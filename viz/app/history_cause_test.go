@@ -62,6 +62,23 @@ func TestAHistorysPictureShowsTheCauseOfItsAnswer(t *testing.T) {
 			commands: "cluster; topic t segment.bytes=1048576; producer p; " +
 				"produce p t key=k%d count=3 size=400000; consume r t",
 			shown: []string{"|rolled segment|", "|active segment|", "|segment.bytes = "}},
+		"a failed upload": {
+			commands: "cluster remote.log.storage.system.enable=true; topic t " +
+				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +
+				"producer p; produce p t records=(a=1); store fails; wait 2m; " +
+				"produce p t records=(b=2); wait 15m",
+			shown: []string{"|Remote storage is unavailable|", "local.retention.ms=2 min"}},
+		"a retry that a new leader recognises": {
+			commands: "cluster brokers=3; topic t replicas=3; producer p; " +
+				"produce p t records=(a=1); drop-response p; send p t records=(b=2); wait 2s; " +
+				"kill b1; wait 45s",
+			shown: []string{"|Broker 3|", "|seen before|"}},
+		"records deleted from a tiered log": {
+			commands: "cluster remote.log.storage.system.enable=true; topic t " +
+				"remote.storage.enable=true segment.bytes=1048576 local.retention.ms=60000; " +
+				"producer p; produce p t count=10 size=300000 key=k%d; wait 10m; " +
+				"delete-records t before=4; wait 2m",
+			shown: []string{"|deleted|", "|log start offset 4|"}},
 		"a remote read": {
 			commands: "cluster remote.log.storage.system.enable=true; topic t " +
 				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +
@@ -155,4 +172,13 @@ func TestTheImageOfAnyAccidentIsLegible(t *testing.T) {
 				history)
 		}
 	}
+}
+
+func TestAHistoryWithoutHarmLeadsWithItsAnswer(t *testing.T) {
+	h := withHistory(t, "cluster\ntopic t\nproducer p\nproduce p t records=(a=1)\n"+
+		"drop-response p\nproduce p t records=(b=2)").share()
+	defer h.close()
+	require.NotNil(t, h.Verdict)
+	assert.Equal(t, "`b=2` was sent again, and written only once.", h.Verdict.Headline)
+	assert.Contains(t, h.Verdict.Text, "sequence number")
 }

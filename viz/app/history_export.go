@@ -90,6 +90,9 @@ func (s *Session) share() *sharedHistory {
 		h.told.steps = stepper.NewTable(s.texts, h.told.playhead, nil)
 	}
 	h.Table = h.told.steps.Fates().View(s.lang)
+	if h.Scope == "" && !h.hasOpenSteps && !h.still.replaying() {
+		h.Verdict = withAnswer(h.Verdict, h.told.steps.Fates().Answer(s.lang))
+	}
 	h.Notices = h.told.steps.Fates().Differences(s.lang)
 	if !h.hasOpenSteps {
 		h.told.steps = h.told.steps.Following("")

@@ -2,6 +2,7 @@ package app
 
 import (
 	"math"
+	"strings"
 
 	"highwater/book/lesson"
 	"highwater/core/why"
@@ -105,6 +106,18 @@ func (s *snapshot) verdictOnPaper(hasNews bool) *column.Verdict {
 		return nil
 	}
 	return &verdict
+}
+
+// withAnswer lets a history without harm lead with what its settings and faults have decided.
+func withAnswer(verdict *column.Verdict, findings []answer.Finding) *column.Verdict {
+	if verdict != nil && verdict.Headline != "" || len(findings) == 0 {
+		return verdict
+	}
+	led := &column.Verdict{Headline: findings[0].Text, Text: findings[0].Cause}
+	if verdict != nil && !strings.Contains(verdict.News, led.Headline) {
+		led.News = verdict.News
+	}
+	return led
 }
 
 // picture draws the moment at a width, and as high as it needs.

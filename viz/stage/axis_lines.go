@@ -37,8 +37,6 @@ type flowed struct {
 	// names has no cell.
 	splits, hidesNamed bool
 	hasFewTiles        bool
-	// partsCells is set if a line ends between two cells of a segment that has tiles too.
-	partsCells bool
 }
 
 // cost weighs lines, broken segments and piles against cells that are smaller than usual.
@@ -46,7 +44,13 @@ func (f *flowed) cost() float32 {
 	const perLine, perSplit, cellEnough = 60, 35, logview.RecordWidth + 5
 	return float32(len(f.breaks)*perLine) - min(f.cell, cellEnough) +
 		sizeIf(f.splits, perSplit) + sizeIf(f.hasFewTiles, 2*perLine+perSplit) +
-		sizeIf(f.partsCells, 2*perLine)
+		sizeIf(f.partsCells(), 2*perLine)
+}
+
+// partsCells reports whether a line ends between two cells, although tiles could make room.
+func (f *flowed) partsCells() bool {
+	return slices.Contains(f.quiet, true) &&
+		slices.ContainsFunc(f.breaks[1:], func(i int) bool { return !f.quiet[i-1] && !f.quiet[i] })
 }
 
 // flow lays the offsets of all stops out segment by segment, in at most some lines of a width. For
@@ -194,8 +198,6 @@ func (s Stops) flowAt(a Axis, cell, room float32) *flowed {
 		for i := from; i < to; i++ {
 			if x+a.widths[i] > room && i > from {
 				x, f.breaks, f.splits = 0, append(f.breaks, i), true
-				f.partsCells = f.partsCells ||
-					!a.quiet[i-1] && !a.quiet[i] && slices.Contains(a.quiet[from:to], true)
 			}
 			x += a.widths[i]
 		}

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"slices"
 	"sort"
 
 	"highwater/explain/subject"
@@ -146,6 +147,16 @@ func (s *shelfPainter) axisOf(f *Tape, x float32) Axis {
 	return a
 }
 
+// labelIn shortens the name of every file on a narrow shelf, so that they look alike.
+func labelIn(label []Text, width float32) []Text {
+	const narrow = 380
+	if width < narrow && len(label) > 0 && label[0].IsData && len(label[0].Forms) > 1 {
+		label = slices.Clone(label)
+		label[0].Forms = label[0].Forms[1:]
+	}
+	return label
+}
+
 // paintFile draws a file's label, its bytes, the limit and the marks that stand in it.
 func (s *shelfPainter) paintFile(f *Tape, row draw.Box) {
 	const limitWidth, overshoot, ringLeast = 3, 4, 8
@@ -169,7 +180,7 @@ func (s *shelfPainter) paintFile(f *Tape, row draw.Box) {
 	}
 	f.ground(false).Draw(s.Kit, ground.Pad(-TapePadding, -TapeMargin(tape.Box)), func() {
 		if !tape.Label.Empty() {
-			tape.Label = writeLabel(s.Kit, f.Label, tape.Label, s.px,
+			tape.Label = writeLabel(s.Kit, labelIn(f.Label, row.W), tape.Label, s.px,
 				min(s.px+3, max(tape.Label.W/40, fileGap)))
 		}
 		s.At(draw.Boxes, func() {

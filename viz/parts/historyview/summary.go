@@ -181,9 +181,12 @@ func (s *Summary) hasHeadline() bool { return s.Verdict != nil && s.Verdict.Head
 
 // verdictRepeats reports whether the verdict says what a note of the table does.
 func (s *Summary) verdictRepeats(note fateview.Note) bool {
+	if s.Verdict == nil {
+		return false
+	}
+	said := s.Verdict.Text + s.Verdict.News
 	return s.hasHeadline() && strings.HasPrefix(note.Text, s.Verdict.Headline) ||
-		s.Verdict != nil && strings.Contains(s.Verdict.News, note.Text) &&
-			strings.Contains(s.Verdict.News, note.Detail)
+		strings.Contains(said, note.Text) && strings.Contains(said, note.Detail)
 }
 
 // stepsHeading is what stands above the steps. The remark may be empty.

@@ -13,7 +13,9 @@ import (
 
 // addAcks writes over the columns what producers know of them.
 func (s *partition) addAcks(p *stage.Partition) {
-	if !s.hasAcks() && !s.hasLosses() {
+	// A file in bytes has no column for a lost record, and says itself how many it has lost.
+	isInBytes := s.isAlone && s.lanes != nil && !isOnOffsets(s.lanes[0].files.Form())
+	if !s.hasAcks() && !s.hasLosses() || isInBytes && !s.in.Cue.Parts.Names(partAcks) {
 		return
 	}
 	row := stage.Row{Name: partAcks, Shape: stage.Pills, Rank: -1, Keep: stage.KeepChips,
