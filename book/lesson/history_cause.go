@@ -34,7 +34,7 @@ func (r *Run) AtCause(harm *world.Damage, reason why.Why) *Run {
 		return nil
 	}
 	if c.Best == subject.Requests && !r.hasRequests(c, w) {
-		if harm != nil {
+		if harm != nil && (harm.Kind != audit.Duplicated || harm.Cause.Reason != audit.Retried) {
 			return nil
 		}
 		c.Layer = choice.Sequences

@@ -35,6 +35,8 @@ type decision struct {
 var decisions = []decision{
 	{reason: why.SequenceDuplicate, layer: Retries},
 	{reason: why.StoreFails, layer: Tiers},
+	{reason: why.TotalRetentionMs, layer: Tiers},
+	{reason: why.TotalRetentionBytes, layer: Tiers},
 	{reason: why.LocalRetentionMs, layer: Tiers},
 	{reason: why.LocalRetentionBytes, layer: Tiers},
 	{reason: why.RetentionBytes, layer: Quota},

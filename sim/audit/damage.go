@@ -119,7 +119,7 @@ const (
 
 // Reasons for duplicated and reordered records.
 const (
-	retried          Reason = "retry"             // without idempotence
+	Retried          Reason = "retry"             // without idempotence
 	lateRequest      Reason = "late-request"      // it arrived over an abandoned connection
 	lateProcess      Reason = "late-process"      // the request has outlived its process
 	newProducerEpoch Reason = "new-epoch"         // the retry had another producer ID or epoch

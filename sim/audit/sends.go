@@ -154,7 +154,7 @@ func (a *Audit) reportWrite(kind Kind, own, earlier stored) {
 
 // retryCause says why a leader has taken a write although it had an earlier one of its process.
 func (w *Write) retryCause(kind Kind, earlier *Write, again *retry) Cause {
-	cause := Cause{Reason: retried, Client: w.Producer, Acks: w.Acks}
+	cause := Cause{Reason: Retried, Client: w.Producer, Acks: w.Acks}
 	switch {
 	case w.ProducerID != earlier.ProducerID:
 		cause.Reason = newProducerEpoch

@@ -62,6 +62,16 @@ func TestAHistorysPictureShowsTheCauseOfItsAnswer(t *testing.T) {
 			commands: "cluster; topic t segment.bytes=1048576; producer p; " +
 				"produce p t key=k%d count=3 size=400000; consume r t",
 			shown: []string{"|rolled segment|", "|active segment|", "|segment.bytes = "}},
+		"a retry without idempotence": {
+			commands: "cluster; topic t; producer p enable.idempotence=false; " +
+				"produce p t records=(a=1); drop-response p; produce p t records=(b=2); wait 5s",
+			shown: []string{"|b|2|b|2|", "|retry"}},
+		"retention in remote storage": {
+			commands: "cluster remote.log.storage.system.enable=true; topic t " +
+				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000 " +
+				"retention.ms=3600000; producer p; produce p t records=(a=1); wait 50m; " +
+				"produce p t records=(b=2); wait 20m",
+			shown: []string{"retention|", "|log start offset 1|"}},
 		"a failed upload": {
 			commands: "cluster remote.log.storage.system.enable=true; topic t " +
 				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +

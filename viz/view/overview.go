@@ -120,7 +120,7 @@ func (c *Overview) scan(st *event.Step) (appends, leaves bool) {
 			appends = true
 		case event.Fetched:
 			appends = true
-		case event.SegmentRemoved, event.GroupSwapped:
+		case event.SegmentRemoved, event.GroupSwapped, event.RemoteRemoved:
 			leaves = true
 		case event.BrokerDown, event.BrokerPaused:
 			c.outages = append(c.outages, downtime{step: st.N, node: e.Node, at: st.At,

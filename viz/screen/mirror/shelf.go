@@ -245,7 +245,8 @@ func (s *scene) duplicateMarks(l *lane) []mark {
 	if records == 0 {
 		return nil
 	}
-	m.text = s.in.Say("sites.duplicates", "n", records*s.scale())
+	m.short = s.in.Say("sites.duplicates", "n", records*s.scale())
+	m.text = s.in.Say("sites.by-maker", "text", m.short) // the source may have its own
 	return []mark{m}
 }
 

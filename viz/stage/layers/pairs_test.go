@@ -178,7 +178,7 @@ func TestASegmentsLabelAndItsOffsetsStandAboveItsRecords(t *testing.T) {
 	y := func(text string) float32 {
 		i := slices.IndexFunc(ops, func(o draw.Op) bool { return o.Text == text })
 		require.GreaterOrEqual(t, i, 0, text)
-		return ops[i].Box.Y
+		return ops[i].Box().Y
 	}
 	assert.IsIncreasing(t, []float32{y("rolled segment"), y("0"), y("alice")})
 }

@@ -7,6 +7,7 @@ import (
 	"highwater/core/log"
 	"highwater/core/record"
 	"highwater/explain/subject"
+	"highwater/sim/audit"
 	"highwater/viz/stage"
 	"highwater/viz/view"
 )
@@ -34,7 +35,8 @@ func (b *draft) addSequences() {
 	}
 }
 
-// addRecognised marks the batches whose retry the leader has recognised by their numbers.
+// addRecognised marks the batches whose retry the leader has recognised by their numbers, and those
+// that it has written again because they have none.
 func (b *draft) addRecognised() {
 	w, row := b.in.After, stage.Row{Name: "recognised", Shape: stage.Tags, Rank: 9,
 		Keep: stage.KeepSpans}
@@ -50,6 +52,17 @@ func (b *draft) addRecognised() {
 					Labels: []string{word},
 					Tag:    stage.Tag{ID: "seen-" + number(seen.From), Say: word}})
 			}
+		}
+	}
+	for _, harm := range w.Damage() {
+		isHere := b.log.Leads && harm.TP == b.tp() && harm.Cluster == b.at &&
+			harm.Kind == audit.Duplicated && harm.Cause.Reason == audit.Retried
+		hasAny = hasAny || isHere
+		if offset := harm.Records[0].Offset; isHere && b.lane.Has.At(offset) != nil {
+			word := b.in.Say("requests.unnumbered")
+			chips = append(chips, stage.Chip{Offset: offset, Tone: stage.Bad,
+				Labels: []string{word, b.in.Say("requests.retry")},
+				Tag:    stage.Tag{ID: "retry-" + number(offset), Say: word}})
 		}
 	}
 	if hasAny {
