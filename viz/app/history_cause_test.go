@@ -71,7 +71,7 @@ func TestAHistorysPictureShowsTheCauseOfItsAnswer(t *testing.T) {
 				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000 " +
 				"retention.ms=3600000; producer p; produce p t records=(a=1); wait 50m; " +
 				"produce p t records=(b=2); wait 20m",
-			shown: []string{"retention|", "|log start offset 1|"}},
+			shown: []string{"|expired|a|1|", "|Remote storage|"}},
 		"a failed upload": {
 			commands: "cluster remote.log.storage.system.enable=true; topic t " +
 				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +
