@@ -11,6 +11,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -22,10 +23,10 @@ func (s *scene) drawEndLine() {
 		return
 	}
 	var all draw.Box
-	for _, l := range s.logs {
+	for _, l := range s.Logs {
 		all = all.Join(s.room.logRow(l, partRecords))
 	}
-	x := s.x(&s.lanes[0], s.ends.Offset)
+	x := s.x(&s.Lanes[0], s.Ends.Offset)
 	s.At(draw.Links, func() {
 		s.Line(draw.Edge(s.T.State.Edge, 2.5).MayCross(), draw.P(x, all.Y),
 			draw.P(x, all.Bottom()+partsApart))
@@ -33,24 +34,24 @@ func (s *scene) drawEndLine() {
 }
 
 // endMarks name that line, under the last log.
-func (s *scene) endMarks(l *lane) []mark {
-	if !s.marksEnd() || l != &s.lanes[len(s.lanes)-1] {
+func (s *scene) endMarks(l *sitelogs.Lane) []mark {
+	if !s.marksEnd() || l != &s.Lanes[len(s.Lanes)-1] {
 		return nil
 	}
-	at := s.ends.Offset
+	at := s.Ends.Offset
 	m := mark{Column: stage.Column{From: at, To: at}, id: "mirror-end", tone: view.ToneState,
-		text:  s.in.Say("mirror.ended", "name", s.in.Say("mirror.arrow"), "n", at),
-		short: s.in.Say("mirror.ended-short", "n", at)}
-	if s.in.Cue.Parts.Wants(partEpochs) {
-		m.text, m.short = s.in.Say("mirror.ended-epoch", "n", at, "epoch", int(s.ends.Epoch)), ""
+		text:  s.In.Say("mirror.ended", "name", s.In.Say("mirror.arrow"), "n", at),
+		short: s.In.Say("mirror.ended-short", "n", at)}
+	if s.In.Cue.Parts.Wants(partEpochs) {
+		m.text, m.short = s.In.Say("mirror.ended-epoch", "n", at, "epoch", int(s.Ends.Epoch)), ""
 	}
 	return []mark{m}
 }
 
 // showsSyncs reports whether ties cross the space between the sites.
 func (s *scene) showsSyncs() bool {
-	parts := &s.in.Cue.Parts
-	return s.relays != nil && (parts.Wants(partSyncs) || parts.Names(partTranslation))
+	parts := &s.In.Cue.Parts
+	return s.Relays != nil && (parts.Wants(partSyncs) || parts.Names(partTranslation))
 }
 
 // hasTies reports whether some stop has ties, which take the place of the pipe.
@@ -64,12 +65,12 @@ type tie struct {
 
 // ties lists those that the stop shows, from the left.
 func (s *scene) ties() (list []tie) {
-	for _, l := range s.logs {
-		if !s.showsSyncs() || l.source == nil {
+	for _, l := range s.Logs {
+		if !s.showsSyncs() || l.Source == nil {
 			continue
 		}
-		for _, pair := range s.syncsOf(l.relay) {
-			upper := s.stretch(l.source, stage.Column{From: pair.Upstream, To: pair.Upstream + 1})
+		for _, pair := range s.SyncsOf(l.Relay) {
+			upper := s.stretch(l.Source, stage.Column{From: pair.Upstream, To: pair.Upstream + 1})
 			lower := s.stretch(l, stage.Column{From: pair.Downstream, To: pair.Downstream + 1})
 			if upper.Empty() || lower.Empty() {
 				continue
@@ -164,7 +165,7 @@ func (s *scene) drawTiesTitle(f flow) draw.Box {
 	}
 	texts := []string{f.title}
 	if s.showsSyncs() {
-		texts = []string{s.in.Say("sites.pairs"), s.in.Say("sites.pairs-short")}
+		texts = []string{s.In.Say("sites.pairs"), s.In.Say("sites.pairs-short")}
 	}
 	if t, ok := s.translation(); ok && !s.namesTies() {
 		texts[0], _ = s.translationLabel(t)
@@ -175,8 +176,8 @@ func (s *scene) drawTiesTitle(f flow) draw.Box {
 
 // drawFetches draws those that travel between the sites.
 func (s *scene) drawFetches(gap draw.Box) {
-	isBelow := s.link.To > s.link.From
-	for _, f := range logrow.Fetches(s.in, s.fetches(s.in.Before), s.fetches(s.in.After)) {
+	isBelow := s.Link.To > s.Link.From
+	for _, f := range logrow.Fetches(s.In, s.fetches(s.In.Before), s.fetches(s.In.After)) {
 		f.DrawCard(s.Kit, gap, isBelow != f.IsResponse, theme.Body,
 			func(float32) float32 { return s.ax.Left(f.Offset) + sitePadding })
 	}
@@ -185,8 +186,8 @@ func (s *scene) drawFetches(gap draw.Box) {
 // fetches are those of the copy that travel between the clusters.
 func (s *scene) fetches(w *cluster.World) []cluster.Fetch {
 	var out []cluster.Fetch
-	for _, f := range cluster.Fetches(w, s.topic, s.part) {
-		if f.Follower.Cluster() == s.link.To && f.Leader.Cluster() == s.link.From {
+	for _, f := range cluster.Fetches(w, s.Topic, s.Part) {
+		if f.Follower.Cluster() == s.Link.To && f.Leader.Cluster() == s.Link.From {
 			out = append(out, f)
 		}
 	}

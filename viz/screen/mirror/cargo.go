@@ -9,6 +9,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/parts/stepview"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
@@ -72,21 +73,21 @@ func baseOfBatch(l *log.Log, offset int64) int64 {
 	return offset
 }
 
-func (s *scene) columnAt(l *lane, offset int64) draw.Box {
+func (s *scene) columnAt(l *sitelogs.Lane, offset int64) draw.Box {
 	return s.stretch(l, stage.Column{From: offset, To: offset + 1})
 }
 
 // parcelOf is a record as it lies at an offset of the source.
 func (s *scene) parcelOf(r *view.Record, offset int64) parcel {
-	source := &s.lanes[0]
-	return parcel{cell: s.in.Cell(source.Topic, r), offset: offset,
+	source := &s.Lanes[0]
+	return parcel{cell: s.In.Cell(source.Topic, r), offset: offset,
 		oldBatch: baseOfBatch(source.After, offset), column: s.columnAt(source, offset)}
 }
 
 // recordsInView lists those of a log that are no markers.
-func (s *scene) recordsInView(l *lane) (list []*view.Record) {
+func (s *scene) recordsInView(l *sitelogs.Lane) (list []*view.Record) {
 	for _, c := range s.room.tiles.singles(l, l.After.LogStart, l.After.EndOffset) {
-		if r := logrow.RecordAt(s.in, l.After, c.From); r != nil && r.Kind <= view.KindTombstone {
+		if r := logrow.RecordAt(s.In, l.After, c.From); r != nil && r.Kind <= view.KindTombstone {
 			list = append(list, r)
 		}
 	}
@@ -94,7 +95,7 @@ func (s *scene) recordsInView(l *lane) (list []*view.Record) {
 }
 
 func (s *scene) originals() (list []parcel) {
-	for _, r := range s.recordsInView(&s.lanes[0]) {
+	for _, r := range s.recordsInView(&s.Lanes[0]) {
 		list = append(list, s.parcelOf(r, r.Offset))
 	}
 	return list
@@ -103,22 +104,22 @@ func (s *scene) originals() (list []parcel) {
 // cargoOf lists the records that a copy has, or gets in the step that plays. The steps also have
 // those that are still to come: on their way if the turn's message carries them, else on their
 // originals.
-func (s *scene) cargoOf(l *lane) (list []parcel) {
-	isRepacked, next := s.room.isAtSide(l.at, l.id), int64(0)
+func (s *scene) cargoOf(l *sitelogs.Lane) (list []parcel) {
+	isRepacked, next := s.room.isAtSide(l.Site, l.ID), int64(0)
 	add := func(p parcel, to int64) {
 		p.isRepacked = isRepacked
 		p.column = s.columnOnWay(p, s.columnAt(l, to))
 		list = append(list, p)
 	}
 	for _, r := range s.recordsInView(l) {
-		p := s.parcelOf(r, l.offsetOfOriginal(r.Offset))
+		p := s.parcelOf(r, offsetOfOriginal(l, r.Offset))
 		p.newBatch, p.way = baseOfBatch(l.After, r.Offset), s.wayOf(l, r.Offset)
 		next = max(next, p.offset+1)
 		if p.way > 0 {
 			add(p, r.Offset)
 		}
 	}
-	if s.in.Steps == nil {
+	if s.In.Steps == nil {
 		return list
 	}
 	carried, end := s.carriedTo(l), l.After.EndOffset
@@ -139,33 +140,33 @@ func (s *scene) cargoOf(l *lane) (list []parcel) {
 }
 
 // carriedTo is the number of records that the turn's own message brings to a copy.
-func (s *scene) carriedTo(l *lane) int {
-	v := s.in.Steps
+func (s *scene) carriedTo(l *sitelogs.Lane) int {
+	v := s.In.Steps
 	row := &v.Rows[v.At]
-	if v.Card == nil || row.Lost || row.To.Site != clusterObject(l.at) {
+	if v.Card == nil || row.Lost || row.To.Site != sitelogs.ClusterObject(l.Site) {
 		return 0
 	}
-	isProduced := l.relay != nil && row.From.Name == l.relay.Name
-	isFetched := l.id == s.room.copiers.mirrored && row.Shape == stepview.Response &&
-		row.From.Site == clusterObject(0)
-	if !isProduced && !isFetched || v.Partition != s.in.After.PartName(l.Topic, l.Part) {
+	isProduced := l.Relay != nil && row.From.Name == l.Relay.Name
+	isFetched := l.ID == s.room.copiers.mirrored && row.Shape == stepview.Response &&
+		row.From.Site == sitelogs.ClusterObject(0)
+	if !isProduced && !isFetched || v.Partition != s.In.After.PartName(l.Topic, l.Part) {
 		return 0
 	}
 	return v.Card.RecordCount
 }
 
 // wayOf is how far a copy's record has come in the step that plays, at an even speed.
-func (s *scene) wayOf(l *lane, offset int64) float32 {
-	for i, window := range s.play.Wins {
-		e := &s.in.Step.Events[i]
+func (s *scene) wayOf(l *sitelogs.Lane, offset int64) float32 {
+	for i, window := range s.Play.Wins {
+		e := &s.In.Step.Events[i]
 		if e.Kind == event.Appended && l.About(e) && e.From <= offset && offset <= e.To {
-			return window.Ease(s.in.Phase)
+			return window.Ease(s.In.Phase)
 		}
 	}
 	if offset < l.Before.EndOffset {
 		return 1
 	}
-	return s.play.Comes(&l.Log, offset)
+	return s.Play.Comes(&l.Log, offset)
 }
 
 // columnOnWay places a parcel between its original and its end. MirrorMaker 2's rest on its bench.
@@ -212,7 +213,7 @@ func (s *scene) carry(p parcel, opacity float32, paint func()) {
 		return
 	}
 	first := len(s.Ops)
-	if p.way < 1 && (s.in.Steps == nil || p.way == 0) {
+	if p.way < 1 && (s.In.Steps == nil || p.way == 0) {
 		s.Faded(min(opacity, 0.999), paint)
 	} else {
 		paint()
@@ -230,8 +231,8 @@ func (s *scene) tray(tool string, batch []parcel, ink draw.RGBA) {
 }
 
 // declareParcel names the place of a parcel in its log, so that it can be pointed at and pressed.
-func (s *scene) declareParcel(row *logrow.Row, l *lane, r run, c stage.Column) {
-	record, b := logrow.RecordAt(s.in, l.After, c.From), s.tileBox(l, c)
+func (s *scene) declareParcel(row *logrow.Row, l *sitelogs.Lane, r sitelogs.Run, c stage.Column) {
+	record, b := logrow.RecordAt(s.In, l.After, c.From), s.tileBox(l, c)
 	if record == nil || s.wayOf(l, c.From) < 1 {
 		return
 	}

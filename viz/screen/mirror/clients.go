@@ -10,6 +10,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/actor"
 	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -32,7 +33,7 @@ type client struct {
 
 // clientsAt lists the clients on stage in the world after a step.
 func (s *scene) clientsAt(w *world.World, step int) (list []client) {
-	cue := &s.in.Cue
+	cue := &s.In.Cue
 	for _, p := range w.Producers {
 		list = append(list, s.producer(p, step))
 	}
@@ -55,22 +56,22 @@ func (s *scene) clientsAt(w *world.World, step int) (list []client) {
 		return !cue.Scene.Cast.Clients.Allows(c.name) && !cue.Scene.Cast.Clients.Allows(c.group)
 	})
 	for i := range list {
-		list[i].actor = actor.Client(s.in, w, list[i].id, list[i].name)
+		list[i].actor = actor.Client(s.In, w, list[i].id, list[i].name)
 	}
 	if a := s.lastAction(view.TxnCoordinator, step, view.ChangedTxn); a != nil &&
 		cue.Parts.Names("coordinator") {
-		name := s.in.Say("clients.coordinator")
+		name := s.In.Say("clients.coordinator")
 		list = append(list, client{name: name, site: a.Broker.Cluster(), status: []string{a.Detail},
-			actor: actor.Bystander(s.in, name, name)})
+			actor: actor.Bystander(s.In, name, name)})
 	}
 	return list
 }
 
-func (s *scene) hidesClients() bool { return slices.Contains(s.in.Cue.Parts.Hidden, partClients) }
+func (s *scene) hidesClients() bool { return slices.Contains(s.In.Cue.Parts.Hidden, partClients) }
 
 // lastAction is a client's latest action of some kinds in the scene, up to a step, or nil.
 func (s *scene) lastAction(id api.NodeID, step int, kinds ...view.ActionKind) *view.Action {
-	cue := &s.in.Cue
+	cue := &s.In.Cue
 	for i := len(cue.Actions) - 1; i >= 0 && cue.Actions[i].Step > cue.Scene.From; i-- {
 		a := &cue.Actions[i]
 		if a.Step <= step && a.Client == id && slices.Contains(kinds, a.Kind) {
@@ -81,16 +82,16 @@ func (s *scene) lastAction(id api.NodeID, step int, kinds ...view.ActionKind) *v
 }
 
 func (s *scene) producer(p *world.Producer, step int) client {
-	c, say := client{id: p.ID, name: p.Client.Name, site: p.Cluster}, s.in.Say
+	c, say := client{id: p.ID, name: p.Client.Name, site: p.Cluster}, s.In.Say
 	last := s.lastAction(p.ID, step, view.Started, view.Wrote, view.Rejected)
 	wasRejected := last != nil && last.Kind == view.Rejected
-	wasJustRejected := wasRejected && s.in.Phase >= 1 && last.Step > s.in.Cue.From
-	switch l := &s.lanes[c.site]; {
+	wasJustRejected := wasRejected && s.In.Phase >= 1 && last.Step > s.In.Cue.From
+	switch l := &s.Lanes[c.site]; {
 	case p.Client.Closed:
 		c.status = []string{say("clients.stopped")}
-	case l.up && (wasJustRejected || wasRejected && l.isReadOnly()):
+	case l.IsUp && (wasJustRejected || wasRejected && l.IsReadOnly()):
 		c.status, c.blocked = []string{last.Detail, say("sites.cannot-write")}, true
-	case l.made && (!l.up || l.isReadOnly() || cluster.Cut(s.in.Current(), p.ID, l.Node)):
+	case l.IsMade && (!l.IsUp || l.IsReadOnly() || cluster.Cut(s.In.Current(), p.ID, l.Node)):
 		c.status, c.blocked = []string{say("sites.cannot-write")}, true
 	default:
 		c.status = append(s.rateOf(p), say("sites.writes", "site", cluster.Letter(c.site)))
@@ -100,37 +101,37 @@ func (s *scene) producer(p *world.Producer, step int) client {
 
 // rateOf says how fast a producer's traffic is, where it competes with a limited link.
 func (s *scene) rateOf(p *world.Producer) []string {
-	for _, t := range s.told().Traffic {
-		if t.Producer != p.ID || t.Every == 0 || s.told().Link.Bandwidth == 0 {
+	for _, t := range s.Told().Traffic {
+		if t.Producer != p.ID || t.Every == 0 || s.Told().Link.Bandwidth == 0 {
 			continue
 		}
-		every := t.Interval(s.told().Now)
-		if rate := s.scale() * int64(api.Second) / int64(every); rate > 0 {
-			return []string{s.in.Say("sites.rate", "n", rate)}
+		every := t.Interval(s.Told().Now)
+		if rate := s.Scale() * int64(api.Second) / int64(every); rate > 0 {
+			return []string{s.In.Say("sites.rate", "n", rate)}
 		}
-		return []string{s.in.Say("sites.every", "n", every.MS()/s.scale())}
+		return []string{s.In.Say("sites.every", "n", every.MS()/s.Scale())}
 	}
 	return nil
 }
 
 func (s *scene) member(w *world.World, m *world.Member) client {
-	c, say := client{id: m.ID, name: m.Name, group: m.Group, site: m.Cluster, reads: true}, s.in.Say
+	c, say := client{id: m.ID, name: m.Name, group: m.Group, site: m.Cluster, reads: true}, s.In.Say
 	switch wait := w.MemberWait(m); {
 	case !m.Running:
 		c.status = []string{say("clients.stopped")}
-	case s.isDark(c.site):
+	case s.IsDark(c.site):
 		c.status, c.blocked = []string{say("sites.cannot-read")}, true
 	case wait == "stale-leader-epoch":
 		c.status, c.blocked = []string{say("sites.stalled")}, true
-		c.awaitedEpoch = s.epochSeenBy(w, m)
+		c.awaitedEpoch = s.EpochSeenBy(w, m)
 	case wait != "":
 		c.status = []string{say("member." + string(wait)), say("sites.waits")}
-		c.awaitsSession = len(m.Owned) == 0 && hasDeadMember(w, m)
+		c.awaitsSession = len(m.Owned) == 0 && sitelogs.HasDeadMember(w, m)
 	default:
 		c.status = []string{say("sites.reads", "site", cluster.Letter(c.site))}
 	}
-	if epoch := s.epochSeenBy(w, m); epoch >= 0 &&
-		s.in.Cue.Parts.Names(partSiteEpochs) && m.Running {
+	if epoch := s.EpochSeenBy(w, m); epoch >= 0 &&
+		s.In.Cue.Parts.Names(partSiteEpochs) && m.Running {
 		seen := say("sites.saw-epoch", "n", int(epoch))
 		if c.blocked {
 			seen = c.status[0] + ": " + seen
@@ -143,9 +144,9 @@ func (s *scene) member(w *world.World, m *world.Member) client {
 // visitor completes a consumer that has read once.
 func (s *scene) visitor(c client, a *view.Action) client {
 	c.reads, c.blocked = true, a.Kind == view.Stalled
-	c.status = []string{s.in.Say("sites.has-read", "n", a.Records)}
+	c.status = []string{s.In.Say("sites.has-read", "n", a.Records)}
 	if c.blocked {
-		c.status = []string{s.in.Say("clients.stalled"), s.in.Say("sites.stalled")}
+		c.status = []string{s.In.Say("clients.stalled"), s.In.Say("sites.stalled")}
 	}
 	return c
 }
@@ -187,11 +188,11 @@ func (p *planner) placesOf(readers bool) places {
 				names = append(names, c.name)
 			}
 			visits[c.name] |= 1 << c.site
-			if s.in.Cue.Parts.Names(partTiles) {
+			if s.In.Cue.Parts.Names(partTiles) {
 				visits[c.name] = everySite
 			}
 			width := words.Size(nodeview.NameSize).Bold().Width(c.name)
-			if !s.isLive() {
+			if !s.IsLive() {
 				width = max(width, words.Width(c.status[0]))
 			}
 			found.width = min(max(found.width, width+2*cardPadding+1), cardWidthMost)
@@ -232,7 +233,7 @@ func (y *layout) place(site int, reads bool, index int) draw.Box {
 		width, count = y.placesFor(reads).width, float32(y.placesFor(reads).count)
 		top, bottom := y.siteRow(site, rowRoof).Bottom()+cardsApart, column.Bottom()
 		logs := seat.rows[rowKey{part: partRecords, log: seat.logs[len(seat.logs)-1]}]
-		if reads || y.stops[0].relays == nil && y.tiles == nil {
+		if reads || y.stops[0].Relays == nil && y.tiles == nil {
 			logs = logs.Join(seat.rows[rowKey{part: partRecords, log: seat.logs[0]}])
 		}
 		column.H = min(count*(cardHeight+2*cardsApart), bottom-top)
@@ -280,7 +281,7 @@ func siteOf(w *world.World, id api.NodeID, otherwise int) int {
 
 // consumerOf is the client that a reader belongs to: one that reads two topics has two members.
 func (s *scene) consumerOf(id api.NodeID) api.NodeID {
-	if m := s.in.After.MemberByID(id); m != nil {
+	if m := s.In.After.MemberByID(id); m != nil {
 		return cmp.Or(m.CopyOf, id)
 	}
 	return id

@@ -13,6 +13,7 @@ import (
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 	"highwater/viz/view"
@@ -38,7 +39,7 @@ func (s *scene) drawVacancies(k ui.Kit, site int) {
 			}
 			if kept.count == 1 && !s.hidesClients() {
 				words := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
-				logview.Whole(k, b.Pad(1, 0), words, s.in.Say(key))
+				logview.Whole(k, b.Pad(1, 0), words, s.In.Say(key))
 			}
 		}
 	}
@@ -49,8 +50,8 @@ func (s *scene) drawVacancies(k ui.Kit, site int) {
 func (s *scene) offerPlace(site int, reads bool, b draw.Box) bool {
 	for i := range s.clients {
 		c := &s.clients[i]
-		for _, m := range s.in.Moves {
-			if m.From == c.name && m.Object == clusterObject(site) && c.reads == reads &&
+		for _, m := range s.In.Moves {
+			if m.From == c.name && m.Object == sitelogs.ClusterObject(site) && c.reads == reads &&
 				s.room.placeOf(c, site) == b {
 				width := min(m.Width(s.T), b.W)
 				m.Target(s.Kit, b)
@@ -76,12 +77,12 @@ func (s *scene) clientsIn(place draw.Box) (list []*client) {
 // by itself, a command takes no time, so the client travels just after it.
 func (s *scene) journey(c *client) (from, to int, progress float32) {
 	const liveJourney = 600 * api.Millisecond
-	to = siteOf(s.in.After, c.id, c.site)
-	if start := s.in.Cue.Start; s.isLive() && start != nil {
-		passed := float32(s.in.Clock()-start.Now) / float32(liveJourney)
+	to = siteOf(s.In.After, c.id, c.site)
+	if start := s.In.Cue.Start; s.IsLive() && start != nil {
+		passed := float32(s.In.Clock()-start.Now) / float32(liveJourney)
 		return siteOf(start, c.id, c.site), to, theme.Clamp(passed)
 	}
-	return c.site, to, s.play.T
+	return c.site, to, s.Play.T
 }
 
 func (s *scene) travels(c *client) bool {
@@ -98,8 +99,8 @@ func (s *scene) drawClients() {
 		case s.travels(c):
 			from, to, progress := s.journey(c)
 			b = s.room.placeOf(c, from).Lerp(s.room.placeOf(c, to), progress)
-			moving := client{name: c.name, site: c.site, status: []string{s.in.Say("sites.moves")},
-				actor: actor.Bystander(s.in, c.name, c.name)}
+			moving := client{name: c.name, site: c.site, status: []string{s.In.Say("sites.moves")},
+				actor: actor.Bystander(s.In, c.name, c.name)}
 			card := len(s.Groups)
 			nodeview.InFlight(s.Kit, func() { s.drawCard(&moving, b, 0) })
 			s.Groups[card].Role = draw.RoleMessage // it has no place of its own now
@@ -114,8 +115,8 @@ func (s *scene) drawClients() {
 // drawCard draws a client, and counts the others in its place.
 func (s *scene) drawCard(c *client, b draw.Box, others int) {
 	a := c.actor
-	a.ID, a.Blocked, a.Owners = clusterObject(c.site)+"/"+c.name, c.blocked, nil
-	a.Say = s.in.Say("sites.client",
+	a.ID, a.Blocked, a.Owners = sitelogs.ClusterObject(c.site)+"/"+c.name, c.blocked, nil
+	a.Say = s.In.Say("sites.client",
 		"name", c.name, "site", cluster.Letter(c.site), "status", c.status[0])
 	a.Target.Say = a.Say
 	name := nodeview.Text{Forms: []string{c.name}, Shape: nodeview.Client,
@@ -145,7 +146,7 @@ func (s *scene) drawCard(c *client, b draw.Box, others int) {
 // drawTrail leads from the place that a client has left since the previous stop to its new one.
 func (s *scene) drawTrail(c *client, b draw.Box) {
 	const head = 10
-	cue := &s.in.Cue
+	cue := &s.In.Cue
 	left := siteOf(cue.Start, c.id, c.site)
 	if left == c.site || !s.room.wide || s.room.gable > 0 || cue.From <= cue.Scene.From {
 		return
@@ -164,15 +165,15 @@ func (s *scene) drawTrail(c *client, b draw.Box) {
 
 // drawWires joins a client to the logs that it writes or reads.
 func (s *scene) drawWires(c *client, b draw.Box) {
-	if c.actor.Down() || c.id == 0 || s.isDark(c.site) {
+	if c.actor.Down() || c.id == 0 || s.IsDark(c.site) {
 		return
 	}
 	if !s.room.wide && !c.blocked { // from above, an arrow would seem to point at one offset
 		return
 	}
-	for _, l := range s.logsIn(c.site) {
+	for _, l := range s.LogsIn(c.site) {
 		log := s.room.clearOfClients(s.room.logRow(l, partRecords))
-		if l.follows || !l.made || log.Empty() || !s.uses(c, l) {
+		if l.Follows || !l.IsMade || log.Empty() || !s.uses(c, l) {
 			continue
 		}
 		near, far := draw.P(b.Right(), b.Mid().Y), draw.P(log.X, log.Mid().Y)
@@ -196,11 +197,11 @@ func (s *scene) drawWires(c *client, b draw.Box) {
 }
 
 // uses reports whether a client writes or reads a log of its site.
-func (s *scene) uses(c *client, l *lane) bool {
-	if !c.reads || len(s.relays) == 0 {
-		return l.source == nil || !s.lanes[l.at].made
+func (s *scene) uses(c *client, l *sitelogs.Lane) bool {
+	if !c.reads || len(s.Relays) == 0 {
+		return l.Source == nil || !s.Lanes[l.Site].IsMade
 	}
-	return slices.ContainsFunc(l.readers,
+	return slices.ContainsFunc(l.Readers,
 		func(r logrow.Reader) bool { return s.consumerOf(r.Client) == c.id })
 }
 
@@ -221,8 +222,8 @@ func (s *scene) drawWire(c *client, from, to draw.Pt) {
 }
 
 // senderOf is the card of the producer that writes an offset in the step that plays, if any.
-func (s *scene) senderOf(l *lane, offset int64) draw.Box {
-	for _, e := range s.in.Step.Events {
+func (s *scene) senderOf(l *sitelogs.Lane, offset int64) draw.Box {
+	for _, e := range s.In.Step.Events {
 		if e.Kind != event.Appended || !l.About(&e) || offset < e.From || offset > e.To {
 			continue
 		}

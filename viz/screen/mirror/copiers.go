@@ -7,6 +7,8 @@ import (
 	"highwater/explain/subject"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/parts/stepview"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
@@ -33,23 +35,23 @@ const copiersGap, copiersGapCompact, copiersGapLeast = 100, 94, 60
 func (p *planner) placeCopiers() bool {
 	const apart = 4 * logMargin
 	i := slices.IndexFunc(p.stops, func(s *scene) bool {
-		return s.comparesTools() && s.followsRecord() && len(s.logs) == 3
+		return s.ComparesTools() && s.followsRecord() && len(s.Logs) == 3
 	})
 	if i < 0 || len(p.seats) != 2 || len(p.seats[1].logs) != 2 ||
 		p.writers.count+p.readers.count > 0 {
 		return false
 	}
 	s := p.stops[i]
-	repacked, mirrored := s.logs[0], &s.lanes[1]
-	if repacked.source != &s.lanes[0] || s.sourceOf(mirrored) != &s.lanes[0] {
+	repacked, mirrored := s.Logs[0], &s.Lanes[1]
+	if repacked.Source != &s.Lanes[0] || s.SourceOf(mirrored) != &s.Lanes[0] {
 		return false
 	}
 	tiles := tilesFor(p.stops, p.logs)
 	columns, sideColumns := tiles.families[0], int64(1)
 	for _, stop := range p.stops {
-		for _, l := range stop.logs {
-			if l.relay != nil {
-				sideColumns = max(sideColumns, l.After.EndOffset+l.shift-columns[0].From)
+		for _, l := range stop.Logs {
+			if l.Relay != nil {
+				sideColumns = max(sideColumns, l.After.EndOffset+l.Shift-columns[0].From)
 			}
 		}
 	}
@@ -58,7 +60,7 @@ func (p *planner) placeCopiers() bool {
 	if !tiles.named || tiles.pitch < tilePitchNamed {
 		return false
 	}
-	p.copiers = &copiers{mirrored: mirrored.id, repacked: repacked.id}
+	p.copiers = &copiers{mirrored: mirrored.ID, repacked: repacked.ID}
 	p.copiers.side, _ = p.logs.CutRight(float32(sideColumns)*tiles.pitch, 0)
 	p.logs.W = float32(len(columns)-len(gaps))*tiles.pitch + float32(len(gaps))*tiles.gapPitch
 	p.names, p.tiles, p.ax = 0, tiles, tiles.columns()
@@ -68,7 +70,7 @@ func (p *planner) placeCopiers() bool {
 // gapsIn lists the offsets at which the source has no record at any stop.
 func (p *planner) gapsIn(columns []stage.Column) (offsets []int64) {
 	for _, c := range columns {
-		if !p.anyStop(func(s *scene) bool { return s.lanes[0].Has.Within(c) > 0 }) {
+		if !p.anyStop(func(s *scene) bool { return s.Lanes[0].Has.Within(c) > 0 }) {
 			offsets = append(offsets, c.From)
 		}
 	}
@@ -81,13 +83,13 @@ func (y *layout) isAtSide(site int, id string) bool {
 }
 
 // copyNamed returns a log of the second site. It is empty until its tool has made it.
-func (s *scene) copyNamed(id string) *lane {
-	for _, l := range s.logsIn(1) {
-		if l.id == id {
+func (s *scene) copyNamed(id string) *sitelogs.Lane {
+	for _, l := range s.LogsIn(1) {
+		if l.ID == id {
 			return l
 		}
 	}
-	return &lane{at: 1, id: id, Log: s.play.Log(0, s.topic, s.part, &noLog, &noLog)}
+	return &sitelogs.Lane{Site: 1, ID: id, Log: s.EmptyLog(0)}
 }
 
 // drawCopiers draws the way of each tool, and all that takes it.
@@ -135,12 +137,12 @@ func (s *scene) copierGroup(f flow, name string, b draw.Box, paint func()) {
 func (s *scene) drawMirrorWay(originals []parcel) {
 	gap := s.room.gapUnder(0)
 	b := draw.B(s.room.logs.X, gap.Y, s.room.logs.W, gap.H).Pad(-logMargin, logMargin)
-	f := flow{idle: true, status: []string{s.in.Say("sites.not-started")}}
-	if s.link != nil {
+	f := flow{idle: true, status: []string{s.In.Say("sites.not-started")}}
+	if s.Link != nil {
 		f = s.mirrorFlow()
 	}
-	f.title = s.in.Say("mirror.bill-mirror")
-	lines := []string{s.in.Say("sites.as-is"), s.in.Say("sites.as-is-short")}
+	f.title = s.In.Say("mirror.bill-mirror")
+	lines := []string{s.In.Say("sites.as-is"), s.In.Say("sites.as-is-short")}
 	if f.idle || f.broken {
 		lines = f.status
 	}
@@ -176,8 +178,8 @@ func (s *scene) drawMirrorWay(originals []parcel) {
 // What comes back is its cargo.
 func (s *scene) carriesRequest(way draw.Box) bool {
 	x := way.Right() - wireLength
-	return s.in.Steps.TakesOnly(s.Kit, stepview.Wire{From: clusterObject(0),
-		To: clusterObject(1), Way: []draw.Pt{{X: x, Y: way.Y}, {X: x, Y: way.Bottom()}}},
+	return s.In.Steps.TakesOnly(s.Kit, stepview.Wire{From: sitelogs.ClusterObject(0),
+		To: sitelogs.ClusterObject(1), Way: []draw.Pt{{X: x, Y: way.Y}, {X: x, Y: way.Bottom()}}},
 		func(m stepview.Message) bool { return !m.IsResponse && m.Stage != stepview.Unsent })
 }
 
@@ -192,7 +194,7 @@ func (s *scene) repackerRows() (box, title, bench, status draw.Box) {
 	} else {
 		bench.H -= logMargin
 	}
-	bench.H = min(bench.H, s.room.logRow(&s.lanes[0], partRecords).H)
+	bench.H = min(bench.H, s.room.logRow(&s.Lanes[0], partRecords).H)
 	return box, title, bench, status
 }
 
@@ -200,19 +202,19 @@ func (s *scene) repackerRows() (box, title, bench, status draw.Box) {
 func (s *scene) drawRepacker(cargo []parcel) {
 	box, title, bench, status := s.repackerRows()
 	f := flow{title: "MirrorMaker 2", idle: true}
-	if s.relays != nil {
-		f = s.relayFlow(&s.relays[0])
+	if s.Relays != nil {
+		f = s.relayFlow(&s.Relays[0])
 	}
-	doing, isEmpty := []string{s.in.Say("sites.repacks")}, true
+	doing, isEmpty := []string{s.In.Say("sites.repacks")}, true
 	if i := slices.IndexFunc(cargo, parcel.isOnItsWay); i >= 0 {
-		doing, isEmpty = []string{s.in.Say("sites.unpacks")}, false
+		doing, isEmpty = []string{s.In.Say("sites.unpacks")}, false
 		if cargo[i].way >= packsFrom {
-			doing = []string{s.in.Say("sites.packs")}
+			doing = []string{s.In.Say("sites.packs")}
 		}
 	} else if f.idle || f.broken {
 		doing = f.status
 	}
-	s.copierGroup(f, nameMaker, box, func() {
+	s.copierGroup(f, sitecanvas.NameMaker, box, func() {
 		_, ink := s.copierGround(f, box, s.T.Wait)
 		words := s.T.Words(theme.Body).In(ink).At(draw.Middle)
 		logview.Whole(s.Kit, title, words.Bold(), f.title, "MM2")
@@ -220,7 +222,7 @@ func (s *scene) drawRepacker(cargo []parcel) {
 		if f.idle || f.broken {
 			return
 		}
-		from, x := s.room.logRow(&s.lanes[0], partRecords), box.Mid().X
+		from, x := s.room.logRow(&s.Lanes[0], partRecords), box.Mid().X
 		s.At(draw.Links, func() {
 			s.Line(draw.Edge(ink, 3), draw.P(from.Right()+logMargin, from.Mid().Y),
 				draw.P(x, from.Mid().Y), draw.P(x, from.Bottom()))
@@ -261,15 +263,15 @@ func (s *scene) drawRepacking(cargo []parcel, b draw.Box, ink draw.RGBA) {
 		half("copy", b.Mid().X+arrow/2, copyBatch, s.T.Wait.Edge)
 	})
 	tip := draw.B(b.Mid().X, b.Mid().Y, 0, 0)
-	s.arrow(tip.Shift(2-arrow/2, 0), tip.Shift(arrow/2-2, 0), ink)
+	s.ArrowBetween(tip.Shift(2-arrow/2, 0), tip.Shift(arrow/2-2, 0), ink)
 }
 
 // drawCopyName names a copy above its offsets.
-func (s *scene) drawCopyName(k ui.Kit, l *lane) {
+func (s *scene) drawCopyName(k ui.Kit, l *sitelogs.Lane) {
 	name := s.room.logRow(l, rowCopyName)
 	if name.Empty() {
 		return
 	}
-	logview.Note(k, "name "+l.id, name,
-		func() { logview.Whole(k, name, k.T.Words(theme.Body).Bold(), l.id) })
+	logview.Note(k, "name "+l.ID, name,
+		func() { logview.Whole(k, name, k.T.Words(theme.Body).Bold(), l.ID) })
 }

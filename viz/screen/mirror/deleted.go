@@ -9,18 +9,19 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
 )
 
 // deletedFrom lists the lost records that a machine's log once had, and that no site has now.
-func (s *scene) deletedFrom(l *lane) (list []world.DamagedRecord) {
-	if s.in.Machine == nil || l.follows || l.source != nil || !s.in.Cue.Parts.Shows(partLosses) {
+func (s *scene) deletedFrom(l *sitelogs.Lane) (list []world.DamagedRecord) {
+	if s.In.Machine == nil || l.Follows || l.Source != nil || !s.In.Cue.Parts.Shows(partLosses) {
 		return nil
 	}
-	for _, lost := range logrow.Lost(s.in, s.topic, s.part) {
+	for _, lost := range logrow.Lost(s.In, s.Topic, s.Part) {
 		for _, r := range lost.Records {
-			if r.Offset >= 0 && lost.Origin == l.at && !s.isOnDisk(&lost, r.Offset) {
+			if r.Offset >= 0 && lost.Origin == l.Site && !s.isOnDisk(&lost, r.Offset) {
 				list = append(list, r)
 			}
 		}
@@ -30,15 +31,15 @@ func (s *scene) deletedFrom(l *lane) (list []world.DamagedRecord) {
 
 // listsReplaced reports whether a scene's log has lost records that it can no longer show in their
 // places, and a row for them. Before the layout is made, it reports whether it needs that row.
-func (s *scene) listsReplaced(l *lane) bool {
-	mayList := !s.isLive() && s.scale() == 1 && !l.follows
+func (s *scene) listsReplaced(l *sitelogs.Lane) bool {
+	mayList := !s.IsLive() && s.Scale() == 1 && !l.Follows
 	hasRow := mayList && (s.room == nil || !s.room.deletedRow(l).Empty())
 	return hasRow && s.hasReplacedLoss(l)
 }
 
-func (s *scene) hasReplacedLoss(l *lane) bool {
+func (s *scene) hasReplacedLoss(l *sitelogs.Lane) bool {
 	gone, offsets := s.goneFrom(l)
-	return gone != nil && l.hasReplaced(offsets.From)
+	return gone != nil && hasReplaced(l, offsets.From)
 }
 
 // widthBesideOutcome is what a site's outcome leaves free for that list, or 0 if it is too little.
@@ -54,15 +55,15 @@ func (p *planner) widthBesideOutcome(site int) float32 {
 }
 
 // deletedRow is the place of that list. It is empty on a stage that is too low.
-func (y *layout) deletedRow(l *lane) draw.Box {
-	if width := y.seats[l.at].besideOutcome; width > 0 {
-		row, _ := y.outcomeBox(l.at).CutLeft(width, 0)
+func (y *layout) deletedRow(l *sitelogs.Lane) draw.Box {
+	if width := y.seats[l.Site].besideOutcome; width > 0 {
+		row, _ := y.outcomeBox(l.Site).CutLeft(width, 0)
 		return row
 	}
 	return y.clearOfClients(y.logRow(l, rowDeleted))
 }
 
-func (s *scene) drawReplaced(k ui.Kit, l *lane) {
+func (s *scene) drawReplaced(k ui.Kit, l *sitelogs.Lane) {
 	if s.listsReplaced(l) {
 		gone, _ := s.goneFrom(l)
 		row := s.room.deletedRow(l)
@@ -86,7 +87,7 @@ func (s *scene) drawDeleted(k ui.Kit, records []world.DamagedRecord, line draw.B
 		return line
 	}
 	words := k.T.Words(theme.Body).Bold().In(k.T.Gone.Edge)
-	text := s.in.Say("sites.deleted-list", "n", len(records))
+	text := s.In.Say("sites.deleted-list", "n", len(records))
 	var width float32
 	for _, r := range records {
 		width = max(width, words.Width(labelOf(r))+2*padding)
@@ -101,7 +102,7 @@ func (s *scene) drawDeleted(k ui.Kit, records []world.DamagedRecord, line draw.B
 		var place draw.Box
 		place, line = line.CutLeft(width, partsApart)
 		cell := logview.Cell{ID: fmt.Sprint("deleted ", r.Epoch, r.Offset), Marks: logview.Lost,
-			Key: r.Key, Say: fmt.Sprintf("%s %s (%s)", r.Key, r.Value, s.in.Say("cell.lost"))}
+			Key: r.Key, Say: fmt.Sprintf("%s %s (%s)", r.Key, r.Value, s.In.Say("cell.lost"))}
 		cell.Relabel(labelOf(r))
 		cell.Draw(s.Kit, place.Pad(0, -overhang))
 	}

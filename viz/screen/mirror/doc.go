@@ -10,5 +10,6 @@
 //
 // All logs share one axis. It has a tile for every record, lengths where those are too many, or
 // else a cell for each record that a lesson names. parts.go has the table of rows, and layout.go
-// fits it once for a scene. The package decides nothing about Kafka: facts.go asks the core.
+// fits it once for a scene. The package decides nothing about Kafka: viz/parts/sitelogs asks the
+// core, and diagram.go has the rows of the diagrams.
 package mirror

@@ -7,7 +7,10 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/fit"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/parts/strip"
+	"highwater/viz/screen/states"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -16,11 +19,11 @@ import (
 
 // The widths of the picture, in points.
 const (
-	wideLeast   = 620 // from here on, clients stand beside the logs
-	logsLeast   = 400 // what short logs keep for the words around them
+	wideLeast   = sitecanvas.WideLeast // from here on, clients stand beside the logs
+	logsLeast   = 400                  // what short logs keep for the words around them
 	gableWidth  = 124
 	widthMost   = 1100
-	sitePadding = 8
+	sitePadding = sitecanvas.SitePadding
 	eaves       = 4  // how far a roof reaches beyond the walls
 	wireLength  = 20 // between a client and a log
 	nameWidth   = 66 // before each log, where a site has several
@@ -29,6 +32,7 @@ const (
 // layout is where things stand at all stops of a scene.
 type layout struct {
 	stops []*scene
+	sites []*sitelogs.Sites // of those stops
 	wide  bool
 	// body holds the sites and all under them. logs has the left edge and the width of every log.
 	body, logs draw.Box
@@ -70,12 +74,12 @@ func (y *layout) siteRow(site int, part string) draw.Box {
 }
 
 // logRow is a row that belongs to a log. It is empty if it has no place.
-func (y *layout) logRow(l *lane, part string) draw.Box {
-	id, across := l.id, y.logs
-	if y.isAtSide(l.at, l.id) {
+func (y *layout) logRow(l *sitelogs.Lane, part string) draw.Box {
+	id, across := l.ID, y.logs
+	if y.isAtSide(l.Site, l.ID) {
 		id, across = y.copiers.mirrored, y.copiers.side
 	}
-	row := y.seats[l.at].rows[rowKey{part: part, log: id}]
+	row := y.seats[l.Site].rows[rowKey{part: part, log: id}]
 	return draw.B(across.X, row.Y, across.W, row.H)
 }
 
@@ -104,23 +108,23 @@ func (s *scene) layoutIn(area draw.Box) *layout {
 		area        draw.Box
 		topic, part int32
 	}
-	if s.in.Scene != nil {
-		shared := view.Once(s.in, key{area: area, topic: s.topic, part: s.part},
-			func() *layout { return layOut(s.in, s.stops(), area) })
+	if s.In.Scene != nil {
+		shared := view.Once(s.In, key{area: area, topic: s.Topic, part: s.Part},
+			func() *layout { return layOut(s.In, s.stops(), area) })
 		// A file without scenes may name more in all than a small stage holds.
-		if shared != nil && len(shared.seats) >= len(s.lanes) &&
-			(s.in.Cue.Scene.Name != "" || shared.shortage.Dropped == nil) {
+		if shared != nil && len(shared.seats) >= len(s.Lanes) &&
+			(s.In.Cue.Scene.Name != "" || shared.shortage.Dropped == nil) {
 			return shared
 		}
 	}
-	return layOut(s.in, []*scene{s.atStop()}, area)
+	return layOut(s.In, []*scene{s.atStop()}, area)
 }
 
 // stops lists the scene's stops that draw the same partition.
 func (s *scene) stops() (list []*scene) {
-	for _, in := range s.in.Stops() {
+	for _, in := range s.In.Stops() {
 		stop := sceneOf(ui.Kit{T: s.T}, in)
-		if stop != nil && stop.topic == s.topic && stop.part == s.part {
+		if stop != nil && stop.Topic == s.Topic && stop.Part == s.Part {
 			list = append(list, stop)
 		}
 	}
@@ -139,6 +143,9 @@ func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 	}
 	area = area.Pad(max(area.W-widthMost, 0)/2, 2)
 	p := planner{layout: &layout{stops: stops, body: area, wide: area.W >= wideLeast}, in: in}
+	for _, s := range stops {
+		p.sites = append(p.sites, s.Sites)
+	}
 	p.listSeats()
 	p.writers, p.readers = p.placesOf(false), p.placesOf(true)
 	plan := p.arrange(area)
@@ -160,22 +167,22 @@ func (p *planner) arrange(area draw.Box) fit.Plan[*scene] {
 }
 
 func (p *planner) listSeats() {
-	last := slices.MaxFunc(p.stops, func(a, b *scene) int { return len(a.lanes) - len(b.lanes) })
-	p.seats = make([]seat, len(last.lanes))
+	last := slices.MaxFunc(p.stops, func(a, b *scene) int { return len(a.Lanes) - len(b.Lanes) })
+	p.seats = make([]seat, len(last.Lanes))
 	for site := range p.seats {
 		seat := &p.seats[site]
-		for _, b := range cluster.BrokerList(last.in.After, site) {
+		for _, b := range cluster.BrokerList(last.In.After, site) {
 			seat.owners = append(seat.owners, b.ID.String())
 		}
 		for _, s := range p.stops {
-			for i, l := range s.logsIn(site) {
-				if !slices.Contains(seat.logs, l.id) {
-					seat.logs = slices.Insert(seat.logs, i, l.id)
+			for i, l := range s.LogsIn(site) {
+				if !slices.Contains(seat.logs, l.ID) {
+					seat.logs = slices.Insert(seat.logs, i, l.ID)
 				}
 			}
 		}
 		if len(seat.logs) > 1 {
-			p.names = max(p.names, namesWidth(last.in.Theme, seat.logs))
+			p.names = max(p.names, namesWidth(last.In.Theme, seat.logs))
 		}
 	}
 }
@@ -216,7 +223,7 @@ func (p *planner) placeColumns() {
 	if p.wide && p.gable == 0 && p.in.Scene != nil && !p.asksFor(partMachine, partStates) {
 		least := logsLeast - p.names
 		if p.asksFor(partLifeCycle) {
-			least = lifeCycleWidest
+			least = states.LifeCycleWidest
 		}
 		spare := max(p.logs.W-max(p.ax.Left(p.ax.End())-p.ax.X, least), 0)
 		p.logs.W -= spare
@@ -226,9 +233,9 @@ func (p *planner) placeColumns() {
 
 // columns is what a stop asks of an axis of cells.
 func (s *scene) columns() strip.Layout {
-	y := strip.Layout{In: s.in, Bound: s.bound}
+	y := strip.Layout{In: s.In, Bound: s.bound}
 	y.Lo, y.Hi = s.span()
-	for _, l := range s.logs {
+	for _, l := range s.Logs {
 		y.Logs = append(y.Logs, &l.Log)
 	}
 	return y

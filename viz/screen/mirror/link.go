@@ -15,6 +15,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/invite"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/theme"
 )
 
@@ -36,24 +37,24 @@ type flow struct {
 // flow describes the mirror or, if none runs, the MirrorMaker that copies the writing site.
 func (s *scene) flow() flow {
 	switch {
-	case s.link != nil && (s.relays == nil || !s.link.Ended() && !s.showsSyncs()):
+	case s.Link != nil && (s.Relays == nil || !s.Link.Ended() && !s.showsSyncs()):
 		return s.mirrorFlow()
-	case s.relays != nil:
-		i := slices.IndexFunc(s.relays,
-			func(r cluster.Relay) bool { return r.From == s.told().WritingSite() })
-		return s.relayFlow(&s.relays[max(i, 0)])
+	case s.Relays != nil:
+		i := slices.IndexFunc(s.Relays,
+			func(r cluster.Relay) bool { return r.From == s.Told().WritingSite() })
+		return s.relayFlow(&s.Relays[max(i, 0)])
 	case s.linkCut(0, 1):
-		return flow{to: 1, title: s.in.Say("link.cut"), tint: s.T.Gone, broken: true}
+		return flow{to: 1, title: s.In.Say("link.cut"), tint: s.T.Gone, broken: true}
 	}
 	return flow{to: 1}
 }
 
 func (s *scene) mirrorFlow() flow {
-	say, p := s.in.Say, s.link.Copy
-	f := flow{object: s.link.Name, from: s.addressed(), to: s.link.To, tint: s.T.Flight}
+	say, p := s.In.Say, s.Link.Copy
+	f := flow{object: s.Link.Name, from: s.addressed(), to: s.Link.To, tint: s.T.Flight}
 	f.title = say("sites.mirror", "from", cluster.Letter(f.from), "to", cluster.Letter(f.to))
-	to := &s.lanes[f.to]
-	switch state := restingState(s.shownState()); {
+	to := &s.Lanes[f.to]
+	switch state := sitelogs.RestingState(s.shownState()); {
 	case p == nil:
 		f.tint, f.idle = s.T.Plain, true
 	case s.isBetweenStates():
@@ -71,7 +72,7 @@ func (s *scene) mirrorFlow() flow {
 		if state == mirror.Failed && p.Attempt < 0 || s.failure() == why.MirrorDiverged {
 			f.title += ": " + mirror.Failed.String()
 		}
-	case s.link.Held && to.Now.EndOffset == to.After.EndOffset: // once the quota is seen used up
+	case s.Link.Held && to.Now.EndOffset == to.After.EndOffset: // once the quota is seen used up
 		f.status, f.tint = []string{say("mirror.held", "n", to.After.EndOffset)}, s.T.Wait
 	case s.isThrottled() && s.needsTiles():
 		f.status, f.tint = []string{say("mirror.throttled")}, s.T.Wait
@@ -79,13 +80,13 @@ func (s *scene) mirrorFlow() flow {
 		f.status = s.bumpStatus(to)
 	case s.needsTiles():
 		f.status = s.capacity()
-	case !s.in.Cue.Question:
+	case !s.In.Cue.Question:
 		f.status = []string{say("mirror.lag", "n", s.lag())}
 	}
-	if p != nil && s.isLive() && s.in.Cue.Parts.Names(partStates) { // there is no row for them
+	if p != nil && s.IsLive() && s.In.Cue.Parts.Names(partStates) { // there is no row for them
 		state := p.State.String()
 		if !f.broken || p.State != mirror.Mirroring { // it may have yet to notice a cut
-			f.status = []string{state + ", " + say("mirror.epoch", "n", int(to.epoch)), state}
+			f.status = []string{state + ", " + say("mirror.epoch", "n", int(to.Epoch)), state}
 		}
 	}
 	return f
@@ -95,56 +96,56 @@ func (s *scene) relayFlow(r *cluster.Relay) flow {
 	f := flow{object: r.Name, from: r.From, to: r.To, title: "MirrorMaker 2", tint: s.T.Flight,
 		status: s.capacity()}
 	copiesBack := func(other cluster.Relay) bool { return other.Up && other.From == r.To }
-	f.bothWays = slices.ContainsFunc(s.relays, copiesBack)
-	w, source, target := s.in.After, &s.lanes[r.From], &s.lanes[r.To]
+	f.bothWays = slices.ContainsFunc(s.Relays, copiesBack)
+	w, source, target := s.In.After, &s.Lanes[r.From], &s.Lanes[r.To]
 	maker := w.Maker(r.Name)
 	isCut := cluster.Cut(w, maker.ID, source.Node) || cluster.Cut(w, maker.ID, target.Node)
 	switch {
-	case !r.Up || s.isDark(r.To):
-		f.status, f.tint, f.idle = []string{s.in.Say("sites.idle")}, s.T.Plain, true
+	case !r.Up || s.IsDark(r.To):
+		f.status, f.tint, f.idle = []string{s.In.Say("sites.idle")}, s.T.Plain, true
 	case maker.Worker.Failure() != "":
-		failed := s.in.Say("sites.task-failed")
+		failed := s.In.Say("sites.task-failed")
 		f.status = []string{failed + ": " + maker.Worker.Failure(), failed}
 		f.tint, f.idle = s.T.Gone, true
-		f.syncsGroups = source.up && !isCut
-	case !source.up:
-		f.status = []string{s.in.Say("mirror.broken"), s.in.Say("mirror.broken-short")}
+		f.syncsGroups = source.IsUp && !isCut
+	case !source.IsUp:
+		f.status = []string{s.In.Say("mirror.broken"), s.In.Say("mirror.broken-short")}
 		f.tint, f.broken = s.T.Gone, true
 	case isCut:
-		f.status, f.tint, f.broken = []string{s.in.Say("link.cut")}, s.T.Gone, true
+		f.status, f.tint, f.broken = []string{s.In.Say("link.cut")}, s.T.Gone, true
 	}
 	return f
 }
 
 // isThrottled reports whether the broker that copies has a limit on its rate.
 func (s *scene) isThrottled() bool {
-	if s.link == nil || s.link.Copy == nil {
+	if s.Link == nil || s.Link.Copy == nil {
 		return false
 	}
-	leader := s.in.After.Broker(s.lanes[s.link.To].Node)
+	leader := s.In.After.Broker(s.Lanes[s.Link.To].Node)
 	return leader != nil && leader.Config.Mirror.Rate < math.MaxInt64
 }
 
 // capacity says how many records the link can carry, if it has a limit.
 func (s *scene) capacity() []string {
-	link := &s.in.Current().Link
+	link := &s.In.Current().Link
 	switch {
 	case link.Bandwidth == 0:
 		return nil
 	case link.Bandwidth < link.RecordBytes:
 		const tenth = 100 // of a second
-		ms := link.PerRecord().MS() / s.scale()
+		ms := link.PerRecord().MS() / s.Scale()
 		ms = (ms + tenth/2) / tenth * tenth
-		return []string{s.in.Say("sites.one-in", "n", ms), s.in.Say("sites.one-in-short", "n", ms)}
+		return []string{s.In.Say("sites.one-in", "n", ms), s.In.Say("sites.one-in-short", "n", ms)}
 	}
-	return []string{s.in.Say("sites.capacity", "n", link.Bandwidth/link.RecordBytes)}
+	return []string{s.In.Say("sites.capacity", "n", link.Bandwidth/link.RecordBytes)}
 }
 
 // gap is the space that the link crosses. A mirror faces the site that it addresses, even a wrong
 // one.
 func (s *scene) gap() draw.Box {
 	f := s.flow()
-	return s.room.gapUnder(min(f.from, f.to, len(s.lanes)-2))
+	return s.room.gapUnder(min(f.from, f.to, len(s.Lanes)-2))
 }
 
 // pipeBox is the place of the link. Of the limits in a scene, a lower one has a narrower pipe.
@@ -152,10 +153,10 @@ func (s *scene) pipeBox() draw.Box {
 	const narrowest, usual, widest = 8, 26, 44
 	const leftShare = 0.45 // of the gap, for the group offsets
 	gap, width := s.room.clearOfClients(s.gap()), float32(usual)
-	own := s.in.Current().Link.Bandwidth
+	own := s.In.Current().Link.Bandwidth
 	least, most := own, own
 	for _, stop := range s.room.stops {
-		limit := stop.in.After.Link.Bandwidth
+		limit := stop.In.After.Link.Bandwidth
 		least, most = min(least, limit), max(most, limit)
 	}
 	if least > 0 && least < most {
@@ -175,7 +176,7 @@ func (s *scene) pipeBox() draw.Box {
 
 // drawLink draws what is between the sites: the pipe, the group offsets and the fetches.
 func (s *scene) drawLink() {
-	if len(s.lanes) < 2 || s.gap().H < logview.MarkerHeight {
+	if len(s.Lanes) < 2 || s.gap().H < logview.MarkerHeight {
 		return
 	}
 	f, gap, pipe := s.flow(), s.gap(), s.pipeBox()
@@ -204,13 +205,13 @@ func (s *scene) drawLink() {
 		s.drawPipe(f, pipe)
 		label = s.writeInGap(right, s.T.Words(theme.Body).In(f.tint.Edge), f.title, f.status)
 	})
-	if f.object != "" && s.in.Machine == nil {
+	if f.object != "" && s.In.Machine == nil {
 		s.press(draw.Hit{Box: pipe.Join(label), Line: "select " + f.object, Tip: say, Say: say})
 	}
-	if s.in.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() && s.room.gable == 0 {
+	if s.In.Cue.Parts.Names(partGroupSync) && !s.room.hasTies() && s.room.gable == 0 {
 		s.drawGroupSync(f, left)
 	}
-	if s.link != nil && s.in.Cue.Parts.Shows("fetches") && s.room.tiles == nil && !s.in.InSteps {
+	if s.Link != nil && s.In.Cue.Parts.Shows("fetches") && s.room.tiles == nil && !s.In.InSteps {
 		_, free := right.CutLeft(label.W, sitePadding)
 		s.drawFetches(free)
 	}
@@ -218,13 +219,13 @@ func (s *scene) drawLink() {
 
 // drawLinkMoves draws a machine's moves beside the pipe, and returns what they leave of its right.
 func (s *scene) drawLinkMoves(f flow, left, right draw.Box) draw.Box {
-	moves := s.in.Moves.On(f.object)
-	if s.in.Machine == nil || f.object == "" || len(moves) == 0 {
+	moves := s.In.Moves.On(f.object)
+	if s.In.Machine == nil || f.object == "" || len(moves) == 0 {
 		return right
 	}
 	room, width := left, moves.Width(s.T)+1
 	switch {
-	case !s.in.Cue.Parts.Names(partGroupSync) && width <= left.W:
+	case !s.In.Cue.Parts.Names(partGroupSync) && width <= left.W:
 	case right.H >= invite.Height+2*labelRow:
 		room, right = right.CutBottom(invite.Height+sitePadding, 0)
 		room.W = min(room.W, width)
@@ -290,21 +291,21 @@ func (s *scene) drawPipe(f flow, b draw.Box) {
 // drawGroupSync says when the groups' offsets will next cross, at the right end of a box.
 func (s *scene) drawGroupSync(f flow, b draw.Box) {
 	const lane, head = 14, 7
-	all := s.account().mirroring
+	all := s.Account().Mirroring
 	i := slices.IndexFunc(all, func(m world.Mirroring) bool { return m.Name == f.object })
 	if i < 0 || !s.room.wide && b.H < 2*textLeast+2 { // its status alone would be a riddle
 		return
 	}
-	if s.savedIn(&s.lanes[f.to]) != nil { // the picture is about the commit that has crossed
+	if s.savedIn(&s.Lanes[f.to]) != nil { // the picture is about the commit that has crossed
 		return
 	}
-	next, status := s.told().NextGroupSync(&all[i]), s.in.Say("sites.sync-off")
+	next, status := s.Told().NextGroupSync(&all[i]), s.In.Say("sites.sync-off")
 	isInTarget := func(c client) bool { return c.group != "" && c.site == f.to }
 	crosses := next != api.Never && !f.broken && (!f.idle || f.syncsGroups) &&
 		!slices.ContainsFunc(s.clients, isInTarget)
 	if crosses {
-		seconds := max((api.Span(next-s.in.Clock())+api.Second-1)/api.Second, 1)
-		status = s.in.Say("sites.sync-in", "n", int64(seconds))
+		seconds := max((api.Span(next-s.In.Clock())+api.Second-1)/api.Second, 1)
+		status = s.In.Say("sites.sync-in", "n", int64(seconds))
 	}
 	way, label := b.CutRight(lane, logMargin)
 	from, to := draw.P(way.Mid().X, way.Y+1), draw.P(way.Mid().X, way.Bottom()-1)
@@ -315,10 +316,10 @@ func (s *scene) drawGroupSync(f flow, b draw.Box) {
 		if crosses {
 			s.Line(draw.Edge(s.T.Mute, 1.4).Dashed(4, 3), from, to)
 			logview.Arrowhead(s.Kit, from, to, head, draw.Fill(s.T.Mute))
-			s.drawCrossingBookmark(from, to, api.Span(next-s.in.Clock()))
+			s.drawCrossingBookmark(from, to, api.Span(next-s.In.Clock()))
 		}
 		s.writeInGap(label, s.T.Words(theme.Body).In(s.T.Mute).At(draw.End),
-			s.in.Say("sites.group-offsets"), []string{status})
+			s.In.Say("sites.group-offsets"), []string{status})
 	})
 }
 
@@ -336,4 +337,24 @@ func (s *scene) drawCrossingBookmark(from, to draw.Pt, due api.Span) {
 		s.Triangle(draw.P(from.X, draw.Lerp(from.Y, to.Y-size, passed)), draw.Up, size,
 			draw.Fill(s.T.Card).Edged(s.T.Ink, 1.5))
 	})
+}
+
+// isBetweenStates reports whether the picture shows that the mirror is in a passing state. That is
+// written before the leader hears of it, and the link must not disagree.
+func (s *scene) isBetweenStates() bool {
+	if parts := &s.In.Cue.Parts; !parts.Names(partLifeCycle) && !parts.Names(partStopSteps) {
+		return false
+	}
+	made := s.StateChanges()
+	return made != nil && sitelogs.RestingState(made[len(made)-1].To) != made[len(made)-1].To
+}
+
+// shownState is the one that is lit in the life cycle, if that is drawn, or else the leader's.
+func (s *scene) shownState() mirror.State {
+	if s.In.Cue.Parts.Names(partLifeCycle) {
+		if made := s.StateChanges(); made != nil {
+			return made[len(made)-1].To
+		}
+	}
+	return s.MirrorState()
 }

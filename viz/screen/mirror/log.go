@@ -7,6 +7,7 @@ import (
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -14,25 +15,25 @@ import (
 )
 
 // rowOf is a lane's log in a box.
-func (s *scene) rowOf(l *lane, b draw.Box) *logrow.Row {
-	row := &logrow.Row{Kit: s.Kit, In: s.in, Play: &s.play, Axis: &s.ax, Log: &l.Log, Box: b,
-		Px: theme.Body, Fall: s.fall(l), Role: logview.Leader, Pale: true, Readers: l.readers}
+func (s *scene) rowOf(l *sitelogs.Lane, b draw.Box) *logrow.Row {
+	row := &logrow.Row{Kit: s.Kit, In: s.In, Play: &s.Play, Axis: &s.ax, Log: &l.Log, Box: b,
+		Px: theme.Body, Fall: s.fall(l), Role: logview.Leader, Pale: true, Readers: l.Readers}
 	row.Sender = func(offset int64) draw.Box { return s.senderOf(l, offset) }
-	if source := s.sourceOf(l); source != nil && source.replica && source.at != l.at {
+	if source := s.SourceOf(l); source != nil && source.IsReplica && source.Site != l.Site {
 		// Straight from the source's leader, a copy would pass through a follower's log.
 		row.Sender = func(int64) draw.Box { return s.pipeBox() }
 	}
 	switch {
-	case !l.up:
+	case !l.IsUp:
 		row.Role = logview.Offline
-	case l.copy != nil && !l.copy.Ended():
+	case l.Copy != nil && !l.Copy.Ended():
 		row.Role = logview.Mirrored
 	}
 	return row
 }
 
 // drawCells draws the records of a lane, and the places of those that it lacks.
-func (s *scene) drawCells(l *lane, row *logrow.Row) {
+func (s *scene) drawCells(l *sitelogs.Lane, row *logrow.Row) {
 	row.Draw(logrow.Painter{
 		Record: func(r *view.Record, b draw.Box) { s.record(l, row, r, b) },
 		Absent: func(c stage.Column, b draw.Box) { s.absent(l, row, c, b) },
@@ -40,38 +41,38 @@ func (s *scene) drawCells(l *lane, row *logrow.Row) {
 }
 
 // absent draws a record that compaction has removed, or that was truncated.
-func (s *scene) absent(l *lane, row *logrow.Row, c stage.Column, b draw.Box) {
+func (s *scene) absent(l *sitelogs.Lane, row *logrow.Row, c stage.Column, b draw.Box) {
 	var was *view.Record
 	if c.Single() {
-		was = logrow.Held(s.in, &l.Log, c.From)
+		was = logrow.Held(s.In, &l.Log, c.From)
 	}
-	truncated := c.From >= l.cutTo && c.From < l.cutFrom && c.From >= l.After.EndOffset
-	switch n := min(c.To, l.cutFrom) - c.From; {
+	truncated := c.From >= l.CutTo && c.From < l.CutFrom && c.From >= l.After.EndOffset
+	switch n := min(c.To, l.CutFrom) - c.From; {
 	case truncated && n > 1:
 		row.Absent(&view.Record{Key: view.Times(n), NoKey: true}, logview.Lost, b,
-			s.in.Say("mirror.cut-all", "n", n, "from", c.From, "to", c.From+n-1))
+			s.In.Say("mirror.cut-all", "n", n, "from", c.From, "to", c.From+n-1))
 	case truncated:
-		row.Absent(was, logview.Lost, b, s.in.Say("mirror.cut"))
+		row.Absent(was, logview.Lost, b, s.In.Say("mirror.cut"))
 	case c.From < l.After.EndOffset && c.From >= l.After.LogStart:
-		row.Absent(was, logview.Removed, b, s.in.Say("mirror.hole"))
+		row.Absent(was, logview.Removed, b, s.In.Say("mirror.hole"))
 	}
 }
 
-func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
+func (s *scene) record(l *sitelogs.Lane, row *logrow.Row, r *view.Record, b draw.Box) {
 	cell := row.Cell(r)
 	if !subject.IsName(r.Key) { // a numbered record is known by its site
-		cell.Tint = s.T.Site(s.writer(l, r.Offset))
+		cell.Tint = s.T.Site(s.Writer(l, r.Offset))
 	}
 	if !cell.Quiet && r.Kind <= view.KindTombstone && s.hasTwoWriters() {
-		s.stamp(s.writer(l, r.Offset), b)
+		s.stamp(s.Writer(l, r.Offset), b)
 	}
-	cell.Dim = cell.Dim || l.replica && !l.up
+	cell.Dim = cell.Dim || l.IsReplica && !l.IsUp
 	if cell.Quiet {
 		cell.Marks &^= logview.Aborted // the stroke would be the only red in a row of tiles
 	}
-	row.Record(r, cell, b, s.in.Say("mirror.writer", "n", cluster.Letter(s.writer(l, r.Offset))))
-	if q := s.in.Cue.Focus; len(s.in.Lit) > 0 && q.Kind == view.SelectRecord &&
-		q.ID == r.Offset && q.Node != l.Node && q.Node.Cluster() == l.at {
+	row.Record(r, cell, b, s.In.Say("mirror.writer", "n", cluster.Letter(s.Writer(l, r.Offset))))
+	if q := s.In.Cue.Focus; len(s.In.Lit) > 0 && q.Kind == view.SelectRecord &&
+		q.ID == r.Offset && q.Node != l.Node && q.Node.Cluster() == l.Site {
 		// The focus is on a follower, and the leader's log stands for the whole cluster.
 		s.At(draw.Fx, func() {
 			s.Rect(b.Inset(-6), draw.Edge(s.T.Focus.Fade(0.4), 4).Round(12).MayCross())
@@ -80,8 +81,8 @@ func (s *scene) record(l *lane, row *logrow.Row, r *view.Record, b draw.Box) {
 }
 
 // noTopic draws the place of a log in a site that does not have the topic.
-func (s *scene) noTopic(k ui.Kit, l *lane, b draw.Box) {
-	logview.Note(k, "no-topic "+l.id, b, func() {
+func (s *scene) noTopic(k ui.Kit, l *sitelogs.Lane, b draw.Box) {
+	logview.Note(k, "no-topic "+l.ID, b, func() {
 		k.At(draw.Back, func() { k.Rect(b, draw.Edge(k.T.Mute, 1.2).Round(8).Dashed(7, 5)) })
 		words := k.T.Words(theme.Body).In(k.T.Mute).At(draw.Middle)
 		nodeview.Text{Forms: s.vacancyTexts(l), Words: words}.Write(k, b.Inset(2))
@@ -89,8 +90,8 @@ func (s *scene) noTopic(k ui.Kit, l *lane, b draw.Box) {
 }
 
 // fall is the distance to the row from which a lane fetches; 0 if its records come from a client.
-func (s *scene) fall(l *lane) float32 {
-	source := s.sourceOf(l)
+func (s *scene) fall(l *sitelogs.Lane) float32 {
+	source := s.SourceOf(l)
 	if source == nil {
 		return 0
 	}
@@ -100,12 +101,12 @@ func (s *scene) fall(l *lane) float32 {
 // hasTwoWriters reports whether the records on stage were not all taken by the same site.
 func (s *scene) hasTwoWriters() bool {
 	first := -1
-	for _, l := range s.logs {
-		for _, r := range l.runs {
-			if first >= 0 && r.site != first {
+	for _, l := range s.Logs {
+		for _, r := range l.Runs {
+			if first >= 0 && r.Site != first {
 				return true
 			}
-			first = r.site
+			first = r.Site
 		}
 	}
 	return false

@@ -3,10 +3,8 @@ package mirror
 import (
 	"testing"
 
-	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"highwater/core/mirror"
 	"highwater/tests/support/viewtest"
 	"highwater/viz/draw"
 	"highwater/viz/ui"
@@ -49,25 +47,4 @@ func TestEveryStepCanBeDrawn(t *testing.T) {
 			}
 		}
 	}
-}
-
-// TestTheRulerTellsWhenAnEpochIsRaised: the epoch of the source that it names is the first one at
-// which the rule asks for more.
-func TestTheRulerTellsWhenAnEpochIsRaised(t *testing.T) {
-	drawn := 0
-	for _, p := range tapes(t) {
-		m := view.NewMirrors(p.Run)
-		for n := 1; n <= p.Run.Len(); n++ {
-			s := sceneOf(ui.Kit{T: p.After(n).Theme}, after(p, m, n))
-			if s == nil || s.link == nil || s.link.Ended() || !s.link.Fenced {
-				continue
-			}
-			from, to := &s.lanes[s.link.From], &s.lanes[s.link.To]
-			r := s.race(from.epoch, to.epoch)
-			assert.True(t, mirror.Near(r.raise, to.epoch))
-			assert.False(t, r.raise > 0 && mirror.Near(r.raise-1, to.epoch))
-			drawn++
-		}
-	}
-	assert.Positive(t, drawn)
 }

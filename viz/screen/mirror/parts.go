@@ -8,6 +8,9 @@ import (
 	"highwater/viz/parts/invite"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
+	"highwater/viz/screen/epochruler"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -24,18 +27,18 @@ const (
 	partClients        = "clients"
 	partWatermarks     = "watermarks"
 	partFollowers      = "followers"
-	partReplicas       = "replicas"
+	partReplicas       = sitelogs.PartReplicas
 	partPositions      = "positions"
 	partEpochs         = "epochs"
 	partProducerEpochs = "producer-epochs"
 	partLosses         = "losses"
-	partStates         = "mirror-states"
-	partMachine        = "state-graph"
-	partLifeCycle      = "life-cycle"
-	partStopSteps      = "stop-steps"
-	partEpochRuler     = "epoch-ruler"
-	partCosts          = "costs"
-	partTiles          = "tiles"
+	partStates         = sitelogs.PartStates
+	partMachine        = sitelogs.PartMachine
+	partLifeCycle      = sitelogs.PartLifeCycle
+	partStopSteps      = sitelogs.PartStopSteps
+	partEpochRuler     = sitelogs.PartEpochRuler
+	partCosts          = sitelogs.PartCosts
+	partTiles          = sitelogs.PartTiles
 	partGroupSync      = "group-sync"
 	partSyncs          = "offset-syncs"
 	partTranslation    = "translation"
@@ -76,27 +79,25 @@ const (
 
 // The heights of the picture, in points.
 const (
-	labelRow   = 19 // one line of text
-	textLeast  = 16
-	partsApart = 5
-	logMargin  = 3 // between a log's edge and its records
-	scaleRows  = 54
-	scaleLarge = 80 // the ruler of epochs in a scene that is about it
+	labelRow   = sitecanvas.LabelRow
+	textLeast  = sitecanvas.TextLeast
+	partsApart = sitecanvas.PartsApart
+	logMargin  = sitecanvas.LogMargin
 )
 
 func (p *planner) anyStop(test func(*scene) bool) bool { return slices.ContainsFunc(p.stops, test) }
 
 // anyLog reports whether a test holds for some log at some stop.
-func (p *planner) anyLog(test func(*scene, *lane) bool) bool {
+func (p *planner) anyLog(test func(*scene, *sitelogs.Lane) bool) bool {
 	return p.anyStop(func(s *scene) bool {
-		return slices.ContainsFunc(s.logs, func(l *lane) bool { return test(s, l) })
+		return slices.ContainsFunc(s.Logs, func(l *sitelogs.Lane) bool { return test(s, l) })
 	})
 }
 
 // asksFor reports whether a stop names one of some parts.
 func (p *planner) asksFor(parts ...string) bool {
 	return p.anyStop(func(s *scene) bool {
-		return slices.ContainsFunc(parts, s.in.Cue.Parts.Names)
+		return slices.ContainsFunc(parts, s.In.Cue.Parts.Names)
 	})
 }
 
@@ -202,7 +203,10 @@ func (p *planner) siteParts() table {
 		{Name: rowCopyName, Size: labelRow, Least: textLeast, Priority: keepFlags},
 		{Name: rowMarkDetail, Size: textLeast, Priority: keepEpochs},
 		{Name: partWatermarks, Size: logview.MarkerHeight, Priority: keepFlags,
-			Named: p.anyLog(func(s *scene, l *lane) bool { return len(s.troubles(l)) > 0 })},
+			Named: p.anyLog(func(s *scene,
+				l *sitelogs.Lane) bool {
+				return len(s.troubles(l)) > 0
+			})},
 		{Name: partEpochs, Size: logview.BarHeight, Least: logview.MarkerHeight,
 			Priority: keepEpochs, Named: selected || p.asksFor(partEpochs, partProducerEpochs)},
 		{Name: partSiteEpochs, Size: labelRow + logMargin, Priority: keepFlags, Named: true},
@@ -211,7 +215,7 @@ func (p *planner) siteParts() table {
 			Named: p.asksFor(partPositions)},
 		{Name: rowMarks, Size: marks, Least: marksLeast, Priority: keepMarks,
 			Named: p.tiles != nil || p.asksFor(partLosses, "mirror-end") ||
-				p.anyLog(func(s *scene, l *lane) bool { return s.onlyMarks(l) != nil })},
+				p.anyLog(func(s *scene, l *sitelogs.Lane) bool { return s.onlyMarks(l) != nil })},
 		{Name: rowDeleted, Size: p.size(marks, deletedLeast), Least: deletedLeast,
 			Priority: keepOffsets},
 		p.recordsPart(), p.clientsPart(), onlyIf(p.gable == 0, outcome), low,
@@ -280,23 +284,23 @@ func (p *planner) rowsOf(site int) []rowKey {
 		if p.isAtSide(site, id) { // it has the rows of the log beside it
 			continue
 		}
-		add := func(part string, needed func(*scene, *lane) bool) {
-			if p.anyLog(func(s *scene, l *lane) bool {
-				return l.at == site && l.id == id && needed(s, l)
+		add := func(part string, needed func(*scene, *sitelogs.Lane) bool) {
+			if p.anyLog(func(s *scene, l *sitelogs.Lane) bool {
+				return l.Site == site && l.ID == id && needed(s, l)
 			}) {
 				keys = append(keys, rowKey{part: part, log: id})
 			}
 		}
-		isCopy := func(*scene, *lane) bool { return p.copiers != nil && site > 0 }
+		isCopy := func(*scene, *sitelogs.Lane) bool { return p.copiers != nil && site > 0 }
 		add(rowCopyName, isCopy)
 		add(rowEpochFlag, (*scene).hasEpochFlag)
-		add(rowOffsets, func(s *scene, l *lane) bool {
-			hasTiles := p.tiles != nil && p.tiles.named && (i == 0 || !l.replica)
-			return s.scale() == 1 && (site+i == 0 || l.source != nil || hasTiles)
+		add(rowOffsets, func(s *scene, l *sitelogs.Lane) bool {
+			hasTiles := p.tiles != nil && p.tiles.named && (i == 0 || !l.IsReplica)
+			return s.Scale() == 1 && (site+i == 0 || l.Source != nil || hasTiles)
 		})
 		add(partWatermarks, (*scene).hasFlags)
 		keys = append(keys, rowKey{part: partRecords, log: id})
-		add(partSiteEpochs, func(s *scene, _ *lane) bool {
+		add(partSiteEpochs, func(s *scene, _ *sitelogs.Lane) bool {
 			return p.tiles != nil && s.hasTileEpochs()
 		})
 		add(partPositions, (*scene).hasPointerRow)
@@ -305,11 +309,11 @@ func (p *planner) rowsOf(site int) []rowKey {
 		if p.widthBesideOutcome(site) == 0 {
 			add(rowDeleted, (*scene).listsReplaced)
 		}
-		add(rowMargin, func(s *scene, l *lane) bool {
-			return l.follows && s.hasMarks(l) || l.relay != nil && s.followsRecord()
+		add(rowMargin, func(s *scene, l *sitelogs.Lane) bool {
+			return l.Follows && s.hasMarks(l) || l.Relay != nil && s.followsRecord()
 		})
 		add(partEpochs,
-			func(s *scene, _ *lane) bool { return s.showsEpochs() || s.selectsRecord() })
+			func(s *scene, _ *sitelogs.Lane) bool { return s.showsEpochs() || s.selectsRecord() })
 		keys = append(keys, rowKey{part: footOf(site, id), log: id})
 	}
 	if visited && clientsLast {
@@ -327,18 +331,20 @@ func (p *planner) rowsOf(site int) []rowKey {
 func (p *planner) partsUnderSites() table {
 	const states, statesLeast = 26, 20
 	withMirror := func(shows func(*scene) bool) bool {
-		return p.anyStop(func(s *scene) bool { return s.link != nil && shows(s) })
+		return p.anyStop(func(s *scene) bool { return s.Link != nil && shows(s) })
 	}
-	ruler := part{Name: partEpochRuler, Size: scaleRows + partsApart, Least: scaleRows + partsApart,
+	ruler := part{Name: partEpochRuler, Size: epochruler.Height + partsApart,
+		Least:    epochruler.Height + partsApart,
 		Priority: keepOffsets, Draw: (*scene).drawEpochRuler}
 	if p.asksFor(partEpochRuler) {
-		ruler.Size, ruler.Priority, ruler.Named = scaleLarge+partsApart, keepEpochRuler, true
+		ruler.Size, ruler.Priority, ruler.Named = epochruler.HeightLarge+partsApart, keepEpochRuler,
+			true
 	}
 	return table{
 		onlyIf(withMirror((*scene).showsStates), part{Name: partStates, Size: states + partsApart,
 			Least: statesLeast + partsApart, Priority: keepStates, Draw: (*scene).drawStates,
 			Named: p.in.Select.Kind == view.SelectMirror || p.asksFor(partStates)}),
-		onlyIf(withMirror(func(s *scene) bool { return s.in.Cue.Parts.Shows(partEpochRuler) }),
+		onlyIf(withMirror(func(s *scene) bool { return s.In.Cue.Parts.Shows(partEpochRuler) }),
 			ruler),
 		onlyIf(p.anyStop((*scene).showsCosts), p.costsPart()),
 		onlyIf(withMirror((*scene).showsMachine), p.machinePart()),
@@ -348,46 +354,46 @@ func (p *planner) partsUnderSites() table {
 }
 
 // hasFlags reports whether anything stands above a log. A source's watermarks are beside the point.
-func (s *scene) hasFlags(l *lane) bool {
-	return l.copy != nil && s.in.Cue.Parts.Shows(partWatermarks) || len(s.troubles(l)) > 0
+func (s *scene) hasFlags(l *sitelogs.Lane) bool {
+	return l.Copy != nil && s.In.Cue.Parts.Shows(partWatermarks) || len(s.troubles(l)) > 0
 }
 
 // hasPointerRow reports whether a log of cells has pointers. Those of tiles are among its marks.
-func (s *scene) hasPointerRow(l *lane) bool {
-	return !s.needsTiles() && s.in.Cue.Parts.Shows(partPositions) && len(l.readers) > 0
+func (s *scene) hasPointerRow(l *sitelogs.Lane) bool {
+	return !s.needsTiles() && s.In.Cue.Parts.Shows(partPositions) && len(l.Readers) > 0
 }
 
 // namesMarker reports whether a log has a control record of the subject.
-func (s *scene) namesMarker(l *lane) bool {
+func (s *scene) namesMarker(l *sitelogs.Lane) bool {
 	return slices.ContainsFunc(l.Has, func(r *view.Record) bool {
-		return r.Kind > view.KindTombstone && s.in.Cue.About(s.topic, s.part, r)
+		return r.Kind > view.KindTombstone && s.In.Cue.About(s.Topic, s.Part, r)
 	})
 }
 
 func (s *scene) showsEpochs() bool {
 	return !(s.needsTiles() && s.hasTileEpochs()) &&
-		(s.in.Cue.Parts.Shows(partEpochs) || s.in.Cue.Parts.Wants(partProducerEpochs))
+		(s.In.Cue.Parts.Shows(partEpochs) || s.In.Cue.Parts.Wants(partProducerEpochs))
 }
 
 func (s *scene) showsStates() bool {
-	return !s.isLive() &&
-		(s.in.Cue.Parts.Shows(partStates) || s.in.Select.Kind == view.SelectMirror)
+	return !s.IsLive() &&
+		(s.In.Cue.Parts.Shows(partStates) || s.In.Select.Kind == view.SelectMirror)
 }
 
 func (s *scene) selectsRecord() bool {
-	return s.in.Select.Kind == view.SelectRecord && s.in.Select.Topic == s.topic
+	return s.In.Select.Kind == view.SelectRecord && s.In.Select.Topic == s.Topic
 }
 
 func (s *scene) drawStates(b draw.Box) {
 	_, b = b.CutTop(partsApart, 0)
-	if s.link != nil && s.showsStates() {
+	if s.Link != nil && s.showsStates() {
 		logview.Part(s.Kit, partStates, b, func() { s.state(b.Pad(sitePadding, 0)) })
 	}
 }
 
 func (s *scene) drawEpochRuler(b draw.Box) {
 	_, b = b.CutTop(partsApart, 0)
-	if s.link != nil && s.in.Cue.Parts.Shows(partEpochRuler) {
-		logview.Part(s.Kit, partEpochRuler, b, func() { s.epochs(b) })
+	if s.Link != nil && s.In.Cue.Parts.Shows(partEpochRuler) {
+		logview.Part(s.Kit, partEpochRuler, b, func() { epochruler.Draw(&s.Canvas, b) })
 	}
 }

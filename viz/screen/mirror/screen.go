@@ -1,15 +1,15 @@
 package mirror
 
 import (
-	"cmp"
 	"slices"
 
-	"highwater/core/mirror"
 	"highwater/core/why"
-	"highwater/sim/world"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/parts/strip"
 	"highwater/viz/stage"
 	"highwater/viz/ui"
@@ -19,24 +19,12 @@ import (
 // Screen draws the logs of a partition in all clusters above each other.
 type Screen struct{}
 
-// scene is one moment of one partition.
+// scene is one moment of one partition, with the places of its picture.
 type scene struct {
-	ui.Kit
-	in          *view.Input
-	topic, part int32
-	// lanes has the topic in each site, and logs all that are drawn.
-	lanes   []lane
-	logs    []*lane
+	sitecanvas.Canvas
 	clients []client
-	// link is the copy that the picture is about: the one that goes on, else the last one. Nil if
-	// nobody has ever copied.
-	link *cluster.Mirror
-	// relays are the MirrorMakers that copy the partition.
-	relays []cluster.Relay
-	ends   *ended
-	play   strip.Play
-	ax     stage.Axis
-	room   *layout
+	ax      stage.Axis
+	room    *layout
 }
 
 // The height in which two scenes can stand above each other, on a wide stage and on a narrow one.
@@ -70,75 +58,17 @@ func drawOne(k ui.Kit, in *view.Input, area draw.Box) {
 
 // sceneOf reads a moment; nil if there is no partition yet.
 func sceneOf(k ui.Kit, in *view.Input) *scene {
-	s := &scene{Kit: k, in: in, play: strip.Playing(in)}
-	s.topic, s.part = s.chosen()
-	made := false
-	for i := range cluster.Clusters(in.After) {
-		s.lanes = append(s.lanes, s.laneOf(i, s.topic))
-		made = made || s.lanes[i].made
-	}
-	if !made {
+	sites := sitelogs.Read(in)
+	if sites == nil {
 		return nil
 	}
-	s.link, s.relays = s.linkOf(), s.relaysOf()
-	s.listLogs()
-	s.clients = s.clientsAt(s.told(), in.Told())
-	s.ends = s.endOf()
-	if s.link != nil && s.link.Copy != nil && !s.lanes[s.link.From].made {
-		from := &s.lanes[s.link.From] // what the copy knows is all that is left of the topic
-		from.was, from.epoch = s.link.Copy.Epoch, s.link.Copy.Epoch
-	}
+	s := &scene{Canvas: sitecanvas.Canvas{Kit: k, Sites: sites}}
+	s.clients = s.clientsAt(s.Told(), in.Told())
 	return s
 }
 
-// chosen is the partition that is looked at: that of what is selected, else the first one that is
-// copied, else the first one.
-func (s *scene) chosen() (topic, part int32) {
-	switch q := &s.in.Select; q.Kind {
-	case view.SelectRecord, view.SelectSegment, view.SelectMirror:
-		if t := cluster.Topic(s.in.After, q.Topic); t != nil && !t.Internal() &&
-			(len(s.in.After.Makers) == 0 || cluster.IsRelayed(s.in.After, q.Topic)) {
-			return q.Topic, q.Part
-		}
-	}
-	if topic, ok := cluster.TopicNamed(s.in.After, cmp.Or(s.in.Cue.Scene.Cast.Topics...)); ok {
-		return topic, 0
-	}
-	if topic, part, ok := s.in.Cue.Partition(s.in.After); ok &&
-		cluster.TopicIn(s.in.After, 0, topic) != nil {
-		return topic, part
-	}
-	for n := range int32(cluster.Topics(s.in.After)) {
-		for i := range cluster.Clusters(s.in.After) {
-			if cluster.MirrorIn(s.in.After, i, n, 0) != nil {
-				return n, 0
-			}
-		}
-	}
-	return cluster.FirstTopic(s.in.After), 0
-}
-
-// linkOf is the copy that goes on, or else the one that ran last.
-func (s *scene) linkOf() *cluster.Mirror {
-	var last *cluster.Mirror
-	for i := range s.lanes {
-		m := s.lanes[i].copy
-		if m == nil {
-			continue
-		}
-		if !m.Ended() && (m.Copy != nil || m.Desired != mirror.Ended) {
-			return m
-		}
-		isLatest := func(latest world.Mirroring) bool { return latest.Name == m.Name }
-		if last == nil || slices.ContainsFunc(s.account().mirroring, isLatest) {
-			last = m
-		}
-	}
-	return last
-}
-
 // finger is the least size of what can be pressed.
-const finger = 24
+const finger = sitecanvas.Finger
 
 // press is something that can be pressed, large enough for a finger however small it is drawn.
 func (s *scene) press(h draw.Hit) {
@@ -148,8 +78,8 @@ func (s *scene) press(h draw.Hit) {
 
 // atStop is the scene at the end of the transition.
 func (s *scene) atStop() *scene {
-	if in := s.in.AtStop(); in != s.in {
-		if end := sceneOf(s.Kit, in); end != nil && end.topic == s.topic {
+	if in := s.In.AtStop(); in != s.In {
+		if end := sceneOf(s.Kit, in); end != nil && end.Topic == s.Topic {
 			return end
 		}
 	}
@@ -159,13 +89,13 @@ func (s *scene) atStop() *scene {
 // weakened lists the rules that are switched off. Failing without truncation is listed only once
 // the mirror has found a divergence: until then it changes nothing and would reveal the outcome.
 func (s *scene) weakened() (rules []string) {
-	if s.isLive() || slices.Contains(s.in.Cue.Parts.Hidden, rowNotice) {
+	if s.IsLive() || slices.Contains(s.In.Cue.Parts.Hidden, rowNotice) {
 		return nil
 	}
-	diverged := s.link != nil && slices.ContainsFunc(s.notes(s.link),
-		func(n note) bool { return n.Why == why.MirrorDiverged })
-	for i := range s.lanes {
-		for _, rule := range cluster.Weakened(s.in.After, i) {
+	diverged := s.Link != nil && slices.ContainsFunc(s.Notes(s.Link),
+		func(n sitelogs.Note) bool { return n.Why == why.MirrorDiverged })
+	for i := range s.Lanes {
+		for _, rule := range cluster.Weakened(s.In.After, i) {
 			if (rule != "cut-first" || diverged) && !slices.Contains(rules, rule) {
 				rules = append(rules, rule)
 			}
@@ -174,9 +104,6 @@ func (s *scene) weakened() (rules []string) {
 	return rules
 }
 
-// isLive reports whether the clock runs by itself, so that only the present is known.
-func (s *scene) isLive() bool { return s.in.Mirrors == nil }
-
 // draw draws the stop's diagram, or else the sites.
 func (s *scene) draw(area draw.Box) {
 	drawn, wanted := s.diagram(area)
@@ -184,14 +111,14 @@ func (s *scene) draw(area draw.Box) {
 		return
 	}
 	y := s.layoutIn(area)
-	s.room, s.ax = y, y.ax
+	s.room, s.ax, s.Stops, s.IsWide = y, y.ax, y.sites, y.wide
 	if !wanted { // a figure grows to the height of its diagram, and not of this substitute
-		s.in.Report(y.shortage)
+		s.In.Report(y.shortage)
 	}
-	s.in.Notice(s.weakened()).Draw(s.Kit,
+	s.In.Notice(s.weakened()).Draw(s.Kit,
 		draw.B(y.notice.X, y.body.Y-y.notice.H, y.notice.W, y.notice.H))
-	for site := range s.lanes {
-		if s.drawSite(site); s.in.Steps != nil {
+	for site := range s.Lanes {
+		if s.drawSite(site); s.In.Steps != nil {
 			s.declareWires(site)
 		}
 	}
@@ -205,4 +132,41 @@ func (s *scene) draw(area draw.Box) {
 	s.drawTies()
 	s.drawTranslation()
 	y.under.Draw(s, y.body.Shift(0, y.body.H))
+}
+
+// marksEnd reports whether the picture has a line where a copy was stopped.
+func (s *scene) marksEnd() bool { return s.Ends != nil && s.In.Cue.Parts.Shows("mirror-end") }
+
+// span is the offsets that some cluster has, or has had a moment ago, or has cut off.
+func (s *scene) span() (lo, hi int64) {
+	lo = -1
+	for i := range s.Lanes {
+		l := &s.Lanes[i]
+		hi = max(hi, l.Before.EndOffset, l.After.EndOffset)
+		if l.CutTo >= l.After.EndOffset {
+			hi = max(hi, l.CutFrom)
+		}
+		if start := l.After.LogStart; l.After.EndOffset > start && (lo < 0 || start < lo) {
+			lo = start
+		}
+	}
+	return max(lo, hi-strip.RecordsMost, 0), hi
+}
+
+// bound tells that something ends before an offset, or begins to be written by another cluster.
+func (s *scene) bound(o int64) bool {
+	if s.Ends != nil && s.Ends.Offset == o {
+		return true
+	}
+	for i := range s.Lanes {
+		l := &s.Lanes[i]
+		if o == l.Before.EndOffset || o == l.After.EndOffset || o == l.After.HW ||
+			o == l.CutFrom ||
+			o == l.Before.HW || o < l.After.EndOffset && s.Writer(l, o) != s.Writer(l, o-1) ||
+			slices.ContainsFunc(l.Readers,
+				func(r logrow.Reader) bool { return r.Committed() && r.Offset == o }) {
+			return true
+		}
+	}
+	return false
 }

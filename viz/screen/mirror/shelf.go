@@ -12,6 +12,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -61,26 +62,26 @@ func (m mark) names() string {
 }
 
 // hasMarks reports whether a log needs the row under it.
-func (s *scene) hasMarks(l *lane) bool { return s.mayGetMarks(l) || len(s.marksOf(l)) > 0 }
+func (s *scene) hasMarks(l *sitelogs.Lane) bool { return s.mayGetMarks(l) || len(s.marksOf(l)) > 0 }
 
 // mayGetMarks reports whether a log of tiles can get marks between two stops.
-func (s *scene) mayGetMarks(l *lane) bool {
+func (s *scene) mayGetMarks(l *sitelogs.Lane) bool {
 	switch {
-	case !s.needsTiles() || l.follows:
+	case !s.needsTiles() || l.Follows:
 		return false
-	case s.isLive() || s.showsMachine():
+	case s.IsLive() || s.showsMachine():
 		return true
-	case l.isReadOnly():
+	case l.IsReadOnly():
 		return false
 	}
-	return !slices.Contains(s.in.Cue.Parts.Hidden, partLosses) || len(l.readers) > 0 ||
+	return !slices.Contains(s.In.Cue.Parts.Hidden, partLosses) || len(l.Readers) > 0 ||
 		slices.ContainsFunc(l.Has, func(r *view.Record) bool { return r.Kind > view.KindTombstone })
 }
 
 // marksOf lists the marks of a log, the most important first.
-func (s *scene) marksOf(l *lane) []mark {
+func (s *scene) marksOf(l *sitelogs.Lane) []mark {
 	const marksMost = 3 // that stay near their places
-	if l.follows {
+	if l.Follows {
 		return s.doomedMarks(l)
 	}
 	if price, aimed := s.priceMark(l); aimed {
@@ -90,12 +91,12 @@ func (s *scene) marksOf(l *lane) []mark {
 		s.onlyMarks(l), s.translationMarks(l), s.pointerMarks(l), s.noOffsetMarks(l),
 		s.makerMarks(l), s.recopyMarks(l), s.checksumMarks(l))
 	marker, found := s.markerMark(l)
-	if !found || len(marks) >= marksMost || s.in.Machine != nil {
+	if !found || len(marks) >= marksMost || s.In.Machine != nil {
 		return marks
 	}
-	if !s.isLive() { // a reader that has only passed the marker would take its words
+	if !s.IsLive() { // a reader that has only passed the marker would take its words
 		marks = slices.DeleteFunc(marks, func(m mark) bool {
-			isReading := s.in.Phase < 1 && m.From < marker.From
+			isReading := s.In.Phase < 1 && m.From < marker.From
 			return m.shape == positionPointer && m.To == marker.To && !isReading
 		})
 	}
@@ -104,13 +105,13 @@ func (s *scene) marksOf(l *lane) []mark {
 
 // framesLosses reports whether the stop marks the records that only one site has.
 func (s *scene) framesLosses() bool {
-	parts := &s.in.Cue.Parts
+	parts := &s.In.Cue.Parts
 	switch {
-	case s.link == nil && s.relays == nil: // nothing is meant to be copied
+	case s.Link == nil && s.Relays == nil: // nothing is meant to be copied
 		return false
 	case slices.Contains(parts.Hidden, partLosses):
 		return false
-	case s.in.Cue.Question && !parts.Wants(partLosses): // the frame would give the answer away
+	case s.In.Cue.Question && !parts.Wants(partLosses): // the frame would give the answer away
 		return false
 	case s.needsTiles(): // they are there to compare the sites
 		return true
@@ -120,52 +121,54 @@ func (s *scene) framesLosses() bool {
 }
 
 // onlyMarks frames the records that no other site has: what the loss of this one would cost.
-func (s *scene) onlyMarks(l *lane) []mark {
+func (s *scene) onlyMarks(l *sitelogs.Lane) []mark {
 	if !s.framesLosses() || s.savedIn(l) != nil {
 		return nil
 	}
-	if l.replica && s.link != nil && l.at == s.link.From && !s.in.Cue.Subject.HasAll() {
+	if l.IsReplica && s.Link != nil && l.Site == s.Link.From && !s.In.Cue.Subject.HasAll() {
 		return nil // among a source's replicas, it would compete with the mark on the copy
 	}
 	m, records := mark{id: partLosses, shape: framed, tone: view.ToneWait}, int64(0)
-	runs := l.earlier
-	if s.hasLanded() || slices.ContainsFunc(s.logs, s.isStruckOut) {
-		runs = l.runs
+	runs := l.Earlier
+	if s.hasLanded() || slices.ContainsFunc(s.Logs, s.isStruckOut) {
+		runs = l.Runs
 	}
 	for _, r := range runs {
-		if r.only && r.From < l.After.EndOffset {
+		if r.IsOnly && r.From < l.After.EndOffset {
 			records = s.gather(&m, r.Column, records) + r.To - r.From
 		}
 	}
 	if records == 0 {
 		return nil
 	}
-	m.text = s.in.Say("sites.only", "n", records*s.scale(), "site", cluster.Letter(l.at))
-	if source := s.sourceOf(l); source != nil && source.replica { // an offline one may have them
-		m.text = s.in.Say("sites.leader-lacks", "n", records*s.scale(),
-			"site", cluster.Letter(source.at))
-		if records*s.scale() == 1 {
-			m.text = s.in.Say("sites.leader-lacks-one", "site", cluster.Letter(source.at))
+	m.text = s.In.Say("sites.only", "n", records*s.Scale(), "site", cluster.Letter(l.Site))
+	if source := s.SourceOf(l); source != nil && source.IsReplica { // an offline one may have them
+		m.text = s.In.Say("sites.leader-lacks", "n", records*s.Scale(),
+			"site", cluster.Letter(source.Site))
+		if records*s.Scale() == 1 {
+			m.text = s.In.Say("sites.leader-lacks-one", "site", cluster.Letter(source.Site))
 		}
-	} else if s.partitions() > 1 {
+	} else if s.Partitions() > 1 {
 		m.short = m.text
-		m.text = s.in.Say("sites.in-all", "text", m.text,
-			"n", s.account().risks[l.at].Records*s.scale())
+		m.text = s.In.Say("sites.in-all", "text", m.text,
+			"n", s.Account().Risks[l.Site].Records*s.Scale())
 	}
-	if all := s.account().risks[l.at].Records; s.in.Machine != nil && all > records {
-		m.text, m.short = s.in.Say("sites.of-all", "text", m.text, "n", all), m.text
+	if all := s.Account().Risks[l.Site].Records; s.In.Machine != nil && all > records {
+		m.text, m.short = s.In.Say("sites.of-all", "text", m.text, "n", all), m.text
 	}
 	if conflict := s.conflictAt(l, m.From); conflict != "" {
 		m.To, m.text, m.tone = m.From+1, conflict, view.ToneGone
 		return []mark{m}
 	}
-	writes := func(c client) bool { return !c.reads && !c.actor.Down() && c.site == l.at }
-	isCopy := func(other *lane) bool { return other.at != l.at && s.sourceOf(other) == l }
-	switch isCopied := slices.ContainsFunc(s.logs, isCopy); {
-	case !l.up || !isCopied && !slices.ContainsFunc(s.clients, writes):
+	writes := func(c client) bool { return !c.reads && !c.actor.Down() && c.site == l.Site }
+	isCopy := func(other *sitelogs.Lane) bool {
+		return other.Site != l.Site && s.SourceOf(other) == l
+	}
+	switch isCopied := slices.ContainsFunc(s.Logs, isCopy); {
+	case !l.IsUp || !isCopied && !slices.ContainsFunc(s.clients, writes):
 		m.tone = view.ToneGone
 	case !isCopied && s.needsTiles(): // the site's own new records
-		if !s.isLive() && s.readMarks(l) != nil { // the harm has the row to itself
+		if !s.IsLive() && s.readMarks(l) != nil { // the harm has the row to itself
 			return nil
 		}
 		m.tone = view.ToneState
@@ -175,20 +178,20 @@ func (s *scene) onlyMarks(l *lane) []mark {
 
 // conflictAt names the other site's record at an offset where a site with open replicas and its
 // copy have diverged, or is empty.
-func (s *scene) conflictAt(l *lane, offset int64) string {
-	if s.link == nil || !s.lanes[s.link.From].replica || s.needsTiles() {
+func (s *scene) conflictAt(l *sitelogs.Lane, offset int64) string {
+	if s.Link == nil || !s.Lanes[s.Link.From].IsReplica || s.needsTiles() {
 		return ""
 	}
-	other := &s.lanes[s.link.From]
+	other := &s.Lanes[s.Link.From]
 	if other == l {
-		other = &s.lanes[s.link.To]
+		other = &s.Lanes[s.Link.To]
 	}
-	theirs := logrow.RecordAt(s.in, other.Before, offset)
+	theirs := logrow.RecordAt(s.In, other.Before, offset)
 	if theirs == nil || offset >= other.After.EndOffset ||
 		theirs.NoKey || theirs.Kind > view.KindTombstone {
 		return ""
 	}
-	return s.in.Say("sites.conflict", "site", cluster.Letter(other.at), "key", theirs.Key)
+	return s.In.Say("sites.conflict", "site", cluster.Letter(other.Site), "key", theirs.Key)
 }
 
 // extend makes a mark reach over further offsets.
@@ -202,7 +205,7 @@ func (m *mark) extend(c stage.Column) {
 // gather extends a mark that counts some records, and returns how many of those it still covers. A
 // machine marks only the latest stretch, because sound records lie between its accidents.
 func (s *scene) gather(m *mark, c stage.Column, records int64) int64 {
-	if s.in.Machine != nil && c.From != m.To {
+	if s.In.Machine != nil && c.From != m.To {
 		m.Column = c
 		return 0
 	}
@@ -211,18 +214,18 @@ func (s *scene) gather(m *mark, c stage.Column, records int64) int64 {
 }
 
 // markerMark names the last control record of a log of tiles, unless it is a copy of one.
-func (s *scene) markerMark(l *lane) (m mark, found bool) {
-	if s.room == nil || s.room.tiles == nil || s.marksEnd() || s.sourceOf(l) != nil {
+func (s *scene) markerMark(l *sitelogs.Lane) (m mark, found bool) {
+	if s.room == nil || s.room.tiles == nil || s.marksEnd() || s.SourceOf(l) != nil {
 		return m, false
 	}
 	for _, offset := range slices.Backward(s.markersOf(l)) {
-		if s.play.Comes(&l.Log, offset) < 1 && offset >= l.Before.EndOffset {
+		if s.Play.Comes(&l.Log, offset) < 1 && offset >= l.Before.EndOffset {
 			continue
 		}
 		m = mark{Column: stage.Column{From: offset, To: offset + 1}, id: "marker", shape: ticked,
-			tone: view.ToneState, text: s.in.Say("sites.marker")}
-		if logrow.RecordAt(s.in, l.After, offset).Kind == view.KindReset {
-			m.text, m.short = s.in.Say("sites.stop-marker"), s.in.Say("sites.stop-marker-short")
+			tone: view.ToneState, text: s.In.Say("sites.marker")}
+		if logrow.RecordAt(s.In, l.After, offset).Kind == view.KindReset {
+			m.text, m.short = s.In.Say("sites.stop-marker"), s.In.Say("sites.stop-marker-short")
 		}
 		return m, true
 	}
@@ -230,14 +233,14 @@ func (s *scene) markerMark(l *lane) (m mark, found bool) {
 }
 
 // duplicateMarks brackets the records that MirrorMaker 2 has brought to a log a second time.
-func (s *scene) duplicateMarks(l *lane) []mark {
-	if s.in.Cue.Question || !s.needsTiles() || !s.in.Cue.Parts.Shows(partLosses) {
+func (s *scene) duplicateMarks(l *sitelogs.Lane) []mark {
+	if s.In.Cue.Question || !s.needsTiles() || !s.In.Cue.Parts.Shows(partLosses) {
 		return nil
 	}
 	m := mark{id: "duplicates", shape: bracketed, tone: view.ToneGone}
 	var records int64
-	for _, r := range s.runsOf(s.told(), l) {
-		if r.duplicate {
+	for _, r := range s.RunsOf(s.Told(), l) {
+		if r.IsDuplicate {
 			m.extend(r.Column)
 			records += r.To - r.From
 		}
@@ -245,17 +248,17 @@ func (s *scene) duplicateMarks(l *lane) []mark {
 	if records == 0 {
 		return nil
 	}
-	m.short = s.in.Say("sites.duplicates", "n", records*s.scale())
-	m.text = s.in.Say("sites.by-maker", "text", m.short) // the source may have its own
+	m.short = s.In.Say("sites.duplicates", "n", records*s.Scale())
+	m.text = s.In.Say("sites.by-maker", "text", m.short) // the source may have its own
 	return []mark{m}
 }
 
 // readMarks brackets what groups have read twice in a log, or have skipped.
-func (s *scene) readMarks(l *lane) (list []mark) {
-	if s.in.Cue.Question || !s.needsTiles() || !s.in.Cue.Parts.Shows(partPositions) {
+func (s *scene) readMarks(l *sitelogs.Lane) (list []mark) {
+	if s.In.Cue.Question || !s.needsTiles() || !s.In.Cue.Parts.Shows(partPositions) {
 		return nil
 	}
-	if s.comparesTools() {
+	if s.ComparesTools() {
 		return s.billedMarks(l)
 	}
 	for _, m := range []mark{
@@ -263,19 +266,19 @@ func (s *scene) readMarks(l *lane) (list []mark) {
 		{id: "skipped", tone: view.ToneGone, text: "sites.skipped", short: "sites.skipped"},
 	} {
 		var records, all int64
-		for _, damage := range logrow.Damage(s.in, l.Topic, l.Part) {
-			if string(damage.Kind) == m.id && damage.Cluster == l.at &&
+		for _, damage := range logrow.Damage(s.In, l.Topic, l.Part) {
+			if string(damage.Kind) == m.id && damage.Cluster == l.Site &&
 				damage.To > l.After.LogStart {
 				records = s.gather(&m, stage.Column{From: damage.From, To: damage.To}, records)
-				records += damage.Count * s.scale()
-				all += damage.Count * s.scale()
+				records += damage.Count * s.Scale()
+				all += damage.Count * s.Scale()
 			}
 		}
 		if records > 0 {
 			m.shape = bracketed
-			m.text, m.short = s.in.Say(m.text, "n", records), s.in.Say(m.short, "n", records)
+			m.text, m.short = s.In.Say(m.text, "n", records), s.In.Say(m.short, "n", records)
 			if all > records {
-				m.text = s.in.Say("sites.of-all", "text", m.text, "n", all)
+				m.text = s.In.Say("sites.of-all", "text", m.text, "n", all)
 			}
 			list = append(list, m)
 		}
@@ -284,12 +287,12 @@ func (s *scene) readMarks(l *lane) (list []mark) {
 }
 
 // pointerMarks says where each consumer reads and, in the other site, where it would resume.
-func (s *scene) pointerMarks(l *lane) (list []mark) {
-	if !s.needsTiles() || !s.in.Cue.Parts.Shows(partPositions) &&
-		(s.relays == nil || s.in.Cue.Parts.Names(partTiles)) {
+func (s *scene) pointerMarks(l *sitelogs.Lane) (list []mark) {
+	if !s.needsTiles() || !s.In.Cue.Parts.Shows(partPositions) &&
+		(s.Relays == nil || s.In.Cue.Parts.Names(partTiles)) {
 		return nil
 	}
-	for _, r := range l.readers {
+	for _, r := range l.Readers {
 		m := mark{Column: stage.Column{From: r.From, To: r.Offset}, shape: committedPointer,
 			id: fmt.Sprint("pointer ", r.Group, r.Client), tone: view.ToneFlight, short: r.Group,
 			isAtCommit: r.IsAtCommit}
@@ -301,26 +304,26 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 		switch {
 		case s.isTranslated(l, r):
 			continue
-		case !r.Committed() && !s.isDark(l.at) && slices.ContainsFunc(s.clients, stuck):
+		case !r.Committed() && !s.IsDark(l.Site) && slices.ContainsFunc(s.clients, stuck):
 			m.shape, m.tone = positionPointer, view.ToneGone
-			m.text = s.in.Say("sites.stuck", "name", r.Group)
+			m.text = s.In.Say("sites.stuck", "name", r.Group)
 		case !r.Committed():
-			m.shape, m.text = positionPointer, s.in.After.Name(s.consumerOf(r.Client))
+			m.shape, m.text = positionPointer, s.In.After.Name(s.consumerOf(r.Client))
 		case member < 0:
 			m.text = fmt.Sprint(r.Group, ": ", r.Offset)
-		case slices.ContainsFunc(l.readers, reading), s.isDark(l.at):
+		case slices.ContainsFunc(l.Readers, reading), s.IsDark(l.Site):
 			continue
-		case s.clients[member].site == l.at && s.clients[member].blocked:
-			m.text, m.tone = s.in.Say("sites.stuck", "name", r.Group), view.ToneGone
-		case s.clients[member].site == l.at && s.clients[member].awaitsSession:
-			m.text, m.tone = s.in.Say("sites.old-session", "name", r.Group), view.ToneWait
-		case l.up && s.isDestination(l):
-			m.text = s.in.Say("sites.would-resume", "name", r.Group)
-			m.short = s.in.Say("sites.earlier-commit-short")
-		case s.clients[member].site != l.at:
+		case s.clients[member].site == l.Site && s.clients[member].blocked:
+			m.text, m.tone = s.In.Say("sites.stuck", "name", r.Group), view.ToneGone
+		case s.clients[member].site == l.Site && s.clients[member].awaitsSession:
+			m.text, m.tone = s.In.Say("sites.old-session", "name", r.Group), view.ToneWait
+		case l.IsUp && s.isDestination(l):
+			m.text = s.In.Say("sites.would-resume", "name", r.Group)
+			m.short = s.In.Say("sites.earlier-commit-short")
+		case s.clients[member].site != l.Site:
 			continue
 		default:
-			m.text = s.in.Say("sites.committed", "name", r.Group)
+			m.text = s.In.Say("sites.committed", "name", r.Group)
 		}
 		list = append(list, m)
 	}
@@ -328,32 +331,32 @@ func (s *scene) pointerMarks(l *lane) (list []mark) {
 }
 
 // isDestination reports whether a mirror leads to the site of a lane.
-func (s *scene) isDestination(l *lane) bool {
-	return s.sourceOf(l) != nil || s.link != nil && s.link.To == l.at
+func (s *scene) isDestination(l *sitelogs.Lane) bool {
+	return s.SourceOf(l) != nil || s.Link != nil && s.Link.To == l.Site
 }
 
 // noOffsetMarks warns that a copy has no offset for the group that reads its source.
-func (s *scene) noOffsetMarks(l *lane) []mark {
-	source := s.sourceOf(l)
-	if source == nil || len(l.readers) > 0 || !s.in.Cue.Parts.Shows(partPositions) {
+func (s *scene) noOffsetMarks(l *sitelogs.Lane) []mark {
+	source := s.SourceOf(l)
+	if source == nil || len(l.Readers) > 0 || !s.In.Cue.Parts.Shows(partPositions) {
 		return nil
 	}
 	for _, c := range s.clients {
-		if c.group != "" && c.site == source.at && len(source.readers) > 0 {
+		if c.group != "" && c.site == source.Site && len(source.Readers) > 0 {
 			return []mark{{id: "no-offset", tone: view.ToneGone,
-				text: s.in.Say("sites.no-offset", "name", c.group)}}
+				text: s.In.Say("sites.no-offset", "name", c.group)}}
 		}
 	}
 	return nil
 }
 
 // drawMarks draws the marks of a log, with their words side by side.
-func (s *scene) drawMarks(k ui.Kit, l *lane) {
+func (s *scene) drawMarks(k ui.Kit, l *sitelogs.Lane) {
 	row, marks := s.room.logRow(l, rowMarks), s.withOldBookmark(l, s.marksOf(l))
 	line, signs := s.room.clearOfClients(row).CutBottom(textLeast, 0)
 	if s.room.copiers != nil {
 		line.X, line.W = row.X, row.W
-		if l.at == 0 { // up to the arrow into MirrorMaker 2
+		if l.Site == 0 { // up to the arrow into MirrorMaker 2
 			line.W = s.room.copiers.side.Mid().X - 2*sitePadding - row.X
 		}
 	} else if !s.room.wide {
@@ -371,14 +374,14 @@ func (s *scene) drawMarks(k ui.Kit, l *lane) {
 	shelve(labels, line, words)
 	for i, m := range marks {
 		ink, b := s.markInk(k.T, l, m.tone), s.markBox(l, m)
-		if s.isDark(l.at) {
+		if s.IsDark(l.Site) {
 			ink = ink.Mix(k.T.Ink, 0.25)
 		}
 		k.Group(draw.Group{ID: m.id, Role: draw.RoleMarker, Say: m.text, Box: b,
 			Names: m.names()}, func() {
 			k.At(draw.Fx, func() { s.drawSign(k, m.shape, b, signs, ink) })
 			if !row.Empty() {
-				s.writeOn(k, s.floor(l.at), labels[i].box, words.In(ink), labels[i].text)
+				s.writeOn(k, s.floor(l.Site), labels[i].box, words.In(ink), labels[i].text)
 			}
 			if under := s.room.logRow(l, rowMarkDetail); m.detail != "" && !under.Empty() {
 				under.X, under.Y, under.W = labels[i].box.X, under.Y-1, labels[i].box.W
@@ -388,17 +391,17 @@ func (s *scene) drawMarks(k ui.Kit, l *lane) {
 	}
 }
 
-func (s *scene) markBox(l *lane, m mark) draw.Box {
+func (s *scene) markBox(l *sitelogs.Lane, m mark) draw.Box {
 	const widthLeast = 4
 	b := s.stretch(l, m.Column)
 	if m.shape >= positionPointer {
-		b.X, b.W = draw.Lerp(b.X, b.Right(), s.play.Settled(&l.Log))-widthLeast/2, 0
+		b.X, b.W = draw.Lerp(b.X, b.Right(), s.Play.Settled(&l.Log))-widthLeast/2, 0
 	}
 	b.W = max(b.W, widthLeast)
 	return b
 }
 
-func (s *scene) markInk(t *theme.Theme, l *lane, tone view.Tone) draw.RGBA {
+func (s *scene) markInk(t *theme.Theme, l *sitelogs.Lane, tone view.Tone) draw.RGBA {
 	switch tone {
 	case view.ToneGone:
 		return t.Gone.Edge
@@ -409,7 +412,7 @@ func (s *scene) markInk(t *theme.Theme, l *lane, tone view.Tone) draw.RGBA {
 	case view.ToneFlight:
 		return t.Ink
 	}
-	return s.T.Site(l.at).Edge
+	return s.T.Site(l.Site).Edge
 }
 
 // drawSign draws a mark's shape on its records, or in the band under them.
@@ -449,7 +452,7 @@ func (s *scene) drawSign(k ui.Kit, shape markShape, b, band draw.Box, ink draw.R
 
 // writeOn writes the first text that fits on a patch of its ground, so that ties pass behind it.
 func (s *scene) writeOn(k ui.Kit, ground draw.RGBA, b draw.Box, words draw.Words, texts ...string) {
-	crossed := s.marksEnd() || s.showsSyncs() || s.in.Cue.Parts.Names(partTranslation)
+	crossed := s.marksEnd() || s.showsSyncs() || s.In.Cue.Parts.Names(partTranslation)
 	if logview.Whole(k, b, words, texts...) > 0 && crossed {
 		patch := k.Ops[len(k.Ops)-1].Box().Inset(-2)
 		k.At(draw.Boxes, func() { k.Rect(patch, draw.Fill(ground)) })

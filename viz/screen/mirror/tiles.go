@@ -14,6 +14,8 @@ import (
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
 	"highwater/viz/parts/nodeview"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/ui"
@@ -21,14 +23,14 @@ import (
 )
 
 // drawTiles draws a log as tiles, or as lengths.
-func (s *scene) drawTiles(l *lane, row *logrow.Row) {
-	name := s.in.After.PartName(l.Topic, l.Part)
+func (s *scene) drawTiles(l *sitelogs.Lane, row *logrow.Row) {
+	name := s.In.After.PartName(l.Topic, l.Part)
 	ground := logview.Log{ID: name, Partition: name, Say: name, Role: row.Role, Closed: true}
 	ground.Draw(s.Kit, row.Box.Pad(-logMargin, 0), func() {
-		kept, leaving := s.play.Cut(&l.Log)
+		kept, leaving := s.Play.Cut(&l.Log)
 		kept = min(kept, l.After.EndOffset)
 		s.drawAbsentTiles(l, kept)
-		for _, r := range l.earlier {
+		for _, r := range l.Earlier {
 			for _, c := range s.room.tiles.split(l, max(r.From, kept), r.To) {
 				s.Faded(min(1-leaving, 0.999),
 					func() { s.tile(l, l.Before, r, c, s.tileBox(l, c)) })
@@ -49,14 +51,14 @@ func (s *scene) drawTiles(l *lane, row *logrow.Row) {
 }
 
 // shownRuns keeps a source's lengths as they were until their copy has landed, like its marks.
-func (s *scene) shownRuns(l *lane) []run {
+func (s *scene) shownRuns(l *sitelogs.Lane) []sitelogs.Run {
 	if !s.room.tiles.named && l.Before.EndOffset == l.After.EndOffset && !s.hasLanded() {
-		return l.earlier
+		return l.Earlier
 	}
-	return l.runs
+	return l.Runs
 }
 
-func (s *scene) tileBox(l *lane, c stage.Column) draw.Box {
+func (s *scene) tileBox(l *sitelogs.Lane, c stage.Column) draw.Box {
 	return s.tileIn(s.stretch(l, c))
 }
 
@@ -64,7 +66,7 @@ func (s *scene) tileBox(l *lane, c stage.Column) draw.Box {
 func (s *scene) tileIn(b draw.Box) draw.Box {
 	const apart, widthLeast = 2, 2
 	above := min(b.H/8, logview.LogPadding-1)
-	if s.in.Compact {
+	if s.In.Compact {
 		above = min(above, logview.LogPaddingLeast)
 	}
 	b = b.Pad(apart, above)
@@ -73,16 +75,17 @@ func (s *scene) tileIn(b draw.Box) draw.Box {
 }
 
 // arrivingTile draws a tile whose offsets from kept on are new in the step that plays.
-func (s *scene) arrivingTile(row *logrow.Row, l *lane, r run, c stage.Column, kept int64) {
-	if s.room.copiers != nil && l.at > 0 {
+func (s *scene) arrivingTile(row *logrow.Row, l *sitelogs.Lane, r sitelogs.Run, c stage.Column,
+	kept int64) {
+	if s.room.copiers != nil && l.Site > 0 {
 		s.declareParcel(row, l, r, c)
 		return
 	}
-	t := s.play.Comes(&l.Log, c.To-1)
+	t := s.Play.Comes(&l.Log, c.To-1)
 	if c.To <= kept || t >= 1 {
 		b := s.tileBox(l, c)
 		s.tile(l, l.After, r, c, b)
-		if first := logrow.RecordAt(s.in, l.After, c.From); first != nil && !s.isLive() {
+		if first := logrow.RecordAt(s.In, l.After, c.From); first != nil && !s.IsLive() {
 			s.targetTile(row, first, r, b)
 		}
 		return
@@ -96,12 +99,12 @@ func (s *scene) arrivingTile(row *logrow.Row, l *lane, r run, c stage.Column, ke
 		t = inTurn(t, c.From-kept, l.After.EndOffset-kept)
 	}
 	if t > 0 {
-		nodeview.InFlight(s.Kit, func() { s.tile(l, l.After, r, c, along(way, t)) })
+		nodeview.InFlight(s.Kit, func() { s.tile(l, l.After, r, c, sitecanvas.Along(way, t)) })
 	}
 }
 
-func (s *scene) targetTile(row *logrow.Row, first *view.Record, r run, b draw.Box) {
-	row.Target(first, ui.Target(b), s.in.Say("mirror.writer", "n", cluster.Letter(r.site)))
+func (s *scene) targetTile(row *logrow.Row, first *view.Record, r sitelogs.Run, b draw.Box) {
+	row.Target(first, ui.Target(b), s.In.Say("mirror.writer", "n", cluster.Letter(r.Site)))
 }
 
 // inTurn is how far one of several tiles has come, if they pass the pipe one after another.
@@ -112,7 +115,7 @@ func inTurn(t float32, place, count int64) float32 {
 }
 
 // wayTo lists the places that a new tile passes: from its producer, or through the link.
-func (s *scene) wayTo(l *lane, r run, c stage.Column) []draw.Box {
+func (s *scene) wayTo(l *sitelogs.Lane, r sitelogs.Run, c stage.Column) []draw.Box {
 	end := s.tileBox(l, c)
 	at := func(p draw.Pt) draw.Box { return end.Shift(p.X-end.Mid().X, p.Y-end.Mid().Y) }
 	if card := s.senderOf(l, c.From); !card.Empty() {
@@ -121,55 +124,48 @@ func (s *scene) wayTo(l *lane, r run, c stage.Column) []draw.Box {
 		}
 		return []draw.Box{at(draw.P(card.Right()+end.W/2, end.Mid().Y)), end}
 	}
-	source := s.sourceOf(l)
+	source := s.SourceOf(l)
 	if source == nil {
 		return []draw.Box{end.Shift(0, -end.H/2), end}
 	}
 	start := at(draw.P(end.Mid().X, s.room.logRow(source, partRecords).Mid().Y))
-	if r.sourceOffset >= 0 && l.source != nil {
-		start.X += s.x(source, r.sourceOffset+c.From-r.From) - s.x(l, c.From)
+	if r.SourceOffset >= 0 && l.Source != nil {
+		start.X += s.x(source, r.SourceOffset+c.From-r.From) - s.x(l, c.From)
 	}
-	if source.at == l.at || s.room.hasTies() || s.followsRecord() {
+	if source.Site == l.Site || s.room.hasTies() || s.followsRecord() {
 		return []draw.Box{start, end}
 	}
 	pipe := s.pipeBox()
 	in, out := at(draw.P(pipe.Mid().X, pipe.Y)), at(draw.P(pipe.Mid().X, pipe.Bottom()))
-	if source.at > l.at {
+	if source.Site > l.Site {
 		in, out = out, in
 	}
 	return []draw.Box{start, in, out, end}
 }
 
-// along is the place at a share of a way, below 1.
-func along(way []draw.Box, t float32) draw.Box {
-	t = float32(t * float32(len(way)-1))
-	leg := min(int(t), len(way)-2)
-	return way[leg].Lerp(way[leg+1], t-float32(leg))
-}
-
 // tile draws a piece of a run, as a log holds it.
-func (s *scene) tile(l *lane, held *log.Log, r run, c stage.Column, b draw.Box) {
+func (s *scene) tile(l *sitelogs.Lane, held *log.Log, r sitelogs.Run, c stage.Column, b draw.Box) {
 	if !s.room.tiles.named {
 		s.length(r, c, b)
 		return
 	}
-	record := logrow.RecordAt(s.in, held, c.From)
+	record := logrow.RecordAt(s.In, held, c.From)
 	if record == nil {
 		return
 	}
-	cell := s.in.Cell(l.Topic, record)
+	cell := s.In.Cell(l.Topic, record)
 	cell.Names = subject.OffsetName(record.Offset)
 	switch {
 	case !subject.IsName(record.Key): // a numbered record is known by its site
-		cell.Tint = s.T.Site(r.site)
-	case s.isLive() && (s.in.Overview == nil || s.in.Overview.Tint(record.Key) < 0):
+		cell.Tint = s.T.Site(r.Site)
+	case s.IsLive() && (s.In.Overview == nil || s.In.Overview.Tint(record.Key) < 0):
 		cell.Tint = s.T.Key(subject.Colour(record.Key))
 	}
 	s.fitLabel(&cell, b)
-	if r.duplicate {
+	if r.IsDuplicate {
 		cell.Tint = s.T.Gone
 	}
-	if s.in.Cue.Parts.Names(partWatermarks) && c.From >= l.Now.HW {
+	if s.In.Cue.Parts.Names(partWatermarks) && c.From >= l.Now.HW {
 		cell.Marks |= logview.Unreadable
 	}
 	if record.Kind == view.KindValue && l.Undecided(record) {
@@ -181,19 +177,19 @@ func (s *scene) tile(l *lane, held *log.Log, r run, c stage.Column, b draw.Box) 
 }
 
 // length draws a piece of a run as one bar. It has a number unless it begins out of view.
-func (s *scene) length(r run, c stage.Column, b draw.Box) {
-	key, tint := "sites.run", s.T.Site(r.site)
-	if r.duplicate {
+func (s *scene) length(r sitelogs.Run, c stage.Column, b draw.Box) {
+	key, tint := "sites.run", s.T.Site(r.Site)
+	if r.IsDuplicate {
 		key, tint = "sites.run-duplicates", s.T.Gone
 	}
-	site, n := cluster.Letter(r.site), (c.To-c.From)*s.scale()
-	labels := []string{s.in.Say(key, "n", n, "site", site), s.in.Say("sites.risk-brief", "n", n),
+	site, n := cluster.Letter(r.Site), (c.To-c.From)*s.Scale()
+	labels := []string{s.In.Say(key, "n", n, "site", site), s.In.Say("sites.risk-brief", "n", n),
 		i18n.Number(n)}
-	if s.isLive() && c.From > r.From {
-		labels = []string{s.in.Say("sites.written-in", "site", site)}
+	if s.IsLive() && c.From > r.From {
+		labels = []string{s.In.Say("sites.written-in", "site", site)}
 	}
 	logview.Cell{ID: fmt.Sprint(c.From), Tint: tint,
-		Say: s.in.Say(key, "n", (r.To-r.From)*s.scale(), "site", site)}.Draw(s.Kit, b)
+		Say: s.In.Say(key, "n", (r.To-r.From)*s.Scale(), "site", site)}.Draw(s.Kit, b)
 	if b.H >= textLeast {
 		words := s.T.Words(theme.Body).Bold().In(tint.Edge).At(draw.Middle)
 		logview.Whole(s.Kit, b.Pad(logMargin, 0), words, labels...)
@@ -201,15 +197,15 @@ func (s *scene) length(r run, c stage.Column, b draw.Box) {
 }
 
 // drawGaps marks the offsets of a compacted log that have no record.
-func (s *scene) drawGaps(l *lane, kept int64) {
+func (s *scene) drawGaps(l *sitelogs.Lane, kept int64) {
 	for _, c := range s.room.tiles.singles(l, l.After.LogStart, l.After.EndOffset) {
-		hasCome := c.From < kept || s.play.Comes(&l.Log, c.From) >= 1
-		if hasCome && recordsIn(l.runs, c) == 0 && logrow.RecordAt(s.in, l.After, c.From) == nil {
+		hasCome := c.From < kept || s.Play.Comes(&l.Log, c.From) >= 1
+		if hasCome && recordsIn(l.Runs, c) == 0 && logrow.RecordAt(s.In, l.After, c.From) == nil {
 			gap := logview.Cell{ID: fmt.Sprint(c.From), Marks: logview.Removed,
-				Note: s.in.Say("sites.gap")}
+				Note: s.In.Say("sites.gap")}
 			if was := s.namedOriginal(l, c.From); was != nil {
 				missing := s.rowOf(l, draw.Box{}).Missing(was, logview.Removed,
-					s.in.Say("replicas.cleaned"))
+					s.In.Say("replicas.cleaned"))
 				missing.Draw(s.Kit, stage.Slot{Box: s.tileBox(l, c), Column: s.tileBox(l, c)}, nil)
 			} else {
 				gap.Draw(s.Kit, s.tileBox(l, c))
@@ -219,12 +215,12 @@ func (s *scene) drawGaps(l *lane, kept int64) {
 }
 
 // namedOriginal is the record that a log has had at an offset, if the subject names its key.
-func (s *scene) namedOriginal(l *lane, offset int64) *view.Record {
-	if s.in.Copies == nil || s.in.Cue.Subject.HasAll() {
+func (s *scene) namedOriginal(l *sitelogs.Lane, offset int64) *view.Record {
+	if s.In.Copies == nil || s.In.Cue.Subject.HasAll() {
 		return nil
 	}
-	held := s.in.Copies.In(l.at).Last(l.Topic, l.Part, offset, s.in.Step.N)
-	if held == nil || !slices.ContainsFunc(s.in.Cue.Subject.Keys,
+	held := s.In.Copies.In(l.Site).Last(l.Topic, l.Part, offset, s.In.Step.N)
+	if held == nil || !slices.ContainsFunc(s.In.Cue.Subject.Keys,
 		func(key subject.Key) bool { return key.Name == held.Key }) {
 		return nil
 	}
@@ -233,13 +229,13 @@ func (s *scene) namedOriginal(l *lane, offset int64) *view.Record {
 
 // drawAbsentTiles outlines the records that a copy has yet to get, and those that a log has just
 // deleted.
-func (s *scene) drawAbsentTiles(l *lane, end int64) {
+func (s *scene) drawAbsentTiles(l *sitelogs.Lane, end int64) {
 	outline := func(from, to int64, mark logview.Mark) {
 		for _, c := range s.room.tiles.split(l, from, to) {
 			cell := logview.Cell{ID: fmt.Sprint("absent ", c.From), Marks: mark}
 			if mark == logview.Lost && s.room.tiles.named {
 				// This step may be bringing another record to the same offset.
-				if was := logrow.HeldUntil(s.in, &l.Log, c.From, s.in.Step.N-1); was != nil {
+				if was := logrow.HeldUntil(s.In, &l.Log, c.From, s.In.Step.N-1); was != nil {
 					cell.Key, cell.Value = was.Key, was.Value
 					s.fitLabel(&cell, s.tileBox(l, c))
 				}
@@ -247,29 +243,29 @@ func (s *scene) drawAbsentTiles(l *lane, end int64) {
 			cell.Draw(s.Kit, s.tileBox(l, c))
 		}
 	}
-	if !l.up || l.follows {
+	if !l.IsUp || l.Follows {
 		return
 	}
-	if to, struck := s.play.Cut(&l.Log); l.cutFrom > end && l.cutTo == to {
-		s.Faded(struck, func() { outline(end, l.cutFrom, logview.Lost) })
-		end = l.cutFrom
+	if to, struck := s.Play.Cut(&l.Log); l.CutFrom > end && l.CutTo == to {
+		s.Faded(struck, func() { outline(end, l.CutFrom, logview.Lost) })
+		end = l.CutFrom
 	} else if gone, offsets := s.goneFrom(l); gone != nil && s.staysFree(l, offsets.From) {
 		outline(offsets.From, offsets.To, logview.Lost)
 	}
-	if source := s.sourceOf(l); source != nil && !source.isCompacted() {
+	if source := s.SourceOf(l); source != nil && !source.IsCompacted() {
 		sourceEnd := source.Before.EndOffset
 		if s.hasLanded() {
 			end, sourceEnd = max(end, l.After.EndOffset), source.After.EndOffset
 		}
-		outline(end, sourceEnd+source.shift-l.shift+l.surplus, logview.Removed)
+		outline(end, sourceEnd+source.Shift-l.Shift+l.Surplus, logview.Removed)
 	}
 }
 
 // hasLanded reports whether the step that plays adds records, and all of them are in their places.
 func (s *scene) hasLanded() (landed bool) {
-	for _, l := range s.logs {
+	for _, l := range s.Logs {
 		if end := l.After.EndOffset; end > l.Before.EndOffset {
-			landed = s.play.Comes(&l.Log, end-1) >= 1
+			landed = s.Play.Comes(&l.Log, end-1) >= 1
 			if !landed {
 				return false
 			}
@@ -279,32 +275,32 @@ func (s *scene) hasLanded() (landed bool) {
 }
 
 // isStruckOut reports whether the step that plays has truncated a log, as far as the eye can tell.
-func (s *scene) isStruckOut(l *lane) bool {
-	to, struck := s.play.Cut(&l.Log)
+func (s *scene) isStruckOut(l *sitelogs.Lane) bool {
+	to, struck := s.Play.Cut(&l.Log)
 	return to < l.Before.EndOffset && struck > 0.5
 }
 
 // markersOf lists the control records that have a column of their own.
-func (s *scene) markersOf(l *lane) (offsets []int64) {
+func (s *scene) markersOf(l *sitelogs.Lane) (offsets []int64) {
 	for _, c := range s.room.tiles.singles(l, l.After.LogStart, l.After.EndOffset) {
-		if r := logrow.RecordAt(s.in, l.After, c.From); r != nil && r.Kind > view.KindTombstone {
+		if r := logrow.RecordAt(s.In, l.After, c.From); r != nil && r.Kind > view.KindTombstone {
 			offsets = append(offsets, c.From)
 		}
 	}
 	return offsets
 }
 
-func (s *scene) drawMarkers(l *lane, kept int64) {
+func (s *scene) drawMarkers(l *sitelogs.Lane, kept int64) {
 	for _, offset := range s.markersOf(l) {
 		shown := float32(1)
 		if offset >= kept {
-			shown = s.play.Comes(&l.Log, offset)
+			shown = s.Play.Comes(&l.Log, offset)
 		}
 		b := s.tileBox(l, stage.Column{From: offset, To: offset + 1})
 		group := draw.Group{ID: fmt.Sprint("marker ", offset), Role: draw.RoleRecord, Box: b,
 			Names: subject.NameMarker + " " + subject.OffsetName(offset)}
 		s.Faded(shown, func() {
-			s.Group(group, func() { s.diamond(logrow.RecordAt(s.in, l.After, offset), b) })
+			s.Group(group, func() { s.diamond(logrow.RecordAt(s.In, l.After, offset), b) })
 		})
 	}
 }
@@ -320,7 +316,7 @@ func (s *scene) diamond(marker *view.Record, b draw.Box) {
 				return
 			}
 			if marker.Kind == view.KindReset {
-				word = s.in.Say("sites.stop-tile")
+				word = s.In.Say("sites.stop-tile")
 			}
 			s.Rect(b, draw.Fill(s.T.Card).Edged(s.T.State.Edge, 1).Round(logview.Radius(b)))
 			var label draw.Box
@@ -334,7 +330,7 @@ func (s *scene) diamond(marker *view.Record, b draw.Box) {
 }
 
 // drawTileOffsets writes as many offsets over a log as have room.
-func (s *scene) drawTileOffsets(k ui.Kit, l *lane, row draw.Box) {
+func (s *scene) drawTileOffsets(k ui.Kit, l *sitelogs.Lane, row draw.Box) {
 	a, words := s.room.tiles, k.T.Data(theme.Body).In(k.T.Mute)
 	width := words.Width(fmt.Sprint(a.visible(l, 0, math.MaxInt64).To)) + 2
 	if a.per == 1 && width <= a.pitch {
@@ -346,7 +342,7 @@ func (s *scene) drawTileOffsets(k ui.Kit, l *lane, row draw.Box) {
 	for c := range a.columnsOf(l) {
 		// A copy's records get their offsets as they land.
 		isAwaited := s.room.copiers != nil && s.wayOf(l, c.From) < 1
-		if isAwaited || c.To <= l.After.LogStart || (c.From+l.shift)%every != 0 {
+		if isAwaited || c.To <= l.After.LogStart || (c.From+l.Shift)%every != 0 {
 			continue
 		}
 		isBeyondLog := a.named && c.From >= max(l.Before.EndOffset, l.After.EndOffset)
@@ -361,14 +357,14 @@ func (s *scene) drawTileOffsets(k ui.Kit, l *lane, row draw.Box) {
 		if s.room.copiers != nil {
 			b.W = s.stretch(l, c).W
 		}
-		s.writeOn(k, s.floor(l.at), b, words, text)
+		s.writeOn(k, s.floor(l.Site), b, words, text)
 	}
-	if s.room.names > 0 && l.made {
+	if s.room.names > 0 && l.IsMade {
 		logview.Whole(k, draw.B(row.X-s.room.names, row.Y, s.room.names, row.H),
-			k.T.Words(theme.Body).In(k.T.Mute), s.in.Say("replicas.offset"))
-	} else if s.room.copiers != nil && l.at == 0 {
+			k.T.Words(theme.Body).In(k.T.Mute), s.In.Say("replicas.offset"))
+	} else if s.room.copiers != nil && l.Site == 0 {
 		logview.Whole(k, draw.B(row.Right()+partsApart, row.Y, s.room.copiers.side.W, row.H),
-			k.T.Words(theme.Body).In(k.T.Mute), s.in.Say("replicas.offset"))
+			k.T.Words(theme.Body).In(k.T.Mute), s.In.Say("replicas.offset"))
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"highwater/core/api"
 	"highwater/viz/draw"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
 )
@@ -35,19 +36,19 @@ type tileAxis struct {
 }
 
 // needsTiles reports whether the stop has the axis of tiles, and not that of a subject.
-func (s *scene) needsTiles() bool { return s.in.Cue.Parts.Names(partTiles) || len(s.relays) > 0 }
+func (s *scene) needsTiles() bool { return s.In.Cue.Parts.Names(partTiles) || len(s.Relays) > 0 }
 
 // tilesFor chooses the finest scale at which all that the stops need fits a width.
 func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
 	spans := map[int]stage.Column{}
 	for _, s := range stops {
-		for _, l := range s.logs {
+		for _, l := range s.Logs {
 			span := s.needed(l)
-			if known, ok := spans[l.family]; ok {
+			if known, ok := spans[l.Family]; ok {
 				span = stage.Column{From: min(span.From, known.From), To: max(span.To, known.To)}
 			}
-			if l.made {
-				spans[l.family] = span
+			if l.IsMade {
+				spans[l.Family] = span
 			}
 		}
 	}
@@ -55,24 +56,24 @@ func tilesFor(stops []*scene, logs draw.Box) *tileAxis {
 	a := &tileAxis{left: logs.X, per: 1, families: map[int][]stage.Column{}}
 	count := max(int64(logs.W/tilePitchMachine), columnsLeast)
 	switch {
-	case first.in.Machine != nil:
+	case first.In.Machine != nil:
 		for family, span := range spans {
 			a.families[family] = foldAround(first.notableOffsets(family), span, int(count))
 		}
-	case first.isLive():
+	case first.IsLive():
 		count = a.spread(spans, max(int64(logs.W/tilePitchLive), columnsLeast), true)
 	default:
 		count = a.spread(spans, max(int64(logs.W/tilePitchLeast), columnsLeast), false)
 	}
 	a.pitch = logs.W / float32(count)
-	a.named = a.per*first.scale() == 1 && a.pitch >= tilePitchNamed
+	a.named = a.per*first.Scale() == 1 && a.pitch >= tilePitchNamed
 	if a.named {
 		a.pitch = min(a.pitch, tilePitchMost)
 	}
-	for _, l := range first.logs { // a pile counts the records that have scrolled out of view
-		if a.named && first.isLive() && l.made {
-			columns := a.families[l.family]
-			columns[0].From = min(columns[0].From, l.After.LogStart+l.shift)
+	for _, l := range first.Logs { // a pile counts the records that have scrolled out of view
+		if a.named && first.IsLive() && l.IsMade {
+			columns := a.families[l.Family]
+			columns[0].From = min(columns[0].From, l.After.LogStart+l.Shift)
 		}
 	}
 	return a
@@ -128,45 +129,45 @@ func offsetsPerTile(offsets, tiles int64) int64 {
 
 // needed is the stretch of a log that must be in view, on the axis of its family. In the sandbox,
 // that is the recent traffic, and whatever no other site has.
-func (s *scene) needed(l *lane) stage.Column {
-	from, to := l.After.LogStart, max(l.After.EndOffset, l.cutFrom)
-	if s.isLive() && s.in.Machine == nil {
+func (s *scene) needed(l *sitelogs.Lane) stage.Column {
+	from, to := l.After.LogStart, max(l.After.EndOffset, l.CutFrom)
+	if s.IsLive() && s.In.Machine == nil {
 		from = to - s.recentOffsets()
-		for _, r := range l.runs {
-			if r.only {
+		for _, r := range l.Runs {
+			if r.IsOnly {
 				from = min(from, r.From)
 			}
 		}
 	}
-	return stage.Column{From: from + l.shift, To: to + l.shift}
+	return stage.Column{From: from + l.Shift, To: to + l.Shift}
 }
 
 // recentOffsets is about how many offsets the traffic adds to a partition in a minute, the usual
 // age of a copied group offset.
 func (s *scene) recentOffsets() (n int64) {
-	for _, t := range s.in.After.Traffic {
-		if t.Topic == s.topic && t.Every > 0 {
+	for _, t := range s.In.After.Traffic {
+		if t.Topic == s.Topic && t.Every > 0 {
 			n += int64(api.Minute / t.Every)
 		}
 	}
-	return n / int64(s.partitions())
+	return n / int64(s.Partitions())
 }
 
 // visible is the part of a log's offsets that is in view. It ends where it begins if none is.
-func (a *tileAxis) visible(l *lane, from, to int64) stage.Column {
-	columns := a.families[l.family]
+func (a *tileAxis) visible(l *sitelogs.Lane, from, to int64) stage.Column {
+	columns := a.families[l.Family]
 	if len(columns) == 0 {
 		return stage.Column{}
 	}
-	from = max(from, columns[0].From-l.shift)
-	return stage.Column{From: from, To: max(min(to, columns[len(columns)-1].To-l.shift), from)}
+	from = max(from, columns[0].From-l.Shift)
+	return stage.Column{From: from, To: max(min(to, columns[len(columns)-1].To-l.Shift), from)}
 }
 
 // columnsOf yields the columns in a log's own offsets.
-func (a *tileAxis) columnsOf(l *lane) iter.Seq[stage.Column] {
+func (a *tileAxis) columnsOf(l *sitelogs.Lane) iter.Seq[stage.Column] {
 	return func(yield func(stage.Column) bool) {
-		for _, c := range a.families[l.family] {
-			if !yield(stage.Column{From: c.From - l.shift, To: c.To - l.shift}) {
+		for _, c := range a.families[l.Family] {
+			if !yield(stage.Column{From: c.From - l.Shift, To: c.To - l.Shift}) {
 				return
 			}
 		}
@@ -174,7 +175,7 @@ func (a *tileAxis) columnsOf(l *lane) iter.Seq[stage.Column] {
 }
 
 // singles lists those of some offsets that have a column of their own.
-func (a *tileAxis) singles(l *lane, from, to int64) (list []stage.Column) {
+func (a *tileAxis) singles(l *sitelogs.Lane, from, to int64) (list []stage.Column) {
 	for c := range a.columnsOf(l) {
 		if c.Single() && from <= c.From && c.From < to {
 			list = append(list, c)
@@ -184,7 +185,7 @@ func (a *tileAxis) singles(l *lane, from, to int64) (list []stage.Column) {
 }
 
 // split returns the pieces in which some offsets are drawn: their tiles, or one length.
-func (a *tileAxis) split(l *lane, from, to int64) []stage.Column {
+func (a *tileAxis) split(l *sitelogs.Lane, from, to int64) []stage.Column {
 	if c := a.visible(l, from, to); !a.named && c.From < c.To {
 		return []stage.Column{c}
 	}
@@ -197,7 +198,7 @@ func (a *tileAxis) columns() stage.Axis {
 }
 
 // x is where an offset of a log begins, or else the nearer edge.
-func (s *scene) x(l *lane, offset int64) float32 {
+func (s *scene) x(l *sitelogs.Lane, offset int64) float32 {
 	a := s.room.tiles
 	if a == nil {
 		return min(s.ax.X+float32(s.ax.Way(offset, offset, 1).Pos*s.ax.Pitch), s.room.logs.Right())
@@ -206,15 +207,15 @@ func (s *scene) x(l *lane, offset int64) float32 {
 	for c := range a.columnsOf(l) {
 		passed += theme.Clamp(float32(offset-c.From) / float32(c.To-c.From))
 	}
-	if s.room.isAtSide(l.at, l.id) {
+	if s.room.isAtSide(l.Site, l.ID) {
 		return s.room.copiers.side.X + float32(passed*a.pitch)
 	}
-	gapsPassed, _ := slices.BinarySearch(a.gaps, offset+l.shift)
+	gapsPassed, _ := slices.BinarySearch(a.gaps, offset+l.Shift)
 	return a.left + float32(passed*a.pitch) - float32(float32(gapsPassed)*(a.pitch-a.gapPitch))
 }
 
 // stretch is the box of some offsets in a log's row.
-func (s *scene) stretch(l *lane, c stage.Column) draw.Box {
+func (s *scene) stretch(l *sitelogs.Lane, c stage.Column) draw.Box {
 	b := s.room.logRow(l, partRecords)
 	b.X, b.W = s.x(l, c.From), s.x(l, c.To)-s.x(l, c.From)
 	return b

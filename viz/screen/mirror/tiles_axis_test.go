@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"highwater/viz/parts/sitelogs"
 )
 
 func someSpan(t *rapid.T) stage.Column {
@@ -17,12 +19,12 @@ func someSpan(t *rapid.T) stage.Column {
 func TestALengthHoldsEveryOffset(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		span := someSpan(t)
-		copied := &lane{shift: rapid.Int64Range(0, 1000).Draw(t, "shift")}
+		copied := &sitelogs.Lane{Shift: rapid.Int64Range(0, 1000).Draw(t, "shift")}
 		most := rapid.Int64Range(columnsLeast, 40).Draw(t, "columns")
 		a := tileAxis{per: 1, families: map[int][]stage.Column{}}
 		spans := map[int]stage.Column{0: span}
 		require.LessOrEqual(t, a.spread(spans, most, rapid.Bool().Draw(t, "scrolls")), most)
-		own := stage.Column{From: span.From - copied.shift, To: span.To - copied.shift}
+		own := stage.Column{From: span.From - copied.Shift, To: span.To - copied.Shift}
 		require.Equal(t, []stage.Column{own}, a.split(copied, own.From, own.To))
 	})
 }

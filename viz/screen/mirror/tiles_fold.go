@@ -6,6 +6,7 @@ import (
 
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
 )
@@ -18,20 +19,20 @@ func (s *scene) notableOffsets(family int) (offsets []int64) {
 	const ofEachMark = 3
 	var saved []int64
 	var ranks [ofEachMark][]int64
-	for _, l := range s.logs {
-		if l.family != family {
+	for _, l := range s.Logs {
+		if l.Family != family {
 			continue
 		}
 		for _, offset := range s.savedIn(l) {
-			saved = append(saved, offset+l.shift)
+			saved = append(saved, offset+l.Shift)
 		}
-		offsets = append(offsets, l.After.EndOffset-1+l.shift)
+		offsets = append(offsets, l.After.EndOffset-1+l.Shift)
 		for _, m := range slices.Concat(s.readMarks(l), s.onlyMarks(l), s.pointerMarks(l)) {
 			for i := range min(max(m.To-m.From, 1), ofEachMark) {
-				ranks[i] = append(ranks[i], m.From+i+l.shift)
+				ranks[i] = append(ranks[i], m.From+i+l.Shift)
 			}
 			if m.From < m.To {
-				ranks[0] = append(ranks[0], m.To-1+l.shift)
+				ranks[0] = append(ranks[0], m.To-1+l.Shift)
 			}
 		}
 	}
@@ -54,25 +55,25 @@ func foldAround(notable []int64, span stage.Column, count int) []stage.Column {
 }
 
 // drawPiles draws the records of a log that have no room for a tile.
-func (s *scene) drawPiles(l *lane) {
+func (s *scene) drawPiles(l *sitelogs.Lane) {
 	const radius = 5
 	for c := range s.room.tiles.columnsOf(l) {
 		n := min(c.To, l.After.EndOffset) - max(c.From, l.After.LogStart) // with control records
-		if l.isCompacted() {
-			n = recordsIn(l.runs, c)
+		if l.IsCompacted() {
+			n = recordsIn(l.Runs, c)
 		}
 		if c.Single() || n <= 0 {
 			continue
 		}
 		pile := draw.Group{ID: fmt.Sprint("pile ", c.From), Role: draw.RoleNote,
-			Box: s.tileBox(l, c), Say: s.in.Say("sites.risk-brief", "n", n)}
+			Box: s.tileBox(l, c), Say: s.In.Say("sites.risk-brief", "n", n)}
 		s.Group(pile, func() {
 			logview.MorePile(s.Kit, pile.Box, int(n), s.T.Plain.Style(1, radius), theme.Body)
 		})
 	}
 }
 
-func recordsIn(runs []run, c stage.Column) (n int64) {
+func recordsIn(runs []sitelogs.Run, c stage.Column) (n int64) {
 	for _, r := range runs {
 		n += max(min(r.To, c.To)-max(r.From, c.From), 0)
 	}

@@ -10,6 +10,7 @@ import (
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/stage"
 	"highwater/viz/theme"
 	"highwater/viz/view"
@@ -18,27 +19,27 @@ import (
 // translation is a group's commit, and the offset that a copy has got for it.
 type translation struct {
 	mirrormaker.Checkpoint
-	source, copy *lane
+	source, copy *sitelogs.Lane
 	// synced is set if it is also committed in the target.
 	synced bool
 }
 
 // translation is the first of those on stage, if the stop shows one.
 func (s *scene) translation() (translation, bool) {
-	if !s.in.Cue.Parts.Names(partTranslation) {
+	if !s.In.Cue.Parts.Names(partTranslation) {
 		return translation{}, false
 	}
-	if s.relays == nil && s.link != nil {
+	if s.Relays == nil && s.Link != nil {
 		return s.mirroredCommit()
 	}
-	for _, l := range s.logs {
-		if l.relay == nil {
+	for _, l := range s.Logs {
+		if l.Relay == nil {
 			continue
 		}
-		worker := cmp.Or(s.told().Maker(l.relay.Name), s.in.After.Maker(l.relay.Name)).Worker
+		worker := cmp.Or(s.Told().Maker(l.Relay.Name), s.In.After.Maker(l.Relay.Name)).Worker
 		for _, c := range worker.Checkpoints() {
-			if c.Topic == cluster.TopicName(s.in.After, l.Topic) && c.Number == l.Part {
-				return translation{Checkpoint: c, source: l.source, copy: l,
+			if c.Topic == cluster.TopicName(s.In.After, l.Topic) && c.Number == l.Part {
+				return translation{Checkpoint: c, source: l.Source, copy: l,
 					synced: worker.Config.SyncGroups}, true
 			}
 		}
@@ -48,10 +49,10 @@ func (s *scene) translation() (translation, bool) {
 
 // mirroredCommit is the first commit in the source that the mirror has brought to its copy.
 func (s *scene) mirroredCommit() (translation, bool) {
-	t := translation{source: &s.lanes[s.link.From], copy: &s.lanes[s.link.To], synced: true}
-	for _, original := range t.source.readers {
+	t := translation{source: &s.Lanes[s.Link.From], copy: &s.Lanes[s.Link.To], synced: true}
+	for _, original := range t.source.Readers {
 		commit := mirror.GroupOffset{Offset: original.Offset}
-		for _, copied := range t.copy.readers {
+		for _, copied := range t.copy.Readers {
 			if original.Committed() && copied.Committed() && original.Group == copied.Group &&
 				copied.Offset == commit.Within(t.copy.After) {
 				t.Group, t.Upstream, t.Downstream = copied.Group, original.Offset, copied.Offset
@@ -65,38 +66,38 @@ func (s *scene) mirroredCommit() (translation, bool) {
 // hasTranslation reports whether some stop leads a commit across the space between the sites.
 func (y *layout) hasTranslation() bool {
 	return slices.ContainsFunc(y.stops,
-		func(s *scene) bool { return s.in.Cue.Parts.Names(partTranslation) })
+		func(s *scene) bool { return s.In.Cue.Parts.Names(partTranslation) })
 }
 
 // markedCommit is the translation or else, in the steps, the commit that is being made in a log.
-func (s *scene) markedCommit(l *lane) (translation, bool) {
+func (s *scene) markedCommit(l *sitelogs.Lane) (translation, bool) {
 	t, ok := s.translation()
-	tellsCommit := s.in.Steps != nil && s.in.Steps.Commit != nil
+	tellsCommit := s.In.Steps != nil && s.In.Steps.Commit != nil
 	// There may be no room yet, since a machine is laid out from this very moment.
 	if ok || !tellsCommit || s.room == nil || !s.room.hasTranslation() {
 		return t, ok && t.source == l
 	}
-	e := s.in.Steps.Commit
+	e := s.In.Steps.Commit
 	t.Group, t.Upstream = e.Group, e.To
-	return t, e.Topic == l.Topic && e.Part == l.Part && s.in.After.ClusterOf(e.Node) == l.at
+	return t, e.Topic == l.Topic && e.Part == l.Part && s.In.After.ClusterOf(e.Node) == l.Site
 }
 
 // isTranslated reports whether the translation's mark already stands for a pointer.
-func (s *scene) isTranslated(l *lane, r logrow.Reader) bool {
+func (s *scene) isTranslated(l *sitelogs.Lane, r logrow.Reader) bool {
 	t, ok := s.markedCommit(l)
 	return ok && t.Group == r.Group && t.Upstream == r.Offset
 }
 
 // translationMarks point at that commit in the source.
-func (s *scene) translationMarks(l *lane) []mark {
+func (s *scene) translationMarks(l *sitelogs.Lane) []mark {
 	t, ok := s.markedCommit(l)
 	if !ok {
 		return nil
 	}
 	return []mark{{Column: stage.Column{From: t.Upstream, To: t.Upstream}, id: partTranslation,
 		shape: committedPointer, tone: view.ToneState,
-		text:  s.in.Say("sites.synced-commit", "n", t.Upstream),
-		short: s.in.Say("sites.earlier-commit-short")}}
+		text:  s.In.Say("sites.synced-commit", "n", t.Upstream),
+		short: s.In.Say("sites.earlier-commit-short")}}
 }
 
 // drawTranslation leads from the commit to its offset in the copy. Without the sync of group
@@ -104,7 +105,7 @@ func (s *scene) translationMarks(l *lane) []mark {
 func (s *scene) drawTranslation() {
 	const head = 9
 	t, ok := s.translation()
-	if !ok || s.selectsRecord() || t.copy.at < t.source.at {
+	if !ok || s.selectsRecord() || t.copy.Site < t.source.Site {
 		return
 	}
 	ink, source := s.T.State.Edge, t.source
@@ -119,7 +120,7 @@ func (s *scene) drawTranslation() {
 	pen := draw.Edge(ink, 2.5).MayCross()
 	s.At(draw.Links, func() { s.Line(pen, from, turn, draw.P(to.X, turn.Y), to) })
 	s.At(draw.Fx, func() {
-		underRoof := draw.P(to.X, s.room.siteRow(t.copy.at, rowRoof).Bottom())
+		underRoof := draw.P(to.X, s.room.siteRow(t.copy.Site, rowRoof).Bottom())
 		s.Line(pen, underRoof, to)
 		logview.Arrowhead(s.Kit, underRoof, to, head, draw.Fill(ink).MayCross())
 	})
@@ -143,11 +144,11 @@ func (s *scene) translationLabel(t translation) (string, draw.RGBA) {
 	key := "sites.translated"
 	switch {
 	case !t.synced:
-		return s.in.Say("sites.not-synced"), s.T.Gone.Edge
-	case t.copy.relay == nil:
+		return s.In.Say("sites.not-synced"), s.T.Gone.Edge
+	case t.copy.Relay == nil:
 		key = "sites.copied-commit"
-	case t.Downstream+t.copy.shift < t.Upstream:
+	case t.Downstream+t.copy.Shift < t.Upstream:
 		key = "sites.rounded"
 	}
-	return s.in.Say(key, "from", t.Upstream, "to", t.Downstream), s.T.State.Edge
+	return s.In.Say(key, "from", t.Upstream, "to", t.Downstream), s.T.State.Edge
 }

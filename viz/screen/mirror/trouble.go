@@ -9,15 +9,16 @@ import (
 	"highwater/core/why"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/view"
 )
 
 // lastNote is the latest that has been written of the mirror, if there is one.
-func (s *scene) lastNote() (last note, written bool) {
-	if s.link == nil {
+func (s *scene) lastNote() (last sitelogs.Note, written bool) {
+	if s.Link == nil {
 		return last, false
 	}
-	list := s.notes(s.link)
+	list := s.Notes(s.Link)
 	if len(list) == 0 {
 		return last, false
 	}
@@ -26,7 +27,7 @@ func (s *scene) lastNote() (last note, written bool) {
 
 // failure is the reason for which the mirror is FAILED, if it is.
 func (s *scene) failure() why.Why {
-	if last, written := s.lastNote(); written && last.failed() {
+	if last, written := s.lastNote(); written && last.Failed() {
 		return last.Why
 	}
 	return why.None
@@ -36,10 +37,10 @@ func (s *scene) failure() why.Why {
 // diverge.
 func (s *scene) divergenceAhead() bool {
 	last, written := s.lastNote()
-	return written && slices.ContainsFunc(s.in.Mirrors.Notes, func(n view.Note) bool {
+	return written && slices.ContainsFunc(s.In.Mirrors.Notes, func(n view.Note) bool {
 		diverges := n.Kind == event.MirrorState && n.Why == why.MirrorDiverged
-		isAhead := last.Step < n.Step && n.Step <= s.in.Cue.To
-		return diverges && n.Topic == s.topic && n.Part == s.part && isAhead
+		isAhead := last.Step < n.Step && n.Step <= s.In.Cue.To
+		return diverges && n.Topic == s.Topic && n.Part == s.Part && isAhead
 	})
 }
 
@@ -47,12 +48,12 @@ func (s *scene) divergenceAhead() bool {
 func (s *scene) triesInVain() bool {
 	last, written := s.lastNote()
 	retries := written && last.Kind == event.MirrorState &&
-		mirror.State(last.From) == mirror.Failed && !last.failed()
-	return retries && last.Step > s.in.Cue.From && s.divergenceAhead()
+		mirror.State(last.From) == mirror.Failed && !last.Failed()
+	return retries && last.Step > s.In.Cue.From && s.divergenceAhead()
 }
 
 // addressed is the cluster that the mirror sends its requests to.
-func (s *scene) addressed() int { return s.link.Addressed(s.in.Current()) }
+func (s *scene) addressed() int { return s.Link.Addressed(s.In.Current()) }
 
 // shaft draws a vertical arrow.
 func (s *scene) shaft(from, to draw.Pt, ink draw.RGBA) {
@@ -68,10 +69,10 @@ func (s *scene) shaft(from, to draw.Pt, ink draw.RGBA) {
 
 // lag is that of the partition's mirror. It changes once a step's records have landed.
 func (s *scene) lag() int64 {
-	for _, m := range s.account().mirroring {
+	for _, m := range s.Account().Mirroring {
 		for _, p := range m.Partitions {
-			if !m.MirrorMaker && m.Target == s.link.To &&
-				p.Target.TP == (api.TP{Topic: s.topic, Partition: s.part}) {
+			if !m.MirrorMaker && m.Target == s.Link.To &&
+				p.Target.TP == (api.TP{Topic: s.Topic, Partition: s.Part}) {
 				return p.Unfetched
 			}
 		}
@@ -81,19 +82,19 @@ func (s *scene) lag() int64 {
 
 // linkCut reports whether the link between the leaders in two clusters is cut.
 func (s *scene) linkCut(a, b int) bool {
-	return max(a, b) < len(s.lanes) &&
-		cluster.Cut(s.in.Current(), s.lanes[a].Node, s.lanes[b].Node)
+	return max(a, b) < len(s.Lanes) &&
+		cluster.Cut(s.In.Current(), s.Lanes[a].Node, s.Lanes[b].Node)
 }
 
 // trouble says why the mirror cannot go on, longest text first; nil if it can.
 func (s *scene) trouble() []string {
-	p, say := s.link.Copy, s.in.Say
+	p, say := s.Link.Copy, s.In.Say
 	failed, key := p.State == mirror.Failed, "mirror.halted"
 	hasLostSource := failed && (p.Why == why.MirrorNoSource || p.Why == why.MirrorSilent)
 	switch {
-	case failed && p.Why == why.MirrorForeign && s.in.Cue.Parts.Names(partClusterIDs):
-		return []string{say("sites.expects-id", "id", s.link.From+1)}
-	case !s.lanes[s.link.From].made && p.Why != why.MirrorForeign:
+	case failed && p.Why == why.MirrorForeign && s.In.Cue.Parts.Names(partClusterIDs):
+		return []string{say("sites.expects-id", "id", s.Link.From+1)}
+	case !s.Lanes[s.Link.From].IsMade && p.Why != why.MirrorForeign:
 		key = "mirror.gone"
 	case p.State == mirror.ULERecovery, s.failure() == why.MirrorDiverged,
 		failed && p.Why == why.MirrorDiverged:
@@ -103,14 +104,14 @@ func (s *scene) trouble() []string {
 		}
 		key = "sites.diverged"
 	case failed && p.RetryAt == api.Never && p.Attempt > 0:
-		if !s.in.Cue.Question {
+		if !s.In.Cue.Question {
 			key = "mirror.exhausted"
 		}
-	case s.linkCut(s.link.From, s.link.To):
+	case s.linkCut(s.Link.From, s.Link.To):
 		key = "link.cut"
-	case hasLostSource && s.lanes[s.link.From].up && s.lanes[s.link.From].replica:
+	case hasLostSource && s.Lanes[s.Link.From].IsUp && s.Lanes[s.Link.From].IsReplica:
 		key = "sites.reconnects"
-	case s.isDark(s.link.From), hasLostSource:
+	case s.IsDark(s.Link.From), hasLostSource:
 		key = "mirror.broken"
 	case !failed:
 		return nil

@@ -10,78 +10,44 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
-
-// note is a state change. A run of failed retries is one note.
-type note struct {
-	*view.Note
-	times int
-}
-
-// notes are what has been written of a copy so far, and what came too late to be written.
-func (s *scene) notes(m *cluster.Mirror) []note {
-	var out []note
-	if s.in.Mirrors == nil {
-		return nil
-	}
-	step := s.in.Step.N
-	if s.in.Current() != s.in.After { // as for the link itself
-		step--
-	}
-	for i := range s.in.Mirrors.Notes {
-		n := note{&s.in.Mirrors.Notes[i], 1}
-		if n.Step <= step && n.Topic == s.topic && n.Part == s.part &&
-			n.Node.Cluster() == m.To && n.Kind != event.Truncated &&
-			(n.Kind != event.MirrorState || n.From != n.To || n.failed() || len(out) == 0) {
-			if last := len(out) - 2; last >= 0 && n.failed() && out[last].failed() &&
-				n.Why == out[last].Why {
-				n.times, out = out[last].times+1, out[:last]
-			}
-			out = append(out, n)
-		}
-	}
-	return out
-}
-
-func (n note) failed() bool {
-	return n.Kind == event.MirrorState && mirror.State(n.To) == mirror.Failed
-}
 
 // state draws the mirror's state, and what is being done about it. At a stop that names the part,
 // it follows the state that the mirror has passed on the way there; in a picture of every record,
 // all those that fit.
 func (s *scene) state(b draw.Box) {
-	list := s.notes(s.link)
+	list := s.Notes(s.Link)
 	if len(list) == 0 {
 		return
 	}
 	first := len(list) - 1
-	if first > 0 && s.in.Cue.Parts.Wants(partStates) && list[first-1].Step > s.in.Cue.From &&
-		s.in.Cue.From > 0 && (!s.in.InSteps || s.room.wide) {
+	if first > 0 && s.In.Cue.Parts.Wants(partStates) && list[first-1].Step > s.In.Cue.From &&
+		s.In.Cue.From > 0 && (!s.In.InSteps || s.room.wide) {
 		first--
 	}
-	if !s.in.Cue.Subject.HasAll() {
+	if !s.In.Cue.Subject.HasAll() {
 		list = list[first:]
 		for i := range list {
-			list[i].times = 1
+			list[i].Times = 1
 		}
 	}
 	w := s.T.Words(theme.Body).In(s.T.Mute)
 	if s.room.wide {
 		var side draw.Box
-		side, b = b.CutLeft(w.Width(s.in.Say("mirror.state"))+1, sitePadding)
-		logview.Whole(s.Kit, side, w, s.in.Say("mirror.state"))
+		side, b = b.CutLeft(w.Width(s.In.Say("mirror.state"))+1, sitePadding)
+		logview.Whole(s.Kit, side, w, s.In.Say("mirror.state"))
 	}
 	chips := b
-	if s.in.Cue.Subject.HasAll() {
+	if s.In.Cue.Subject.HasAll() {
 		chips.W /= 2
 	}
 	_, b = b.CutLeft(s.chips(list, chips), 10)
-	last, leader := list[len(list)-1], s.link.Copy
+	last, leader := list[len(list)-1], s.Link.Copy
 	if leader != nil && last.Kind == event.MirrorState && mirror.State(last.To) != leader.State &&
-		(s.in.Phase < 1 || leader.State == mirror.Failed) {
+		(s.In.Phase < 1 || leader.State == mirror.Failed) {
 		return // the leader has not read the new state yet
 	}
 	logview.Whole(s.Kit, b, w, s.does(), firstSentence(s.does()))
@@ -101,8 +67,8 @@ type chip struct {
 }
 
 // chips draws the last records that there is room for, and returns the width that they take.
-func (s *scene) chips(list []note, b draw.Box) float32 {
-	t := s.in.Theme
+func (s *scene) chips(list []sitelogs.Note, b draw.Box) float32 {
+	t := s.In.Theme
 	const gap = 8
 	var row []chip
 	used := float32(0)
@@ -126,7 +92,7 @@ func (s *scene) chips(list []note, b draw.Box) float32 {
 		at := draw.B(x, b.Y+1, c.width, b.H-2)
 		s.At(draw.Boxes, func() { s.Rect(at, c.style) })
 		s.At(draw.Labels, func() { s.TextIn(at.Pad(7, 0), c.text, c.words.At(draw.Middle)) })
-		s.press(draw.Hit{Box: at, Line: "select " + s.link.Name, Tip: c.tip, Say: c.tip})
+		s.press(draw.Hit{Box: at, Line: "select " + s.Link.Name, Tip: c.tip, Say: c.tip})
 		if i > 0 {
 			y := at.Mid().Y
 			s.At(draw.Links, func() {
@@ -139,26 +105,26 @@ func (s *scene) chips(list []note, b draw.Box) float32 {
 }
 
 // chip is one record: a lit one is filled, one that was refused is struck out.
-func (s *scene) chip(n note, lit bool, px float32) chip {
-	t := s.in.Theme
+func (s *scene) chip(n sitelogs.Note, lit bool, px float32) chip {
+	t := s.In.Theme
 	pair := t.State
 	is := mirror.State(n.To)
 	c := chip{text: is.String()}
 	switch {
 	case n.Kind == event.MirrorEnds:
-		c.text = s.in.Say("mirror.ends", "n", n.B, "epoch", n.A)
-		c.tip = s.in.Say("mirror.ends-tip", "n", n.B, "epoch", n.A)
+		c.text = s.In.Say("mirror.ends", "n", n.B, "epoch", n.A)
+		c.tip = s.In.Say("mirror.ends-tip", "n", n.B, "epoch", n.A)
 	case n.Kind == event.MirrorFenced:
 		c.text, pair = is.String(), t.Gone
-		c.tip = s.in.Say("mirror.fenced-tip", "state", is.String(), "version", n.A)
+		c.tip = s.In.Say("mirror.fenced-tip", "state", is.String(), "version", n.A)
 	default:
-		c.tip = s.in.Say("mirror.state-tip", "state", is.String(), "version", n.A, "epoch", n.B)
+		c.tip = s.In.Say("mirror.state-tip", "state", is.String(), "version", n.A, "epoch", n.B)
 		if is == mirror.Failed {
 			pair = t.Gone
 		}
 	}
-	if n.times > 1 {
-		c.text += " " + view.Times(n.times)
+	if n.Times > 1 {
+		c.text += " " + view.Times(n.Times)
 	}
 	c.words = t.Data(px).In(pair.Edge)
 	c.style = draw.Edge(pair.Edge, 1.2)
@@ -184,15 +150,15 @@ func (s *scene) backoffs(attempts int16) string {
 		first = attempts - 2
 	}
 	for n := max(first, 1); n <= attempts; n++ {
-		delays = append(delays, s.in.Say("mirror.bill-time", "n", s.link.Backoff(s.in.After, n)))
+		delays = append(delays, s.In.Say("mirror.bill-time", "n", s.Link.Backoff(s.In.After, n)))
 	}
 	return strings.Join(delays, " → ")
 }
 
 // awaited is an offline follower without which the mirror cannot recover, or nil.
-func (s *scene) awaited() *follower {
-	for _, f := range s.lanes[s.link.To].followers {
-		if p := s.link.Copy; p != nil && p.State == mirror.ULERecovery && !f.up {
+func (s *scene) awaited() *sitelogs.Follower {
+	for _, f := range s.Lanes[s.Link.To].Followers {
+		if p := s.Link.Copy; p != nil && p.State == mirror.ULERecovery && !f.IsUp {
 			return &f
 		}
 	}
@@ -201,15 +167,15 @@ func (s *scene) awaited() *follower {
 
 // does says what is being done about what is written.
 func (s *scene) does() string {
-	p, say := s.link.Copy, s.in.Say
+	p, say := s.Link.Copy, s.In.Say
 	switch {
 	case p == nil:
 		return say("mirror.does-nobody")
 	case !p.Known:
 		return say("mirror.does-read")
-	case s.in.InSteps && p.Attempt > 0 && p.State == mirror.Failed: // no time strip counts them
+	case s.In.InSteps && p.Attempt > 0 && p.State == mirror.Failed: // no time strip counts them
 		return say("mirror.attempts", "n", int(p.Attempt))
-	case s.in.InSteps && p.Attempt > 0:
+	case s.In.InSteps && p.Attempt > 0:
 		return say("steps.mirror-retries", "n", int(p.Attempt))
 	case p.Raise > 0:
 		return say("mirror.does-raise", "n", int(p.Raise))
@@ -222,13 +188,13 @@ func (s *scene) does() string {
 		return say("mirror.does-converge")
 	case mirror.ULERecovery:
 		if f := s.awaited(); f != nil {
-			return say("mirror.does-await", "node", cluster.Number(f.node), "n", f.end)
+			return say("mirror.does-await", "node", cluster.Number(f.Node), "n", f.End)
 		}
 		return say("mirror.does-converge")
 	case mirror.EpochFencing:
 		return say("mirror.does-compare")
 	case mirror.Mirroring:
-		return say("mirror.does-copy", "n", s.lanes[s.link.To].Now.EndOffset)
+		return say("mirror.does-copy", "n", s.Lanes[s.Link.To].Now.EndOffset)
 	case mirror.Pausing, mirror.Paused:
 		return say("mirror.does-pause")
 	case mirror.Stopping:
@@ -240,13 +206,13 @@ func (s *scene) does() string {
 		if p.Why != why.None {
 			reason = say("why." + p.Why.Key())
 		}
-		if s.in.Cue.Question && p.Attempt > 0 && p.RetryAt == api.Never {
+		if s.In.Cue.Question && p.Attempt > 0 && p.RetryAt == api.Never {
 			return say("mirror.attempts", "n", int(p.Attempt))
 		}
 		if p.RetryAt == api.Never {
 			return say("mirror.does-fail", "why", reason)
 		}
-		left := max(p.RetryAt.MS()-s.in.Clock().MS(), 0)
+		left := max(p.RetryAt.MS()-s.In.Clock().MS(), 0)
 		if second := api.Second.MS(); left > second {
 			left = (left + second/2) / second * second
 		}

@@ -1,4 +1,4 @@
-package mirror
+package threads
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 	"highwater/core/event"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
@@ -21,17 +22,17 @@ const (
 	componentCount
 )
 
-func (s *scene) workIn(w *cluster.World, step int) (done work) {
-	if s.link.To >= cluster.Clusters(w) {
+func (s diagram) workIn(w *cluster.World, step int) (done work) {
+	if s.Link.To >= cluster.Clusters(w) {
 		return done
 	}
-	if l := cluster.Log(w, s.lanes[s.link.To].Node, s.topic, s.part); l != nil {
+	if l := cluster.Log(w, s.Lanes[s.Link.To].Node, s.Topic, s.Part); l != nil {
 		done[threadWork] = l.EndOffset
 	}
-	if m := cluster.MirrorIn(w, s.link.To, s.topic, s.part); m != nil {
+	if m := cluster.MirrorIn(w, s.Link.To, s.Topic, s.Part); m != nil {
 		done[managerWork] = int64(m.Desired)
 	}
-	for _, n := range s.in.Mirrors.Notes {
+	for _, n := range s.In.Mirrors.Notes {
 		if n.Kind == event.MirrorState && n.Step <= step {
 			done[coordinatorWork]++
 		}
@@ -41,29 +42,29 @@ func (s *scene) workIn(w *cluster.World, step int) (done work) {
 
 // revealed is how far a part has appeared, from 0 to 1. Where records show the broker at work, a
 // part that acts later in the scene appears only then.
-func (s *scene) revealed(part int) float32 {
+func (s diagram) revealed(part int) float32 {
 	const fadeIn = 0.2 // of the step
-	if s.isLive() || !s.in.Cue.Parts.Names(partTiles) {
+	if s.IsLive() || !s.In.Cue.Parts.Names(sitelogs.PartTiles) {
 		return 1
 	}
-	stops, step := s.in.Stops(), s.in.Step.N
+	stops, step := s.In.Stops(), s.In.Step.N
 	first := s.workIn(stops[0].After, stops[0].Step.N)[part]
 	hasActed := func(in *view.Input) bool { return s.workIn(in.After, in.Step.N)[part] != first }
 	switch acts := slices.IndexFunc(stops, hasActed); {
-	case acts < 0 || stops[acts].Step.N <= s.in.Told():
+	case acts < 0 || stops[acts].Step.N <= s.In.Told():
 		return 1
-	case part == threadWork && s.in.Steps != nil: // they tell its Fetch before its first copy
+	case part == threadWork && s.In.Steps != nil: // they tell its Fetch before its first copy
 		return 1
-	case step <= stops[0].Step.N || !hasActed(s.in):
+	case step <= stops[0].Step.N || !hasActed(s.In):
 		return 0
-	case s.workIn(s.in.Before, step-1)[part] != first:
+	case s.workIn(s.In.Before, step-1)[part] != first:
 		return 1
 	}
-	return theme.Phase(s.play.T, 0, fadeIn)
+	return theme.Phase(s.Play.T, 0, fadeIn)
 }
 
 // reveal paints a part or, until it appears, a question mark in its box. Prose can point at either.
-func (s *scene) reveal(part int, names string, b draw.Box, paint func()) {
+func (s diagram) reveal(part int, names string, b draw.Box, paint func()) {
 	const radius = 6
 	if shown := s.revealed(part); shown > 0 {
 		s.Faded(shown, paint)
@@ -71,6 +72,6 @@ func (s *scene) reveal(part int, names string, b draw.Box, paint func()) {
 	}
 	s.Group(draw.Group{ID: names, Role: draw.RoleNote, Names: names, Box: b}, func() {
 		s.At(draw.Boxes, func() { s.Rect(b, draw.Edge(s.T.Mute, 1).Dashed(4, 3).Round(radius)) })
-		s.lines(b, "?")
+		s.CardLines(b, "?")
 	})
 }

@@ -1,16 +1,24 @@
-package mirror
+package epochruler
 
 import (
 	"math"
 
 	"highwater/core/mirror"
-	"highwater/explain/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
-	"highwater/viz/parts/logview"
-	"highwater/viz/stage"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/theme"
 )
+
+// The heights of the ruler, and of one in a scene that is about it, in points.
+const Height, HeightLarge = 54, 80
+
+// diagram gives a canvas the methods of this package.
+type diagram struct{ *sitecanvas.Canvas }
+
+// Draw needs a mirror.
+func Draw(c *sitecanvas.Canvas, b draw.Box) { diagram{c}.epochs(b) }
 
 // scale is the ruler of leader epochs from its first to its last one.
 type scale struct {
@@ -30,9 +38,9 @@ type race struct {
 	raise int32
 }
 
-func (s *scene) race(source, own int32) race {
+func raceOf(link *cluster.Mirror, source, own int32) race {
 	r := race{source: source, own: own, raise: -1}
-	if !s.link.Fenced || s.link.Ended() {
+	if !link.Fenced || link.Ended() {
 		return r
 	}
 	r.raise = 0
@@ -45,8 +53,8 @@ func (s *scene) race(source, own int32) race {
 // reach is from where to where a ruler goes that shows a race.
 func (r *race) reach() (lo, hi float32) {
 	hi = float32((max(r.own, r.source, 14)/5 + 1) * 5)
-	if least := min(r.source, r.own); hi > 60 {
-		lo = float32(max(least-5, 0) / 5 * 5)
+	if hi > 60 {
+		lo = float32(max(min(r.source, r.own)-5, 0) / 5 * 5)
 	}
 	return lo, hi
 }
@@ -54,24 +62,25 @@ func (r *race) reach() (lo, hi float32) {
 // epochs draws the leader epochs of the source and of the copy on one ruler: the source's above,
 // the copy's below, and where the copy's is raised next, so that it stays ahead. The ruler has the
 // reach that it needs at any stop of the scene.
-func (s *scene) epochs(b draw.Box) {
-	t := s.in.Theme
-	from, to := &s.lanes[s.link.From], &s.lanes[s.link.To]
-	was, now := s.race(from.was, to.was), s.race(from.epoch, to.epoch)
+func (s diagram) epochs(b draw.Box) {
+	t := s.In.Theme
+	from, to := &s.Lanes[s.Link.From], &s.Lanes[s.Link.To]
+	was, now := raceOf(s.Link, from.EpochBefore, to.EpochBefore),
+		raceOf(s.Link, from.Epoch, to.Epoch)
 	told := now
-	if s.play.T < 1 {
+	if s.Play.T < 1 {
 		told = was
 	}
 	c := scale{Box: b.Pad(4, 0), line: b.Mid().Y, pole: 8, px: theme.Small}
-	if b.H >= scaleLarge {
+	if b.H >= HeightLarge {
 		c.pole, c.px = 14, theme.Lead
 	} else if s.aboutEpochs() {
 		c.pole, c.px = 6, theme.Lead
 	}
 	c.lo = math.MaxInt32
-	for _, stop := range s.room.stops {
-		if link := stop.link; link != nil {
-			r := stop.race(stop.lanes[link.From].epoch, stop.lanes[link.To].epoch)
+	for _, stop := range s.Stops {
+		if link := stop.Link; link != nil {
+			r := raceOf(link, stop.Lanes[link.From].Epoch, stop.Lanes[link.To].Epoch)
 			lo, hi := r.reach()
 			c.lo, c.hi = min(c.lo, lo), max(c.hi, hi)
 		}
@@ -79,8 +88,8 @@ func (s *scene) epochs(b draw.Box) {
 	for _, r := range []race{was, now} { // an epoch may pass through a value outside it
 		c.lo, c.hi = min(c.lo, float32(r.source), float32(r.own)), max(c.hi, float32(r.own))
 	}
-	source := c.at(draw.Lerp(float32(was.source), float32(now.source), s.play.T))
-	own := c.at(draw.Lerp(float32(was.own), float32(now.own), s.play.T))
+	source := c.at(draw.Lerp(float32(was.source), float32(now.source), s.Play.T))
+	own := c.at(draw.Lerp(float32(was.own), float32(now.own), s.Play.T))
 	s.ticks(&c)
 	s.At(draw.Boxes, func() {
 		if told.raise >= 0 {
@@ -90,26 +99,16 @@ func (s *scene) epochs(b draw.Box) {
 		s.Line(draw.Edge(t.Wood, 3), draw.P(min(source, own), c.line),
 			draw.P(max(source, own), c.line))
 	})
-	above := s.tag(&c, source, from.at, int(s.shownEpoch(from)), true)
-	s.tag(&c, own, to.at, int(s.shownEpoch(to)), false)
-	if told.raise >= 0 && (s.link.Copy == nil || s.link.Copy.State != mirror.Stopping) {
+	above := s.tag(&c, source, from.Site, int(s.ShownEpoch(from)), true)
+	s.tag(&c, own, to.Site, int(s.ShownEpoch(to)), false)
+	if told.raise >= 0 && (s.Link.Copy == nil || s.Link.Copy.State != mirror.Stopping) {
 		s.next(&c, &told, above)
 	}
 }
 
-// shownEpoch is the number that all labels give for a site's epoch. It leaps, so it has no value in
-// between.
-func (s *scene) shownEpoch(l *lane) int32 {
-	const arrived = 0.5 // of the step
-	if s.play.T < arrived {
-		return l.was
-	}
-	return l.epoch
-}
-
 // ticks draws the ruler itself, every fifth epoch longer.
-func (s *scene) ticks(c *scale) {
-	t := s.in.Theme
+func (s diagram) ticks(c *scale) {
+	t := s.In.Theme
 	s.At(draw.Links, func() {
 		s.Line(draw.Edge(t.Line, 1.5), draw.P(c.X, c.line), draw.P(c.Right(), c.line))
 		for e := int(c.lo); e <= int(c.hi); e++ {
@@ -126,15 +125,15 @@ func (s *scene) ticks(c *scale) {
 }
 
 // tag is the epoch of a cluster, over the ruler or under it.
-func (s *scene) tag(c *scale, x float32, of, epoch int, above bool) draw.Box {
+func (s diagram) tag(c *scale, x float32, of, epoch int, above bool) draw.Box {
 	pair := s.T.State
 	if above {
 		pair = s.T.Plain
 	}
 	w := s.T.Words(c.px).Bold().In(s.T.Pale)
-	text := s.in.Say("mirror.epoch-of", "cluster", cluster.Letter(of), "n", epoch)
-	if lead := epoch - int(s.shownEpoch(&s.lanes[s.link.From])); lead > 0 && s.aboutEpochs() {
-		text = s.in.Say("mirror.epoch-lead", "text", text, "n", lead)
+	text := s.In.Say("mirror.epoch-of", "cluster", cluster.Letter(of), "n", epoch)
+	if lead := epoch - int(s.ShownEpoch(&s.Lanes[s.Link.From])); lead > 0 && s.aboutEpochs() {
+		text = s.In.Say("mirror.epoch-lead", "text", text, "n", lead)
 	}
 	width := w.Width(text) + 14
 	b := draw.B(min(max(x-width/2, c.X-4), c.Right()+4-width), c.line+c.pole, width, w.Px+6)
@@ -147,22 +146,22 @@ func (s *scene) tag(c *scale, x float32, of, epoch int, above bool) draw.Box {
 		s.Rect(b, draw.Fill(pair.Edge).Round(5))
 		s.TextIn(b.Pad(6, 0), text, w)
 	})
-	say := s.in.Say("mirror.epoch-tip", "cluster", cluster.Letter(of), "n", epoch)
-	hit := b.Pad(0, min((b.H-finger)/2, 0))
+	say := s.In.Say("mirror.epoch-tip", "cluster", cluster.Letter(of), "n", epoch)
+	hit := b.Pad(0, min((b.H-sitecanvas.Finger)/2, 0))
 	hit.Y = min(hit.Y, c.Bottom()-hit.H) // what lies outside of the picture cannot be pressed
-	s.Hit(draw.Hit{Box: hit, Line: "select " + s.lanes[of].Node.String(), Tip: say, Say: say})
+	s.Hit(draw.Hit{Box: hit, Line: "select " + s.Lanes[of].Node.String(), Tip: say, Say: say})
 	return b
 }
 
 // next says at which epoch of the source that of the copy is raised.
-func (s *scene) next(c *scale, r *race, above draw.Box) {
-	t := s.in.Theme
+func (s diagram) next(c *scale, r *race, above draw.Box) {
+	t := s.In.Theme
 	w := t.Words(min(c.px, theme.Lead)).In(t.Wait.Edge).Bold()
-	text := s.in.Say("mirror.raise-at", "n", int(r.raise))
+	text := s.In.Say("mirror.raise-at", "n", int(r.raise))
 	width := w.Width(text) + 1
 	at := draw.B(max(c.at(float32(r.raise))-4, above.Right()+8), above.Y, width, above.H)
 	if at.Right() > c.Right()+4 {
-		text = s.in.Say("mirror.raise-at-short", "n", int(r.raise))
+		text = s.In.Say("mirror.raise-at-short", "n", int(r.raise))
 		at.W = w.Width(text) + 1
 	}
 	if r.source <= r.raise && at.Right() <= c.Right()+4 {
@@ -171,35 +170,4 @@ func (s *scene) next(c *scale, r *race, above draw.Box) {
 }
 
 // aboutEpochs reports whether the lesson has asked for the ruler, which is then large.
-func (s *scene) aboutEpochs() bool { return s.in.Cue.Parts.Names(partEpochRuler) }
-
-// drawSiteEpoch draws a site's leader epoch at the start of a row, and then its leader. The epoch
-// flashes as it changes.
-func (s *scene) drawSiteEpoch(l *lane, row draw.Box) {
-	epoch := s.shownEpoch(l)
-	tag := logview.Marker{ID: partSiteEpochs, Tint: stage.Shade(s.T, int(epoch)), Hollow: true,
-		Label: s.in.Say("replicas.epoch", "n", int(epoch)),
-		Names: subject.PartPrefix + "epoch " + subject.PartPrefix + partSiteEpochs}
-	if from, bumped := s.bumpOf(l); bumped {
-		tag.Label = s.in.Say("sites.bumped", "n", int(epoch))
-		row = s.drawBump(from, row, tag.Width(s.T))
-	} else if s.hasElected(l) {
-		tag.Label = s.in.Say("sites.elected", "n", int(epoch))
-	}
-	for _, c := range s.clients {
-		if c.site == l.at && c.awaitedEpoch > epoch {
-			tag.Tint = s.T.Gone
-			tag.Label = s.in.Say("epochs.awaited", "n", int(epoch), "need", int(c.awaitedEpoch))
-		}
-	}
-	if tag.Width(s.T) > row.W {
-		tag.Label = s.in.Say("mirror.epoch", "n", int(epoch))
-	}
-	place, rest := row.CutLeft(tag.Width(s.T), sitePadding)
-	if b := tag.Badge(s.Kit, place.Mid()); l.was != l.epoch {
-		logview.Flash(s.Kit, b.Inset(-logMargin), s.play.T)
-	}
-	if l.up && len(l.followers) > 0 && epoch == l.epoch {
-		logview.Whole(s.Kit, rest, s.T.Words(theme.Body).In(s.T.Pale), s.leads(l))
-	}
-}
+func (s diagram) aboutEpochs() bool { return s.In.Cue.Parts.Names(sitelogs.PartEpochRuler) }

@@ -1,11 +1,10 @@
-package mirror
+package costs
 
 import (
 	"highwater/sim/outage"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
 	"highwater/viz/theme"
-	"highwater/viz/view"
 )
 
 // cost is one column of the failover cost table.
@@ -17,7 +16,7 @@ type cost struct {
 }
 
 // costs lists the columns that are known so far.
-func (s *scene) costs() []cost {
+func (s diagram) costs() []cost {
 	const number = "mirror.bill-number"
 	bill, t := s.bill(), s.T
 	var out []cost
@@ -40,16 +39,16 @@ func (s *scene) costs() []cost {
 	return out
 }
 
-func (s *scene) bill() outage.Bill {
-	if s.in.Mirrors == nil {
+func (s diagram) bill() outage.Bill {
+	if s.In.Mirrors == nil {
 		return outage.Bill{}
 	}
-	return s.in.Mirrors.Bill(s.in.Step.N)
+	return s.In.Mirrors.Bill(s.In.Step.N)
 }
 
 // costTable draws the costs of both kinds of replication. A narrow table has a row for each cost,
 // a wide one a column.
-func (s *scene) costTable(b draw.Box) {
+func (s diagram) costTable(b draw.Box) {
 	list := s.costs()
 	if len(list) == 0 || b.Empty() {
 		return
@@ -57,7 +56,7 @@ func (s *scene) costTable(b draw.Box) {
 	s.At(draw.Back, func() { s.Rect(b, draw.Fill(s.T.Panel).Round(6)) })
 	b = b.Pad(8, 1)
 	cell := func(cost, kind float32) draw.Box {
-		if s.room.wide {
+		if s.IsWide {
 			return draw.B(b.X+cost*b.W/5, b.Y+kind*b.H/3, b.W/5-2, b.H/3)
 		}
 		if kind == 0 {
@@ -66,32 +65,17 @@ func (s *scene) costTable(b draw.Box) {
 		return draw.B(b.X+(kind+1)*b.W/4, b.Y+cost*b.H/5, b.W/4, b.H/5)
 	}
 	w := s.T.Words(min(theme.Body, cell(0, 0).H-4))
-	logview.Whole(s.Kit, cell(0, 1), w.Bold(), s.in.Say("mirror.bill-mirror"))
+	logview.Whole(s.Kit, cell(0, 1), w.Bold(), s.In.Say("mirror.bill-mirror"))
 	logview.Whole(s.Kit, cell(0, 2), w.Bold(), "MirrorMaker 2", "MM2")
 	for i, c := range list {
-		logview.Whole(s.Kit, cell(float32(i+1), 0), w.In(s.T.Mute), s.in.Say(c.heading))
+		logview.Whole(s.Kit, cell(float32(i+1), 0), w.In(s.T.Mute), s.In.Say(c.heading))
 		for j, n := range [2]int64{c.mirror, c.maker} {
 			ink := c.pair.Edge
 			if n == 0 {
 				ink = s.T.Live.Edge
 			}
 			logview.Whole(s.Kit, cell(float32(i+1), float32(j+1)), w.Bold().In(ink),
-				s.in.Say(c.format, "n", n))
+				s.In.Say(c.format, "n", n))
 		}
 	}
-}
-
-// billedMarks count each group's rereads in the copy of one tool, as if the other did not run.
-func (s *scene) billedMarks(l *lane) (list []mark) {
-	for _, group := range s.in.Mirrors.Bill(s.in.Told()).Again {
-		n := group.Mirror
-		if l.source != nil {
-			n = group.Maker
-		}
-		if l.at == s.relays[0].To {
-			list = append(list, mark{id: "reread " + group.Group, tone: view.ToneWait,
-				text: s.in.Say("mirror.reread", "name", group.Group, "n", n)})
-		}
-	}
-	return list
 }

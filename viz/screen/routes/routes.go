@@ -1,12 +1,25 @@
-package mirror
+package routes
 
 import (
 	"highwater/core/record"
 	"highwater/explain/subject"
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/theme"
 )
+
+const nameConnect = subject.PartPrefix + "connect"
+
+// diagram gives a canvas the methods of this package.
+type diagram struct{ *sitecanvas.Canvas }
+
+// DrawProcesses shows where the copying runs.
+func DrawProcesses(c *sitecanvas.Canvas, b draw.Box) { diagram{c}.processes(b) }
+
+// DrawBatches shows what becomes of a batch on its way.
+func DrawBatches(c *sitecanvas.Canvas, b draw.Box) { diagram{c}.batches(b) }
 
 // routes lays out the two ways into the destination: the mirror's and MirrorMaker 2's. They run
 // to the right on a wide stage, and downwards on a narrow one.
@@ -24,8 +37,8 @@ var (
 // acrossLeast is the width from which the routes run to the right.
 const acrossLeast = 600
 
-// routesHeight is the height that the routes need in an area.
-func routesHeight(area draw.Box) float32 {
+// Height is the height that the routes need in an area.
+func Height(area draw.Box) float32 {
 	if area.W >= acrossLeast {
 		return 220
 	}
@@ -41,41 +54,42 @@ func (r routes) place(on route, from, to float32) draw.Box {
 }
 
 // leg draws an arrow along a route, between two shares of its length.
-func (s *scene) leg(r routes, on route, from, to float32, pair theme.Pair) {
-	s.arrow(r.place(on, from, from), r.place(on, to, to), pair.Edge)
+func (s diagram) leg(r routes, on route, from, to float32, pair theme.Pair) {
+	s.ArrowBetween(r.place(on, from, from), r.place(on, to, to), pair.Edge)
 }
 
 // processes draws where the copying runs: in a thread of the destination's broker, or in a Kafka
 // Connect cluster.
-func (s *scene) processes(b draw.Box) {
+func (s diagram) processes(b draw.Box) {
 	const padding = 6
 	// Where each box begins and ends, as a share of the routes' length.
 	const sourceEnd, connectStart, connectEnd, brokerStart = 0.16, 0.23, 0.51, 0.57
 	const threadStart, threadEnd, topicStart = 0.61, 0.78, 0.84
-	say, mine, theirs := s.in.Say, s.T.Flight, s.T.Plain
-	title, rest := b.CutBottom(labelRow+padding, 0)
+	say, mine, theirs := s.In.Say, s.T.Flight, s.T.Plain
+	title, rest := b.CutBottom(sitecanvas.LabelRow+padding, 0)
 	r := routes{rest.Pad(padding, 0)}
 	r.Y, r.H = r.Y+padding, r.H-padding
-	topic := cluster.TopicName(s.in.After, s.topic)
-	s.card(clusterObject(s.link.From), r.place(bothRoutes, 0, sourceEnd), s.T.Plain,
-		say("mirror.cluster", "n", cluster.Letter(s.link.From)), say("mirror.topic", "name", topic))
+	topic := cluster.TopicName(s.In.After, s.Topic)
+	s.Card(sitelogs.ClusterObject(s.Link.From), r.place(bothRoutes, 0, sourceEnd), s.T.Plain,
+		say("mirror.cluster", "n", cluster.Letter(s.Link.From)), say("mirror.topic", "name", topic))
 
 	connect := r.place(makerRoute, connectStart, connectEnd)
-	name, worker := connect.CutTop(min(labelRow+padding, connect.H), 0)
-	s.frame(nameConnect, connect, name, theirs, say("mirror.connect"))
+	name, worker := connect.CutTop(min(sitecanvas.LabelRow+padding, connect.H), 0)
+	s.ProcessFrame(nameConnect, connect, name, theirs, say("mirror.connect"))
 	worker, _ = worker.Pad(padding, 0).CutTop(worker.H-padding, 0)
-	if worker.H >= labelRow {
-		s.card(nameMaker, worker, s.white(theirs), "MirrorMaker 2", say("mirror.worker"))
+	if worker.H >= sitecanvas.LabelRow {
+		s.Card(sitecanvas.NameMaker, worker, s.White(theirs), "MirrorMaker 2", say("mirror.worker"))
 	}
 
 	broker := r.place(bothRoutes, brokerStart, 1).Inset(-padding)
 	title.X, title.W = broker.X, broker.W
-	s.server(s.link.To, broker.Join(title), title, s.destinationBroker(), func() {
-		s.card(subject.NameMirror+" "+nameFetcher, r.place(mirrorRoute, threadStart, threadEnd),
+	s.Server(s.Link.To, broker.Join(title), title, s.DestinationBroker(), func() {
+		s.Card(subject.NameMirror+" "+sitecanvas.NameFetcher,
+			r.place(mirrorRoute, threadStart, threadEnd),
 			mine, say("mirror.bill-mirror"), say("mirror.thread"))
-		s.card(subject.NameLog, r.place(mirrorRoute, topicStart, 1), s.white(mine), topic)
-		s.card(subject.NameLog, r.place(makerRoute, topicStart, 1), s.white(theirs),
-			cluster.TopicName(s.in.After, s.relays[0].Copy))
+		s.Card(subject.NameLog, r.place(mirrorRoute, topicStart, 1), s.White(mine), topic)
+		s.Card(subject.NameLog, r.place(makerRoute, topicStart, 1), s.White(theirs),
+			cluster.TopicName(s.In.After, s.Relays[0].Copy))
 	})
 
 	s.leg(r, mirrorRoute, sourceEnd, threadStart, mine)
@@ -91,8 +105,8 @@ type payload struct {
 }
 
 // firstBatches returns the batches in the first segment of a partition in a cluster.
-func (s *scene) firstBatches(in int, topic int32) []record.Batch {
-	for r := range cluster.AssignedIn(s.in.After, in, topic, s.part) {
+func (s diagram) firstBatches(in int, topic int32) []record.Batch {
+	for r := range cluster.AssignedIn(s.In.After, in, topic, s.Part) {
 		if len(r.Log.Segments) > 0 && len(r.Log.Segments[0].Batches) > 0 {
 			return r.Log.Segments[0].Batches
 		}
@@ -127,13 +141,13 @@ func decompressed(batches []record.Batch) (p payload) {
 }
 
 // batches draws what becomes of the source's batches on each route, with their sizes to scale.
-func (s *scene) batches(b draw.Box) {
+func (s diagram) batches(b draw.Box) {
 	const sourceEnd, openStart, openEnd, copyStart = 0.26, 0.34, 0.63, 0.71
-	say, r, mine, theirs := s.in.Say, routes{b}, s.T.Flight, s.T.Plain
-	original := s.firstBatches(s.link.From, s.topic)
+	say, r, mine, theirs := s.In.Say, routes{b}, s.T.Flight, s.T.Plain
+	original := s.firstBatches(s.Link.From, s.Topic)
 	source, opened := stored(original), decompressed(original)
-	mirrored := stored(s.firstBatches(s.link.To, s.topic))
-	produced := stored(s.firstBatches(s.relays[0].To, s.relays[0].Copy))
+	mirrored := stored(s.firstBatches(s.Link.To, s.Topic))
+	produced := stored(s.firstBatches(s.Relays[0].To, s.Relays[0].Copy))
 	opens, writes := "mirror.decompresses", "mirror.compresses"
 	if source.codec == record.None {
 		opens = "mirror.parses"
@@ -144,25 +158,27 @@ func (s *scene) batches(b draw.Box) {
 	most := max(source.bytes, opened.bytes, mirrored.bytes, produced.bytes, 1)
 	scale := (r.place(makerRoute, openStart, openEnd).W - 2*barMargin) / float32(most)
 	origin := r.place(bothRoutes, 0, sourceEnd)
-	title, held := origin.CutTop(titleRow, 0)
-	s.server(s.link.From, origin, title, s.clusterName(s.link.From), func() {
+	title, held := origin.CutTop(sitecanvas.TitleRow, 0)
+	s.Server(s.Link.From, origin, title, s.ClusterName(s.Link.From), func() {
 		s.payload("", held, s.T.Plain, source, scale)
 	})
-	destination := " " + clusterObject(s.link.To)
-	s.payloadCard(nameMaker, r.place(makerRoute, openStart, openEnd), theirs, opened, scale,
+	destination := " " + sitelogs.ClusterObject(s.Link.To)
+	s.payloadCard(sitecanvas.NameMaker, r.place(makerRoute, openStart, openEnd), theirs, opened,
+		scale,
 		"MirrorMaker 2", say(opens))
-	s.payloadCard(nameMaker+destination, r.place(makerRoute, copyStart, 1), theirs, produced, scale,
-		s.routeTitle("MirrorMaker 2", s.relays[0].To), say(writes))
+	s.payloadCard(sitecanvas.NameMaker+destination, r.place(makerRoute, copyStart, 1), theirs,
+		produced, scale,
+		s.routeTitle("MirrorMaker 2", s.Relays[0].To), say(writes))
 	s.payloadCard(subject.NameMirror+destination, r.place(mirrorRoute, copyStart, 1), mine,
-		mirrored, scale, s.routeTitle(say("mirror.bill-mirror"), s.link.To), say("mirror.as-is"))
+		mirrored, scale, s.routeTitle(say("mirror.bill-mirror"), s.Link.To), say("mirror.as-is"))
 	s.leg(r, mirrorRoute, sourceEnd, copyStart, mine)
 	s.leg(r, makerRoute, sourceEnd, openStart, theirs)
 	s.leg(r, makerRoute, openEnd, copyStart, theirs)
 }
 
 // routeTitle names a tool and the cluster that it writes to.
-func (s *scene) routeTitle(tool string, destination int) string {
-	return s.in.Say("mirror.route-to", "tool", tool, "cluster", cluster.Letter(destination))
+func (s diagram) routeTitle(tool string, destination int) string {
+	return s.In.Say("mirror.route-to", "tool", tool, "cluster", cluster.Letter(destination))
 }
 
 // The sizes of a payload's bar, in points.
@@ -170,30 +186,30 @@ const barHeight, barMargin = 14, 8
 
 // payloadCard draws a card that ends with a payload's codec, its size and a bar of so many points
 // a byte. A low card keeps its title and the size.
-func (s *scene) payloadCard(object string, b draw.Box, pair theme.Pair, p payload, scale float32,
+func (s diagram) payloadCard(object string, b draw.Box, pair theme.Pair, p payload, scale float32,
 	lines ...string) {
 	s.At(draw.Boxes, func() { s.Rect(b, pair.Style(1.4, 6)) })
 	s.payload(object, b, pair, p, scale, lines...)
 }
 
 // payload writes the content of such a card.
-func (s *scene) payload(object string, b draw.Box, pair theme.Pair, p payload, scale float32,
+func (s diagram) payload(object string, b draw.Box, pair theme.Pair, p payload, scale float32,
 	lines ...string) {
 	if p.bytes == 0 {
-		s.describe(object, b, lines, func() { s.lines(b, lines...) })
+		s.Describe(object, b, lines, func() { s.CardLines(b, lines...) })
 		return
 	}
-	size := s.in.Say("mirror.size", "n", p.bytes)
+	size := s.In.Say("mirror.size", "n", p.bytes)
 	if p.codec != record.None {
 		size = p.codec.String() + " · " + size
 	}
 	rows := float32(len(lines) + 1)
-	if b.H < rows*cardLine && len(lines) > 1 {
+	if b.H < rows*sitecanvas.CardLine && len(lines) > 1 {
 		lines, rows = lines[:1], 2
 	}
 	text := b
-	if b.H >= rows*cardLine+barHeight+barMargin {
-		height := min(rows*cardLineMost+barHeight+barMargin, b.H)
+	if b.H >= rows*sitecanvas.CardLine+barHeight+barMargin {
+		height := min(rows*sitecanvas.CardLineMost+barHeight+barMargin, b.H)
 		var bar draw.Box
 		bar, text = b.Pad(0, (b.H-height)/2).CutBottom(barHeight+barMargin, 0)
 		width := max(min(float32(p.bytes)*scale, b.W-2*barMargin), 2)
@@ -201,5 +217,5 @@ func (s *scene) payload(object string, b draw.Box, pair theme.Pair, p payload, s
 		s.At(draw.Fx, func() { s.Rect(bar, draw.Fill(pair.Edge).Round(2)) })
 	}
 	lines = append(lines, size)
-	s.describe(object+" "+nameBatch, b, lines, func() { s.lines(text, lines...) })
+	s.Describe(object+" "+sitecanvas.NameBatch, b, lines, func() { s.CardLines(text, lines...) })
 }

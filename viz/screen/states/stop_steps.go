@@ -1,14 +1,15 @@
-package mirror
+package states
 
 import (
 	"fmt"
 
-	"highwater/core/event"
 	"highwater/core/eventview"
 	"highwater/core/mirror"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logrow"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/view"
 )
 
@@ -22,31 +23,10 @@ type stopStep struct {
 // The number of a stop's steps, and the height of each with its gap, in points.
 const stopStepCount, stopStepPitch = 5, 23
 
-func stopStepsPart() part {
-	return part{Name: partStopSteps, Size: stopStepCount*stopStepPitch + partsApart,
-		Priority: keepMachine, Draw: (*scene).drawStopSteps}
-}
-
-// latestStop finds the notes with which the latest stop began and saved its position. Either is nil
-// until it is written.
-func (s *scene) latestStop() (began, saved *view.Note) {
-	for _, n := range s.notes(s.link) {
-		switch state := mirror.State(n.To); {
-		case n.Kind == event.MirrorEnds:
-			saved = n.Note
-		case n.Kind == event.MirrorState && state == mirror.Stopping:
-			began, saved = n.Note, nil
-		case n.Kind == event.MirrorState && state == mirror.LogAlignment:
-			began, saved = nil, nil
-		}
-	}
-	return began, saved
-}
-
 // stopSteps reads from the destination how far its stop has come.
-func (s *scene) stopSteps() [stopStepCount]stopStep {
+func (s diagram) stopSteps() [stopStepCount]stopStep {
 	const fetcher, position, epoch, abort, reset = 0, 1, 2, 3, 4
-	say, l := s.in.Say, &s.lanes[s.link.To]
+	say, l := s.In.Say, &s.Lanes[s.Link.To]
 	steps := [...]stopStep{
 		fetcher:  {title: say("sites.step-fetcher")},
 		position: {title: say("sites.step-position")},
@@ -54,7 +34,7 @@ func (s *scene) stopSteps() [stopStepCount]stopStep {
 		abort:    {title: say("sites.step-abort")},
 		reset:    {title: say("sites.step-reset")},
 	}
-	began, saved := s.latestStop()
+	began, saved := s.LatestStop()
 	if began == nil {
 		return steps
 	}
@@ -65,11 +45,11 @@ func (s *scene) stopSteps() [stopStepCount]stopStep {
 	end := eventview.MirrorEnds(&saved.Event)
 	firstEpoch := eventview.MirrorState(&began.Event).LeaderEpoch
 	steps[position].result = say("mirror.ends", "n", end.Offset, "epoch", end.LeaderEpoch)
-	if int64(l.was) > firstEpoch {
-		steps[epoch].result = fmt.Sprint(firstEpoch, " → ", l.was)
+	if int64(l.EpochBefore) > firstEpoch {
+		steps[epoch].result = fmt.Sprint(firstEpoch, " → ", l.EpochBefore)
 	}
 	for offset := end.Offset; offset < l.Now.EndOffset && steps[reset].result == ""; offset++ {
-		switch r := logrow.RecordAt(s.in, l.Now, offset); {
+		switch r := logrow.RecordAt(s.In, l.Now, offset); {
 		case r == nil:
 		case r.Kind == view.KindAbort:
 			steps[abort].result = say("table.abort")
@@ -81,26 +61,33 @@ func (s *scene) stopSteps() [stopStepCount]stopStep {
 }
 
 // drawStopSteps lists the steps of a stop, each with what it has left behind.
-func (s *scene) drawStopSteps(b draw.Box) {
+func (s diagram) drawStopSteps(b draw.Box) {
 	const widest = 440
-	if s.link == nil || !s.in.Cue.Parts.Names(partStopSteps) {
+	if s.Link == nil || !s.In.Cue.Parts.Names(sitelogs.PartStopSteps) {
 		return
 	}
-	_, b = b.Pad(max(b.W-widest, 0)/2, 0).CutTop(partsApart, 0)
+	_, b = b.Pad(max(b.W-widest, 0)/2, 0).CutTop(sitecanvas.PartsApart, 0)
 	steps, latest := s.stopSteps(), -1
 	for i, step := range steps {
-		if step.result != "" && s.mirrorState() != mirror.Stopped {
+		if step.result != "" && s.MirrorState() != mirror.Stopped {
 			latest = i
 		}
 	}
-	logview.Part(s.Kit, partStopSteps, b, func() {
+	logview.Part(s.Kit, sitelogs.PartStopSteps, b, func() {
 		for i, step := range steps {
 			row := draw.B(b.X, b.Y+float32(i*stopStepPitch), b.W, stopStepPitch).Pad(0, 1)
 			style, words := s.progressLook(s.T.State, step.result != "", i == latest)
 			s.At(draw.Boxes, func() { s.Rect(row, style) })
-			result, title := row.Pad(sitePadding, 0).CutRight(words.Bold().Width(step.result)+1, 0)
+			result, title := row.Pad(sitecanvas.SitePadding,
+				0).CutRight(words.Bold().Width(step.result)+1, 0)
 			logview.Whole(s.Kit, title, words, fmt.Sprint(i+1, ". ", step.title))
 			logview.Whole(s.Kit, result, words.Bold(), step.result)
 		}
 	})
 }
+
+// StopStepsHeight is what their list needs, in points.
+const StopStepsHeight = stopStepCount*stopStepPitch + sitecanvas.PartsApart
+
+// DrawStopSteps lists them, if the stop names that part.
+func DrawStopSteps(c *sitecanvas.Canvas, b draw.Box) { diagram{c}.drawStopSteps(b) }

@@ -1,4 +1,4 @@
-package mirror
+package costs
 
 import (
 	"highwater/core/api"
@@ -8,41 +8,34 @@ import (
 	"highwater/viz/cluster"
 	"highwater/viz/draw"
 	"highwater/viz/parts/logview"
+	"highwater/viz/parts/sitecanvas"
+	"highwater/viz/parts/sitelogs"
 	"highwater/viz/parts/verdict"
 	"highwater/viz/theme"
 	"highwater/viz/view"
 )
 
-// showsCosts reports whether the stop has the strip of loss and downtime or, where both kinds of
+// diagram gives a canvas the methods of this package.
+type diagram struct{ *sitecanvas.Canvas }
+
+// Draw does nothing unless the stop Shows them.
+func Draw(c *sitecanvas.Canvas, b draw.Box) { diagram{c}.drawCosts(b) }
+
+// Shows reports whether the stop has the strip of loss and downtime or, where both kinds of
 // replication run, their table.
-func (s *scene) showsCosts() bool {
-	return s.in.Cue.Parts.Names(partCosts) || s.comparesTools() && s.in.Cue.Parts.Shows(partCosts)
+func Shows(s *sitelogs.Sites) bool {
+	return s.In.Cue.Parts.Names(sitelogs.PartCosts) || s.ComparesTools() &&
+		s.In.Cue.Parts.Shows(sitelogs.PartCosts)
 }
 
-func (s *scene) comparesTools() bool { return s.link != nil && s.relays != nil && !s.isLive() }
-
-func (p *planner) costsPart() part {
-	const tableRows, tableRowsNarrow = 3, 5
-	const strip = partsApart + labelRow + logview.BarHeight
-	row := part{Name: partCosts, Size: strip + labelRow, Least: strip, Priority: keepCosts,
-		Draw: (*scene).drawCosts}
-	if p.anyStop((*scene).comparesTools) {
-		row.Size, row.Least = tableRowsNarrow*labelRow+partsApart, 0
-		if p.wide {
-			row.Size = tableRows*labelRow + 2*partsApart
-		}
-	}
-	return row
-}
-
-func (s *scene) drawCosts(b draw.Box) {
-	if !s.showsCosts() || s.in.Cue.Question && s.comparesTools() {
+func (s diagram) drawCosts(b draw.Box) {
+	if !Shows(s.Sites) || s.In.Cue.Question && s.ComparesTools() {
 		return
 	}
-	_, b = b.CutTop(partsApart, 0)
-	logview.Part(s.Kit, partCosts, b, func() {
-		switch all := s.account().switchovers; {
-		case s.comparesTools():
+	_, b = b.CutTop(sitecanvas.PartsApart, 0)
+	logview.Part(s.Kit, sitelogs.PartCosts, b, func() {
+		switch all := s.Account().Switchovers; {
+		case s.ComparesTools():
 			s.costTable(b)
 		case len(all) > 0:
 			s.drawSwitchover(b, all[len(all)-1])
@@ -56,43 +49,43 @@ func (s *scene) drawCosts(b draw.Box) {
 func isBrief(span api.Span) bool { return span < api.Second/2 }
 
 // seconds writes a time in whole seconds. The sandbox writes it as its card does.
-func (s *scene) seconds(span api.Span) string {
+func (s diagram) seconds(span api.Span) string {
 	whole := (span + api.Second/2) / api.Second
 	switch {
 	case isBrief(span):
-		return s.in.Say("sites.under-second")
-	case s.isLive():
-		return s.in.Say("mirror.bill-time", "n", (whole * api.Second).MS())
+		return s.In.Say("sites.under-second")
+	case s.IsLive():
+		return s.In.Say("mirror.bill-time", "n", (whole * api.Second).MS())
 	case span >= 2*api.Minute:
-		return s.in.Say("mirror.bill-time", "n", span.MS())
+		return s.In.Say("mirror.bill-time", "n", span.MS())
 	}
-	return s.in.Say("sites.seconds", "n", int64(whole))
+	return s.In.Say("sites.seconds", "n", int64(whole))
 }
 
 // drawRisk says what the failure of the writing site would cost now.
-func (s *scene) drawRisk(b draw.Box) {
-	risk := s.account().risks[s.told().WritingSite()]
-	o := subject.Outcome{Text: s.in.Say("sites.risk-none"),
-		Note: s.in.Say("sites.if-fails", "site", cluster.Letter(s.told().WritingSite()))}
-	onlyInTransit := s.scale() > 1 && risk.Records == 1 && risk.Span < api.Second
+func (s diagram) drawRisk(b draw.Box) {
+	risk := s.Account().Risks[s.Told().WritingSite()]
+	o := subject.Outcome{Text: s.In.Say("sites.risk-none"),
+		Note: s.In.Say("sites.if-fails", "site", cluster.Letter(s.Told().WritingSite()))}
+	onlyInTransit := s.Scale() > 1 && risk.Records == 1 && risk.Span < api.Second
 	if risk.Records > 0 && !onlyInTransit {
 		o.Tone = subject.Warn
-		o.Text = s.in.Say("sites.risk", "n", risk.Records*s.scale(), "time", s.seconds(risk.Span))
+		o.Text = s.In.Say("sites.risk", "n", risk.Records*s.Scale(), "time", s.seconds(risk.Span))
 		if isBrief(risk.Span) {
-			o.Text = s.in.Say("sites.risk-brief", "n", risk.Records*s.scale())
+			o.Text = s.In.Say("sites.risk-brief", "n", risk.Records*s.Scale())
 		}
-	} else if s.scale() > 1 { // fewer are not simulated
-		o.Text = s.in.Say("sites.risk-under", "n", s.scale())
+	} else if s.Scale() > 1 { // fewer are not simulated
+		o.Text = s.In.Say("sites.risk-under", "n", s.Scale())
 	}
 	verdict.Write(s.Kit, o, b)
 }
 
 // drawSwitchover draws one line of time: the writes that were not copied, the failure, and the time
 // without writes. Both sides have one scale, as far as their words allow.
-func (s *scene) drawSwitchover(b draw.Box, over world.Switchover) {
+func (s diagram) drawSwitchover(b draw.Box, over world.Switchover) {
 	const end, lossShare = 26, 0.4
-	say := s.in.Say
-	heads, rest := b.CutTop(labelRow, 0)
+	say := s.In.Say
+	heads, rest := b.CutTop(sitecanvas.LabelRow, 0)
 	bar, feet := rest.CutTop(logview.BarHeight, 1)
 	before, after := bar.CutLeft(float32(bar.W*lossShare), 0)
 	perTime := min((before.W-end)/float32(max(over.MissingFor, api.Second)),
@@ -112,8 +105,8 @@ func (s *scene) drawSwitchover(b draw.Box, over world.Switchover) {
 		segment("resumed", resumed, s.T.Site(over.To), say("sites.writes-in", "site", to), to)
 	}
 	words := s.T.Words(theme.Lead).Bold()
-	left, right := heads.CutLeft(before.W-sitePadding, 2*sitePadding)
-	n, span := over.Missing*s.scale(), s.seconds(over.MissingFor)
+	left, right := heads.CutLeft(before.W-sitecanvas.SitePadding, 2*sitecanvas.SitePadding)
+	n, span := over.Missing*s.Scale(), s.seconds(over.MissingFor)
 	gone := words.In(s.T.Gone.Edge).At(draw.End)
 	switch {
 	case n > 0 && isBrief(over.MissingFor):
@@ -131,7 +124,7 @@ func (s *scene) drawSwitchover(b draw.Box, over world.Switchover) {
 		s.Line(draw.Edge(s.T.Ink, 2.5), draw.P(after.X, heads.Y+2), draw.P(after.X, feet.Y))
 	})
 	event := say("sites.fails", "site", from)
-	if feet.H >= textLeast-1 {
+	if feet.H >= sitecanvas.TextLeast-1 {
 		if over.FailedAt == 0 {
 			event = say("sites.last-write", "site", from)
 		}
@@ -141,15 +134,15 @@ func (s *scene) drawSwitchover(b draw.Box, over world.Switchover) {
 }
 
 // longestDowntime is the greatest of the scene, so that its bar grows on a scale that holds still.
-func (s *scene) longestDowntime() api.Span {
-	type key struct{ room *layout }
-	if s.isLive() {
+func (s diagram) longestDowntime() api.Span {
+	type key struct{ first *sitelogs.Sites }
+	if s.IsLive() {
 		return api.Minute
 	}
-	return view.Once(s.in, key{room: s.room}, func() api.Span {
+	return view.Once(s.In, key{first: s.Stops[0]}, func() api.Span {
 		longest := 10 * api.Second
-		for _, stop := range s.room.stops {
-			if all := stop.account().switchovers; len(all) > 0 {
+		for _, stop := range s.Stops {
+			if all := stop.Account().Switchovers; len(all) > 0 {
 				longest = max(longest, all[len(all)-1].Downtime)
 			}
 		}

@@ -1,0 +1,3 @@
+// Package synced draws the table of what a mirror keeps equal beside the records: topics, configs
+// and ACLs.
+package synced
