@@ -31,7 +31,7 @@ var (
 	Retries = &Layer{Best: subject.Requests, logs: Sequences.logs, flow: Sequences.flow,
 		requests: []string{"requests", "producer-state", "order"}, Until: event.SendDone}
 	Sequences = &Layer{logs: []string{"producer-state", "acks"}, flow: []string{"acks"},
-		requests: []string{"producer-state"}}
+		requests: []string{"producer-state"}, Hidden: []string{"clients"}}
 	Transactions = &Layer{logs: []string{"transactions", "watermarks", "positions"},
 		flow: []string{"transactions"}}
 	Cleaner = &Layer{logs: []string{"segments", "configs"},

@@ -14,11 +14,11 @@ import (
 type Run struct {
 	stage.Column
 	Site int
-	// only is set if no other site has them.
+	// IsOnly is set if no other site has them.
 	IsOnly bool
-	// duplicate is set if the log had them already.
+	// IsDuplicate is set if the log had them already.
 	IsDuplicate bool
-	// sourceOffset is where a copy by MirrorMaker 2 has them from, or -1.
+	// SourceOffset is where a copy by MirrorMaker 2 has them from, or -1.
 	SourceOffset int64
 }
 

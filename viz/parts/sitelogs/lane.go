@@ -17,19 +17,19 @@ import (
 // Lane is a log in a site: that of a partition's leader, or of one replica.
 type Lane struct {
 	strip.Log
-	// id tells it from the other logs of its site.
+	// ID tells it from the other logs of its site.
 	ID string
-	// replica is set if each broker has a lane, and follows for all but the leader's.
+	// IsReplica is set if each broker has a lane, and Follows for all but the leader's.
 	IsReplica, Follows bool
-	// runs are its records after the step that plays, and earlier those before it.
+	// Runs are its records after the step that plays, and Earlier those before it.
 	Runs, Earlier []Run
-	// relay is the MirrorMaker that writes it, and source what that reads; both may be nil.
+	// Relay is the MirrorMaker that writes it, and Source what that reads; both may be nil.
 	Relay  *cluster.Relay
 	Source *Lane
-	// family is the site whose offsets its axis has. Its own are lower by shift.
+	// Family is the site whose offsets its axis has. Its own are lower by Shift.
 	Family int
 	Shift  int64
-	// surplus is how many columns after their originals the latest copies stand in the sandbox.
+	// Surplus is how many columns after their originals the latest copies stand in the sandbox.
 	Surplus int64
 
 	Site               int
@@ -38,10 +38,11 @@ type Lane struct {
 	Copy               *cluster.Mirror // what makes a copy of it, nil if nothing ever did
 	Followers          []Follower
 	Readers            []logrow.Reader
-	// cutFrom and cutTo are where the log ended before it was cut, and where it was cut.
+	// CutFrom and CutTo are where the log ended before it was cut, and where it was cut.
 	CutFrom, CutTo int64
 }
 
+// Follower is a replica that may have no lane of its own.
 type Follower struct {
 	Node api.NodeID
 	IsUp bool

@@ -199,7 +199,8 @@ func (s *scene) drawWires(c *client, b draw.Box) {
 // uses reports whether a client writes or reads a log of its site.
 func (s *scene) uses(c *client, l *sitelogs.Lane) bool {
 	if !c.reads || len(s.Relays) == 0 {
-		return l.Source == nil || !s.Lanes[l.Site].IsMade
+		isOwn := func(r sitelogs.Run) bool { return r.Site == l.Site }
+		return l.Source == nil || l.Topic == s.Topic || slices.ContainsFunc(l.Runs, isOwn)
 	}
 	return slices.ContainsFunc(l.Readers,
 		func(r logrow.Reader) bool { return s.consumerOf(r.Client) == c.id })
