@@ -16,6 +16,8 @@ import (
 // cause is where a history's result was decided, and what shows that.
 type cause struct {
 	*choice.Layer
+	// beside is the layer of a harm that has come about between two clusters. It may be nil.
+	beside *choice.Layer
 	// step is known only once the history has been played.
 	step   int
 	broker api.NodeID
@@ -48,7 +50,7 @@ func (r *Run) AtCause(harm *world.Damage, reason why.Why) *Run {
 	for i := 0; p != nil && c.Best == subject.Logs && !isOneLog && i < len(p.Replicas); i++ {
 		start.Scene.Cast.Brokers = append(start.Scene.Cast.Brokers, p.Replicas[i].String())
 	}
-	start.Picture, start.Focus = c.picture(c.Best, c.Layer), ""
+	start.Picture, start.Focus = c.picture(c.Best, c.Layer, c.beside), ""
 	start.Picture.Hide = append(start.Picture.Hide, c.Hidden...)
 	if key, isHarmed := c.firstKey(); isHarmed && c.Best == subject.Sites { // offsets may differ
 		start.Picture.Subject = &subject.Subject{Keys: []subject.Key{{Name: key}}}
@@ -94,7 +96,7 @@ func causeOfHarm(w *world.World, harm *world.Damage) *cause {
 	c := &cause{Layer: choice.OfHarm(harm), tp: tp, harm: harm,
 		broker: cmp.Or(p.Leader, p.Replicas[0])}
 	if len(w.Clusters) > 1 {
-		c.Layer = choice.Copy
+		c.Layer, c.beside = choice.Copy, c.Layer
 	}
 	return c
 }

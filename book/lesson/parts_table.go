@@ -99,6 +99,11 @@ var partsByScreen = []struct {
 			"‡ all partitions of the cast's topics, each under its name; at most 12"},
 	}},
 	{[]string{"mirror"}, []part{
+		{"segments", asSpan, "‡ each segment of each log, with an age of an hour or more"},
+		{"cleaner", asSpan, "‡ how far each compacted log is compacted"},
+		{"transactions", asSpan, "‡ a bar for each transaction, as each log has it"},
+		{"producer-state", asChip, "‡ each record's sequence number, in each log that has one"},
+		{"table", asTable, "‡ what a new consumer would read from each log"},
 		{"epoch-ruler", asSpan, "the distance between the two clusters' leader epochs"},
 		{"mirror-states", asChip, "the mirror's states"},
 		{"retries", aroundStage, "a failed mirror's attempts to go on, on the time strip"},

@@ -33,12 +33,13 @@ var (
 	Sequences = &Layer{logs: []string{"producer-state", "acks"}, flow: []string{"acks"},
 		requests: []string{"producer-state"}, Hidden: []string{"clients"}}
 	Transactions = &Layer{logs: []string{"transactions", "watermarks", "positions"},
-		flow: []string{"transactions"}}
+		flow: []string{"transactions"}, sites: []string{"transactions"}}
 	Cleaner = &Layer{logs: []string{"segments", "configs"},
-		flow: []string{"cleaner", "segments"}, IsOfOneLog: true}
-	Tombstones = &Layer{logs: []string{"tombstones", "table"}, flow: []string{"cleaner"}}
-	Bounds     = &Layer{logs: []string{"mtro", "cleaner", "tombstones"}, flow: []string{"cleaner"}}
-	Offsets    = &Layer{Best: subject.Flow, logs: []string{"positions"},
+		flow: []string{"cleaner", "segments"}, sites: []string{"cleaner"}, IsOfOneLog: true}
+	Tombstones = &Layer{logs: []string{"tombstones", "table"}, flow: []string{"cleaner"},
+		sites: []string{"cleaner", "table"}}
+	Bounds  = &Layer{logs: []string{"mtro", "cleaner", "tombstones"}, flow: []string{"cleaner"}}
+	Offsets = &Layer{Best: subject.Flow, logs: []string{"positions"},
 		flow: []string{"positions", "commits", "client-details"}, sites: []string{"positions"},
 		Until: event.OffsetCommitted}
 	Copy = &Layer{Best: subject.Sites, sites: []string{"tiles", "losses", "positions"}}
@@ -53,8 +54,8 @@ var (
 
 // inFiles has the settings that are in force, so its picture ends where one changes.
 func inFiles(parts ...string) *Layer {
-	return &Layer{logs: append(parts, "segments"), flow: []string{"segments"}, IsOfOneLog: true,
-		Until: event.ConfigSet}
+	return &Layer{logs: append(parts, "segments"), flow: []string{"segments"},
+		sites: []string{"segments"}, IsOfOneLog: true, Until: event.ConfigSet}
 }
 
 // Parts are those that show some layers in an arrangement. Any of the layers may be nil.

@@ -49,6 +49,8 @@ type layout struct {
 	seats   []seat
 	// writers and readers are the places of the clients.
 	writers, readers places
+	// layerParts has each row that the layers add to some log.
+	layerParts table
 	// under has the rows below the sites.
 	under    table
 	notice   draw.Box
@@ -134,7 +136,8 @@ func (s *scene) stops() (list []*scene) {
 // planner makes a layout.
 type planner struct {
 	*layout
-	in *view.Input
+	in      *view.Input
+	layered map[logKey][]stage.Row
 }
 
 func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
@@ -147,6 +150,7 @@ func layOut(in *view.Input, stops []*scene, area draw.Box) *layout {
 		p.sites = append(p.sites, s.Sites)
 	}
 	p.listSeats()
+	p.listLayerRows()
 	p.writers, p.readers = p.placesOf(false), p.placesOf(true)
 	plan := p.arrange(area)
 	lacking := plan.Lacking

@@ -146,7 +146,7 @@ func (p *planner) table() table {
 		}
 		rows = append(rows, p.feet(site)...)
 	}
-	for _, row := range p.siteParts() {
+	for _, row := range append(p.siteParts(), p.layerParts...) {
 		row.Count = counts[row.Name]
 		rows = append(rows, onlyIf(row.Count > 0, row))
 	}
@@ -294,6 +294,7 @@ func (p *planner) rowsOf(site int) []rowKey {
 		isCopy := func(*scene, *sitelogs.Lane) bool { return p.copiers != nil && site > 0 }
 		add(rowCopyName, isCopy)
 		add(rowEpochFlag, (*scene).hasEpochFlag)
+		keys = append(keys, p.layerKeys(logKey{site: site, id: id}, true)...)
 		add(rowOffsets, func(s *scene, l *sitelogs.Lane) bool {
 			hasTiles := p.tiles != nil && p.tiles.named && (i == 0 || !l.IsReplica)
 			return s.Scale() == 1 && (site+i == 0 || l.Source != nil || hasTiles)
@@ -314,6 +315,7 @@ func (p *planner) rowsOf(site int) []rowKey {
 		})
 		add(partEpochs,
 			func(s *scene, _ *sitelogs.Lane) bool { return s.showsEpochs() || s.selectsRecord() })
+		keys = append(keys, p.layerKeys(logKey{site: site, id: id}, false)...)
 		keys = append(keys, rowKey{part: footOf(site, id), log: id})
 	}
 	if visited && clientsLast {

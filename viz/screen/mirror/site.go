@@ -240,6 +240,7 @@ func (s *scene) drawLog(words ui.Kit, l *sitelogs.Lane) {
 	default:
 		s.drawCells(l, row)
 	}
+	s.drawLayers(words, l, row.Box)
 	s.flags(l, row, y.logRow(l, partWatermarks))
 	if s.hasPointerRow(l) {
 		onFloor := *row

@@ -44,7 +44,11 @@ func (b *draft) addCleaner() {
 	if b.columns != nil && !b.isFiled {
 		b.log.Visit = b.visit()
 	}
-	if b.in.Cue.Parts.Names(partCleaner) && len(b.rounds) == 0 && l.After.Config.Compact {
+	b.addCompacted()
+}
+
+func (b *draft) addCompacted() {
+	if b.in.Cue.Parts.Names(partCleaner) && len(b.rounds) == 0 && b.lane.After.Config.Compact {
 		b.add(compactedRow, b.compacted())
 	}
 }

@@ -22,6 +22,8 @@ type layer struct {
 	// onWindow and onWindows do the same where the logs scroll.
 	onWindow  func(*draft)
 	onWindows func(*partition, *stage.Model)
+	// onSite adds the marks of a log in a picture of sites, if a stop names the first of its parts.
+	onSite func(*draft)
 	// differs reports whether two logs with the same records get other marks, and so need a host
 	// each.
 	differs func(a, b *log.Log) bool
@@ -35,19 +37,22 @@ var layers = []layer{
 	{onWindows: (*partition).addLosses},
 	{parts: []string{partEpochs}, onLog: (*draft).addEpochs},
 	{parts: []string{partSequences}, onLog: (*draft).addSequences, differs: rememberOtherwise,
-		onWindow: (*draft).addSequences, onWindows: (*partition).addRemembered},
+		onWindow: (*draft).addSequences, onWindows: (*partition).addRemembered,
+		onSite: (*draft).addSequences},
 	{parts: []string{partTransactions, partProducerEpochs, partProducerTimer, partCoordinator},
-		onLog: (*draft).addTransactions, onWindow: (*draft).addLSO},
+		onLog: (*draft).addTransactions, onWindow: (*draft).addLSO,
+		onSite: (*draft).addTransactionRows},
 	{parts: []string{partCleaner}, isImplied: true, onLog: (*draft).addCleaner,
-		differs: areCompactedOtherwise, onWindow: (*draft).addCleanedBar},
+		differs: areCompactedOtherwise, onWindow: (*draft).addCleanedBar,
+		onSite: (*draft).addCompacted},
 	{parts: []string{partMTRO, partMXRO, partReports}, onLog: (*draft).addBounds,
 		onPartition: (*partition).addBounds, onWindows: (*partition).addMTRO},
 	{parts: []string{partPositions}, isImplied: true, onLog: (*draft).addPointers,
 		onWindow: (*draft).addGroupPointers},
 	{parts: subject.FileParts, isImplied: true, onLog: (*draft).addSegments, differs: rollOtherwise,
-		onWindow: (*draft).addSegmentsInWindow},
+		onWindow: (*draft).addSegmentsInWindow, onSite: (*draft).addSegmentsInWindow},
 	{isImplied: true, onPartition: (*partition).addRemoteTier},
-	{parts: []string{partTable}, onLog: (*draft).addTable},
+	{parts: []string{partTable}, onLog: (*draft).addTable, onSite: (*draft).addTable},
 }
 
 // The optional parts, by their names in show= and hide=.

@@ -20,12 +20,16 @@ type layer struct{ part, mark string }
 
 // screen is a way to arrange the stage, with the layers that an author can name on it.
 type screen struct {
-	name   string
-	layers []layer
+	name     string
+	layers   []layer
+	clusters []cluster
 }
 
-var screens = []screen{{name: "replicas", layers: replicaLayers},
-	{name: "cluster", layers: flowLayers}}
+var screens = []screen{
+	{name: "replicas", layers: replicaLayers, clusters: clusters},
+	{name: "cluster", layers: flowLayers, clusters: clusters},
+	{name: "mirror", layers: siteLayers, clusters: pairsOfSites},
+}
 
 var flowLayers = []layer{
 	{part: "followers", mark: "b1"},
@@ -53,16 +57,34 @@ var replicaLayers = []layer{
 	{part: "table", mark: "table"},
 }
 
+var siteLayers = []layer{
+	{part: "segments", mark: "segment-"},
+	{part: "cleaner", mark: "compacted"},
+	{part: "transactions", mark: "transaction "},
+	{part: "producer-state", mark: "seq-"},
+	{part: "table", mark: "table"},
+	{part: "tiles", mark: "orders-0"},
+}
+
 // cluster is one on which every pair of layers is drawn.
 type cluster struct {
 	name                string
 	brokers, partitions int
+	// copier is the command that copies its topic to a second cluster, if there is one.
+	copier string
 }
 
 var clusters = []cluster{
 	{name: "one broker", brokers: 1, partitions: 1},
 	{name: "three replicas", brokers: 3, partitions: 1},
 	{name: "two partitions", brokers: 2, partitions: 2},
+}
+
+var pairsOfSites = []cluster{
+	{name: "a mirror", brokers: 1, partitions: 1,
+		copier: "mirror m start from=1 on=2 topics=(orders)"},
+	{name: "MirrorMaker 2", brokers: 3, partitions: 1,
+		copier: "mirrormaker m from=1 on=2 topics=(orders)"},
 }
 
 // lesson gives every layer something to show: a rolled and compacted segment, a committed and an
@@ -75,6 +97,10 @@ func (c cluster) lesson(screen string, parts ...string) string {
 	if c.partitions > 1 {
 		parts = append(parts, "partition-names")
 	}
+	var second string
+	if c.copier != "" {
+		second = "cluster brokers=1 mirror.version=1\n" + c.copier
+	}
 	return fmt.Sprintf(`lesson id=pair screen=%s
 en: Two layers
 ru: Два слоя
@@ -83,11 +109,12 @@ scene both
 en: Both
 ru: Оба
 
-cluster brokers=%d compaction=%s
+cluster brokers=%d compaction=%s mirror.version=1
 topic orders partitions=%d replicas=%d cleanup.policy=compact segment.ms=10000 \
   min.cleanable.dirty.ratio=0.01
 producer shop
 producer bank transactional.id=bank
+%s
 consumer billing orders group=billing isolation.level=read_committed auto.offset.reset=earliest
 produce shop orders partition=0 records=(alice=1, alice=2)
 produce shop orders partition=%d key=carol value=3
@@ -105,7 +132,7 @@ wait 30s
 say at=open why=none
 en: Open.
 ru: Открыта.
-`, screen, c.brokers, compaction, c.partitions, c.brokers, c.partitions-1,
+`, screen, c.brokers, compaction, c.partitions, c.brokers, second, c.partitions-1,
 		strings.Join(parts, ", "))
 }
 
@@ -130,7 +157,7 @@ func TestEveryPairOfLayersIsDrawnWholeOnEveryCluster(t *testing.T) {
 
 func (on screen) checkPairs(t *testing.T) {
 	looks := []string{"lang=en&theme=light", "lang=ru&theme=dark"}
-	for n, c := range clusters {
+	for n, c := range on.clusters {
 		for i, first := range on.layers {
 			for j, second := range on.layers[:i] {
 				t.Run(c.name+"/"+first.part+"+"+second.part, func(t *testing.T) {

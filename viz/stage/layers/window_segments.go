@@ -38,7 +38,7 @@ func (b *draft) addSegmentsInWindow() {
 		first = i + 1
 	}
 	row := segmentRow
-	if b.flow.isWhole {
+	if b.flow != nil && b.flow.isWhole {
 		row.Keep, row.Named = stage.KeepAir, false
 	}
 	b.add(row, files...)
@@ -47,7 +47,7 @@ func (b *draft) addSegmentsInWindow() {
 // freePlaces is how many more batches like its newest a scrolling log's active segment takes.
 func (s *partition) freePlaces(l *log.Log) int {
 	active := l.ActiveSegment()
-	if !s.flow.names(partSegments) {
+	if s.flow == nil || !s.flow.names(partSegments) {
 		return 0
 	} else if len(active.Batches) == 0 {
 		return filePlaces
@@ -82,7 +82,8 @@ func (b *draft) file(index int, from, to int64) stage.Span {
 	}
 	file.Base, file.Tone = l.Segments[index].BaseOffset, stage.Muted
 	// While the clock runs, nothing but the age shows that a wait has passed.
-	file.Labels = segmentLabels(b.in, l, index, b.flow.live != nil || l.Config.Delete)
+	file.Labels = segmentLabels(b.in, l, index,
+		b.flow != nil && b.flow.live != nil || l.Config.Delete)
 	file.ID = "segment-" + number(file.Base)
 	if index == len(l.Segments)-1 {
 		file.Tone, file.IsSolid = stage.Plain, true
