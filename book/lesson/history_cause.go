@@ -29,14 +29,44 @@ type cause struct {
 // AtCause returns a history that ends on the picture of what has decided it: a harm or, if that is
 // nil, a reason. It returns nil if no layer shows that.
 func (r *Run) AtCause(harm *world.Damage, reason why.Why) *Run {
+	return r.endingOn(r.causeOf(r.Timeline.World(r.Timeline.Len()), harm, reason))
+}
+
+// AtSetUp does the same for a history of one log in which only the topic's configs could decide
+// anything, such as one whose records are still there. For any other it returns nil.
+func (r *Run) AtSetUp() *Run {
+	w, steps := r.Timeline.World(r.Timeline.Len()), make([]event.Step, r.Timeline.Len())
+	for i := range steps {
+		steps[i] = r.Timeline.Step(i + 1)
+	}
+	cast := castOf(w, steps)
+	if len(w.Clusters) != 1 || len(cast.partitions) != 1 || cast.hasFaults || len(w.Members) > 0 {
+		return nil
+	}
+	c := &cause{tp: cast.partitions[0], broker: cast.broker, step: r.Timeline.Len()}
+	switch replica := w.Broker(c.broker).Replica(c.tp.Topic, c.tp.Partition); {
+	case replica == nil:
+		return nil
+	case replica.Log.Config.Compact:
+		c.Layer = choice.Cleaner
+	case choice.RollsSoon(replica.Log):
+		c.Layer = choice.Retention
+	default:
+		return nil
+	}
+	return r.endingOn(c)
+}
+
+// endingOn is nil for no cause, and for a history that has chosen its own picture.
+func (r *Run) endingOn(c *cause) *Run {
 	w, start := r.Timeline.World(r.Timeline.Len()), r.Stops[0]
-	c := r.causeOf(w, harm, reason)
 	isOwnChoice := start.Scene.Screen != "" || start.Scene.Cast.Topics != nil
 	if c == nil || isOwnChoice {
 		return nil
 	}
 	if c.Best == subject.Requests && !r.hasRequests(c, w) {
-		if harm != nil && (harm.Kind != audit.Duplicated || harm.Cause.Reason != audit.Retried) {
+		if h := c.harm; h != nil &&
+			(h.Kind != audit.Duplicated || h.Cause.Reason != audit.Retried) {
 			return nil
 		}
 		c.Layer = choice.Sequences

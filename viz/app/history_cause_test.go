@@ -72,6 +72,10 @@ func TestAHistorysPictureShowsTheCauseOfItsAnswer(t *testing.T) {
 				"retention.ms=3600000; producer p; produce p t records=(a=1); wait 50m; " +
 				"produce p t records=(b=2); wait 20m",
 			shown: []string{"|expired|a|1|", "|Remote storage|"}},
+		"old records that share the active segment with a new one": {
+			commands: "cluster; topic t retention.ms=3600000; producer p; " +
+				"produce p t key=k%d count=4 every=50m",
+			shown: []string{"|retention.ms=1 h|", "|active segment|", "first record: 2 h 30 min"}},
 		"a failed upload": {
 			commands: "cluster remote.log.storage.system.enable=true; topic t " +
 				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +

@@ -2,6 +2,7 @@ package app
 
 import (
 	"math"
+	"slices"
 	"strings"
 
 	"highwater/book/lesson"
@@ -83,7 +84,10 @@ func causeOfAnswer(played *lesson.Run, findings []answer.Finding) *lesson.Run {
 			return atCause
 		}
 	}
-	return nil
+	if slices.ContainsFunc(findings, answer.IsHarm) {
+		return nil
+	}
+	return played.AtSetUp()
 }
 
 // verdictOnPaper has the words of the sandbox's card, or is nil. Without a headline, the card's
