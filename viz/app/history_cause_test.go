@@ -138,13 +138,38 @@ func TestAHistoryThatEndsInAnOutageKeepsThePictureOfItsCluster(t *testing.T) {
 		"produce p t key=k%d count=3 size=400000; kill b1; wait 1m"), "|offline|")
 }
 
-// accidents keeps those of some random commands that a cluster accepts.
-func accidents(seed uint64) string {
+// chooser picks one of some texts between bars.
+func chooser(seed uint64) func(list string) string {
 	random := rand.New(rand.NewPCG(seed, 0))
-	one := func(list string) string {
+	return func(list string) string {
 		choices := strings.Split(list, "|")
 		return choices[random.IntN(len(choices))]
 	}
+}
+
+// storedAndCopied is a random history about files, remote storage or a second cluster.
+func storedAndCopied(seed uint64) string {
+	one := chooser(seed)
+	commands := []string{"cluster brokers=3 remote.log.storage.system.enable=true mirror.version=1",
+		"topic t segment.ms=60000 replicas=" + one("1|3") + one(" segment.bytes=1048576|"+
+			" retention.ms=300000| remote.storage.enable=true local.retention.ms=120000|"+
+			" cleanup.policy=compact delete.retention.ms=60000"), "producer p"}
+	if copier := one("||mirror m start|mirrormaker m"); copier != "" {
+		commands = append(commands, "cluster brokers=1 mirror.version=1",
+			copier+" from=1 on=2 topics=(t)")
+	}
+	for i := range 5 {
+		commands = append(commands, "produce p t "+one(fmt.Sprintf("records=(a=%d, b=%[1]d)|"+
+			"records=(a)|key=c count=2 size=400000", i)),
+			one("store fails|delete-records t before=1|consume r t|stop b2|start b2|close m|"+
+				"restart m|wait 1s"), "wait "+one("2s|70s|4m"))
+	}
+	return acceptedOf(commands)
+}
+
+// accidents is a random history of faults in one cluster.
+func accidents(seed uint64) string {
+	one := chooser(seed)
 	commands := []string{"cluster brokers=3",
 		"topic t replicas=" + one("1|2|3") + " partitions=" + one("1|1|2") +
 			one("|| retention.ms=20000 segment.ms=5000| segment.ms=5000| cleanup.policy=compact "+
@@ -162,6 +187,11 @@ func accidents(seed uint64) string {
 		commands = append(commands, one("send p|send p|produce p|send x")+record,
 			strings.ReplaceAll(fault, "B", one("b1|b2|b3")), "wait "+one("2ms|100ms|3s|15s|70s"))
 	}
+	return acceptedOf(commands)
+}
+
+// acceptedOf keeps those of some commands that a cluster accepts.
+func acceptedOf(commands []string) string {
 	p := trace.NewPlayer(trace.Empty(trace.Journal{}), 0)
 	var accepted []string
 	for _, command := range commands {
@@ -179,10 +209,17 @@ func TestTheImageOfAnyAccidentIsLegible(t *testing.T) {
 	}
 	for seed := range seeds {
 		history := accidents(seed)
+		if seed%3 == 2 {
+			history = storedAndCopied(seed)
+		}
 		s := withHistory(t, history)
 		do(t, s, "lang "+[]string{"en", "ru"}[seed%2])
 		for _, width := range []float32{360, 720} {
 			assert.Empty(t, draw.Check(s.HistoryImage(width)), "seed %d at %v:\n%s", seed, width,
+				history)
+		}
+		for _, size := range []draw.Pt{{X: 390, Y: 664}, {X: 1366, Y: 650}} {
+			assert.Empty(t, draw.Check(s.Frame(size.X, size.Y)), "seed %d in %v:\n%s", seed, size,
 				history)
 		}
 	}

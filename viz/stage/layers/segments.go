@@ -284,6 +284,7 @@ func (b *draft) addStaged() {
 		segment.Column = stage.Column{From: f.Base, To: b.endOf(&f)}
 		if waits {
 			segment.ID, segment.Inside, segment.Label = "file "+segment.ID, segment.Label, nil
+			segment.Inside[0].Tone = stage.Plain // its broker is dark
 		} else {
 			segment.To = max(view.SegEnd(f.Seg), f.Base+1)
 			segment.Cells = b.stagedCells(f.Seg, segment.Column)

@@ -92,6 +92,7 @@ func (b *draft) file(index int, from, to int64) stage.Span {
 		middle := stage.At(c.From).Toward(c.To, 0.5)
 		switch {
 		case c.Single() || b.fileOf(c) != noFile:
+		case b.flow != nil && b.flow.live == nil: // there a pile is only words
 		case c.To <= from && l.SegmentIndex(c.To-1) == index:
 			file.From = middle
 		case c.From >= to && l.SegmentIndex(c.From) == index:
