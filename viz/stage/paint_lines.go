@@ -74,6 +74,7 @@ func (r *rowPainter) inLine(line *linePlace) *rowPainter {
 func (r *rowPainter) paintLine(offsets Column) {
 	r.paintRowsWithin(offsets, -1)
 	r.paintCellsIn(offsets)
+	r.paintOthers(offsets)
 	r.paintRowsWithin(offsets, 1)
 	r.paintCursors(offsets)
 }

@@ -11,6 +11,9 @@ import (
 	"highwater/viz/ui"
 )
 
+// everywhere has all offsets.
+var everywhere = Column{From: math.MinInt64, To: math.MaxInt64}
+
 func (r *rowPainter) paintLog() {
 	if r.log.Absent.Forms != nil {
 		r.paintName()
@@ -51,7 +54,7 @@ func (r *rowPainter) paintLog() {
 	paint(rows[len(inside):first])
 	r.paintRecords(func() { paint(inside) })
 	paint(rows[first:])
-	r.paintCursors(Column{From: math.MinInt64, To: math.MaxInt64})
+	r.paintCursors(everywhere)
 	if r.log.InFiles {
 		r.paintDiagrams(Places{Host: r.host.ID, Partition: r.partition, Body: r.records(),
 			Px: r.px, Inner: r.logPlace.records})
@@ -73,8 +76,8 @@ func (r *rowPainter) paintRecords(segments func()) {
 	log.Draw(r.Kit, ground, func() {
 		r.paintName()
 		segments()
-		r.paintCellsIn(Column{From: math.MinInt64, To: math.MaxInt64})
-		r.paintOthers()
+		r.paintCellsIn(everywhere)
+		r.paintOthers(everywhere)
 	})
 	if r.log.Select != "" {
 		r.Hit(draw.Hit{Box: ui.Target(ground), Line: r.log.Select, Say: name})

@@ -113,10 +113,11 @@ func (c Chip) paint(r *rowPainter) {
 }
 
 // paintOthers writes across some neighbouring tiles, once in a picture.
-func (r *rowPainter) paintOthers() {
+func (r *rowPainter) paintOthers(offsets Column) {
 	const margin, radius = 4, 4
 	isTile := func(c Cell) bool {
-		return c.Shape == Record && c.Motion.Kind == Rests && c.Forms != nil && c.Forms[0].Quiet &&
+		return c.Shape == Record && offsets.has(At(c.From)) &&
+			c.Motion.Kind == Rests && c.Forms != nil && c.Forms[0].Quiet &&
 			c.Forms[0].Kind == logview.Value &&
 			c.Forms[0].Marks&^logview.Unreadable == 0
 	}

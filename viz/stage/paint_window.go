@@ -50,7 +50,7 @@ func (r *rowPainter) paintWindow(rows func()) {
 			r.paintScrolled(&log.Cells[i])
 		}
 		r.paintTags()
-		r.paintOthers()
+		r.paintOthers(everywhere)
 		_, rest = rest.CutLeft(min(r.filledTo(), r.axis.Limit)-rest.X, narrowEdge)
 		log.Rest.write(words, rest)
 		rows()

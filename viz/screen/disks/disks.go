@@ -174,6 +174,10 @@ func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity flo
 	last := logview.Bar{ID: "tombstones", Names: subject.NameTombstone, Tint: k.T.Wait,
 		Labels: []string{in.Say("replicas.disk-recent"), in.Say("replicas.disk-recent-short")}}
 	labelled := fill(u.Tombstones, last)
+	if freed := u.freed(in); freed > 0 && labelled { // or else that label needs the room
+		fill(freed, logview.Bar{ID: "freed", Tint: k.T.Live, Foreseen: true,
+			Labels: []string{in.Say("replicas.disk-freed")}})
+	}
 	if u.Overdue > 0 {
 		last.ID, last.Solid = "overdue", true
 		last.Labels = []string{in.Say("replicas.disk-held", "n", u.Holder),
@@ -192,6 +196,19 @@ func (u usage) drawContent(k ui.Kit, in *view.Input, free draw.Box, capacity flo
 		writeInTwoLines(k, b.Inset(diskPadding), words.In(k.T.Card).At(draw.Middle),
 			last.Labels[len(last.Labels)-1])
 	}
+}
+
+// freed is the room that overdue tombstones took at an earlier stop, once all of them have gone.
+func (u usage) freed(in *view.Input) (most float32) {
+	for _, stop := range in.Stops() {
+		for _, earlier := range usagesIn(in, stop.After) {
+			if stop.Step.N <= in.Told() && earlier.IsCoordinated == u.IsCoordinated &&
+				u.Overdue == 0 {
+				most = max(most, earlier.Overdue)
+			}
+		}
+	}
+	return most
 }
 
 // writeInTwoLines breaks a text after its first word. It writes both lines or neither.

@@ -45,6 +45,9 @@ func (b *draft) addCells() {
 		}
 	}
 	if b.isFiled { // its files have labels and targets of their own
+		if l.files.ComparesSegments() { // there its tiles are as wide as records
+			b.log.Others = b.tileWords()
+		}
 		return
 	}
 	if len(l.Has) == 0 { // a note about an empty log has nothing else to point at
