@@ -53,8 +53,8 @@ func (s *step) count(e *event.Event) {
 			s.w.EditAudit().MirrorRestarted(tp, e.Peer.Cluster())
 		}
 	case e.Kind == event.Duplicate && e.Peer.IsClient():
-		s.w.EditAudit().Recognised(e.Peer,
-			audit.Recognition{At: s.w.Now, Range: audit.Range{TP: tp, From: e.From, To: e.To + 1}})
+		s.w.EditAudit().Recognised(e.Peer, audit.Recognition{At: s.w.Now, Cluster: e.Node.Cluster(),
+			Range: audit.Range{TP: tp, From: e.From, To: e.To + 1}})
 	case e.Kind == event.ClientRetry && e.Node.IsClient():
 		s.w.EditAudit().Retried(e.Node, tp, batchOf(e), e.Code)
 	default:

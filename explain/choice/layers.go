@@ -29,9 +29,11 @@ var (
 	Epochs = &Layer{logs: []string{"acks", "epochs"}, flow: Replication.flow,
 		sites: []string{"site-epochs"}, Hidden: []string{"clients"}, Until: event.Truncated}
 	Retries = &Layer{Best: subject.Requests, logs: Sequences.logs, flow: Sequences.flow,
+		sites:    Sequences.sites,
 		requests: []string{"requests", "producer-state", "order"}, Until: event.SendDone}
 	Sequences = &Layer{logs: []string{"producer-state", "acks"}, flow: []string{"acks"},
-		requests: []string{"producer-state"}, Hidden: []string{"clients"}}
+		sites: []string{"producer-state"}, requests: []string{"producer-state"},
+		Hidden: []string{"clients"}, Until: event.SegmentRemoved}
 	Transactions = &Layer{logs: []string{"transactions", "watermarks", "positions"},
 		flow: []string{"transactions"}, sites: []string{"transactions"}}
 	Cleaner = &Layer{logs: []string{"segments", "configs"},

@@ -21,7 +21,8 @@ type Retries struct {
 // Recognition is a retry that a leader knew by its sequence numbers.
 type Recognition struct {
 	Range
-	At api.Time
+	At      api.Time
+	Cluster int
 }
 
 // RetriesOf is to be read only.

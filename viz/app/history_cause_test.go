@@ -24,89 +24,98 @@ func pictureWords(t *testing.T, commands string) string {
 	return strings.ReplaceAll("|"+strings.Join(words, "|")+"|"+h.PictureTime, "\u00a0", " ")
 }
 
+const earliestReader = "consumer c t group=g auto.offset.reset=earliest"
+
+// causesShown has a history for each kind of cause, with words of its picture.
+var causesShown = map[string]struct {
+	commands string
+	shown    []string
+}{
+	"a record that the new leader lacks": {
+		commands: "cluster brokers=2; topic t replicas=2; producer p acks=1; " +
+			"produce p t records=(a=1); wait 2s; cut b2 b1; produce p t records=(gone=2); " +
+			"kill b1; wait 20s; produce p t records=(c=3); heal b2 b1; start b1; wait 20s",
+		shown: []string{"|gone|", "|will be cut here|", "|epoch 1|", "deciding moment"}},
+	"a recognised retry": {
+		commands: "cluster; topic t; producer p; produce p t records=(a=1); " +
+			"drop-response p; produce p t records=(b=2)",
+		shown: []string{"|seq 1|", "|seen before|", "|remembers seq 0–1|"}},
+	"a request that is overtaken": {
+		commands: "cluster; topic t; producer p enable.idempotence=false linger.ms=0; " +
+			"produce p t records=(z=0); drop-request p; send p t records=(a=1); wait 10ms; " +
+			"send p t records=(b=2); wait 1m",
+		shown: []string{"|request lost|", "|retry|", "|b 2 before a 1|"}},
+	"a commit behind the position": {
+		commands: "cluster; topic t; producer p; " + earliestReader + "; " +
+			"produce p t records=(z=0); wait 12s; " +
+			"produce p t records=(a=1); wait 100ms; crash c; consumer d t group=g; wait 1m",
+		shown: []string{"|commit 1|", "|d · position 2|"}},
+	"a commit ahead of the work": {
+		commands: "cluster; topic t; producer p; " + earliestReader +
+			" processing=2s commit=first; " +
+			"produce p t key=k%d count=5; wait 8s; crash c; restart c; wait 2m",
+		shown: []string{"fetched to 5 · processed to 2 · committed 5"}},
+	"records that expire unread": {
+		commands: "cluster; topic t retention.ms=60000; producer p; " + earliestReader + "; " +
+			"produce p t records=(a=1); wait 10s; close c; produce p t records=(b=2); " +
+			"wait 10m; restart c; wait 20s",
+		shown: []string{"|b|", "1 unread|"}},
+	"a roll by size": {
+		commands: "cluster; topic t segment.bytes=1048576; producer p; " +
+			"produce p t key=k%d count=3 size=400000; consume r t",
+		shown: []string{"|rolled segment|", "|active segment|", "|segment.bytes = "}},
+	"a retry without idempotence": {
+		commands: "cluster; topic t; producer p enable.idempotence=false; " +
+			"produce p t records=(a=1); drop-response p; produce p t records=(b=2); wait 5s",
+		shown: []string{"|b|2|b|2|", "|retry"}},
+	"retention in remote storage": {
+		commands: "cluster remote.log.storage.system.enable=true; topic t " +
+			"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000 " +
+			"retention.ms=3600000; producer p; produce p t records=(a=1); wait 50m; " +
+			"produce p t records=(b=2); wait 20m",
+		shown: []string{"|expired|a|1|", "|Remote storage|"}},
+	"old records that share the active segment with a new one": {
+		commands: "cluster; topic t retention.ms=3600000; producer p; " +
+			"produce p t key=k%d count=4 every=50m",
+		shown: []string{"|retention.ms=1 h|", "|active segment|", "first record: 2 h 30 min"}},
+	"a duplicate that has expired since": {
+		commands: "cluster; topic t retention.ms=60000; producer p enable.idempotence=false; " +
+			"produce p t records=(a=1); drop-response p; produce p t records=(b=2); wait 1h",
+		shown: []string{"|b|2|b|2|", "|retry", "deciding moment"}},
+	"a failed upload": {
+		commands: "cluster remote.log.storage.system.enable=true; topic t " +
+			"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +
+			"producer p; produce p t records=(a=1); store fails; wait 2m; " +
+			"produce p t records=(b=2); wait 15m",
+		shown: []string{"|Remote storage is unavailable|", "local.retention.ms=2 min"}},
+	"a retry that a new leader recognises": {
+		commands: "cluster brokers=3; topic t replicas=3; producer p; " +
+			"produce p t records=(a=1); drop-response p; send p t records=(b=2); wait 2s; " +
+			"kill b1; wait 45s",
+		shown: []string{"|Broker 3|", "|seen before|"}},
+	"records deleted from a tiered log": {
+		commands: "cluster remote.log.storage.system.enable=true; topic t " +
+			"remote.storage.enable=true segment.bytes=1048576 local.retention.ms=60000; " +
+			"producer p; produce p t count=10 size=300000 key=k%d; wait 10m; " +
+			"delete-records t before=4; wait 2m",
+		shown: []string{"|deleted|", "|log start offset 4|"}},
+	"a remote read": {
+		commands: "cluster remote.log.storage.system.enable=true; topic t " +
+			"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +
+			"producer p; produce p t records=(old=1); wait 1h; consume r t",
+		shown: []string{"|old|", "|Remote storage|", "|the broker reads for r|"}},
+	"a tombstone that is never copied": {
+		commands: "cluster; topic t cleanup.policy=compact segment.ms=60000 " +
+			"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; " +
+			"produce p t records=(kept=1); cluster; mirrormaker m from=1 on=2 topics=(t); " +
+			"wait 2m; close m; produce p t records=(kept); wait 2m; " +
+			"produce p t records=(b=2); wait 1h; produce p t records=(c=3); wait 1m; " +
+			"restart m; wait 2m",
+		shown: []string{"|kept|removed|", "|kept|1|"}},
+}
+
 func TestAHistorysPictureShowsTheCauseOfItsAnswer(t *testing.T) {
-	const reader = "consumer c t group=g auto.offset.reset=earliest"
-	for name, c := range map[string]struct {
-		commands string
-		shown    []string
-	}{
-		"a record that the new leader lacks": {
-			commands: "cluster brokers=2; topic t replicas=2; producer p acks=1; " +
-				"produce p t records=(a=1); wait 2s; cut b2 b1; produce p t records=(gone=2); " +
-				"kill b1; wait 20s; produce p t records=(c=3); heal b2 b1; start b1; wait 20s",
-			shown: []string{"|gone|", "|will be cut here|", "|epoch 1|", "deciding moment"}},
-		"a recognised retry": {
-			commands: "cluster; topic t; producer p; produce p t records=(a=1); " +
-				"drop-response p; produce p t records=(b=2)",
-			shown: []string{"|seq 1|", "|seen before|", "|remembers seq 0–1|"}},
-		"a request that is overtaken": {
-			commands: "cluster; topic t; producer p enable.idempotence=false linger.ms=0; " +
-				"produce p t records=(z=0); drop-request p; send p t records=(a=1); wait 10ms; " +
-				"send p t records=(b=2); wait 1m",
-			shown: []string{"|request lost|", "|retry|", "|b 2 before a 1|"}},
-		"a commit behind the position": {
-			commands: "cluster; topic t; producer p; " + reader + "; " +
-				"produce p t records=(z=0); wait 12s; " +
-				"produce p t records=(a=1); wait 100ms; crash c; consumer d t group=g; wait 1m",
-			shown: []string{"|commit 1|", "|d · position 2|"}},
-		"a commit ahead of the work": {
-			commands: "cluster; topic t; producer p; " + reader + " processing=2s commit=first; " +
-				"produce p t key=k%d count=5; wait 8s; crash c; restart c; wait 2m",
-			shown: []string{"fetched to 5 · processed to 2 · committed 5"}},
-		"records that expire unread": {
-			commands: "cluster; topic t retention.ms=60000; producer p; " + reader + "; " +
-				"produce p t records=(a=1); wait 10s; close c; produce p t records=(b=2); " +
-				"wait 10m; restart c; wait 20s",
-			shown: []string{"|b|", "1 unread|"}},
-		"a roll by size": {
-			commands: "cluster; topic t segment.bytes=1048576; producer p; " +
-				"produce p t key=k%d count=3 size=400000; consume r t",
-			shown: []string{"|rolled segment|", "|active segment|", "|segment.bytes = "}},
-		"a retry without idempotence": {
-			commands: "cluster; topic t; producer p enable.idempotence=false; " +
-				"produce p t records=(a=1); drop-response p; produce p t records=(b=2); wait 5s",
-			shown: []string{"|b|2|b|2|", "|retry"}},
-		"retention in remote storage": {
-			commands: "cluster remote.log.storage.system.enable=true; topic t " +
-				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000 " +
-				"retention.ms=3600000; producer p; produce p t records=(a=1); wait 50m; " +
-				"produce p t records=(b=2); wait 20m",
-			shown: []string{"|expired|a|1|", "|Remote storage|"}},
-		"old records that share the active segment with a new one": {
-			commands: "cluster; topic t retention.ms=3600000; producer p; " +
-				"produce p t key=k%d count=4 every=50m",
-			shown: []string{"|retention.ms=1 h|", "|active segment|", "first record: 2 h 30 min"}},
-		"a failed upload": {
-			commands: "cluster remote.log.storage.system.enable=true; topic t " +
-				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +
-				"producer p; produce p t records=(a=1); store fails; wait 2m; " +
-				"produce p t records=(b=2); wait 15m",
-			shown: []string{"|Remote storage is unavailable|", "local.retention.ms=2 min"}},
-		"a retry that a new leader recognises": {
-			commands: "cluster brokers=3; topic t replicas=3; producer p; " +
-				"produce p t records=(a=1); drop-response p; send p t records=(b=2); wait 2s; " +
-				"kill b1; wait 45s",
-			shown: []string{"|Broker 3|", "|seen before|"}},
-		"records deleted from a tiered log": {
-			commands: "cluster remote.log.storage.system.enable=true; topic t " +
-				"remote.storage.enable=true segment.bytes=1048576 local.retention.ms=60000; " +
-				"producer p; produce p t count=10 size=300000 key=k%d; wait 10m; " +
-				"delete-records t before=4; wait 2m",
-			shown: []string{"|deleted|", "|log start offset 4|"}},
-		"a remote read": {
-			commands: "cluster remote.log.storage.system.enable=true; topic t " +
-				"remote.storage.enable=true segment.ms=60000 local.retention.ms=120000; " +
-				"producer p; produce p t records=(old=1); wait 1h; consume r t",
-			shown: []string{"|old|", "|Remote storage|", "|the broker reads for r|"}},
-		"a tombstone that is never copied": {
-			commands: "cluster; topic t cleanup.policy=compact segment.ms=60000 " +
-				"delete.retention.ms=60000 min.cleanable.dirty.ratio=0.01; producer p; " +
-				"produce p t records=(kept=1); cluster; mirrormaker m from=1 on=2 topics=(t); " +
-				"wait 2m; close m; produce p t records=(kept); wait 2m; " +
-				"produce p t records=(b=2); wait 1h; produce p t records=(c=3); wait 1m; " +
-				"restart m; wait 2m",
-			shown: []string{"|kept|removed|", "|kept|1|"}},
-	} {
+	for name, c := range causesShown {
 		words := pictureWords(t, c.commands)
 		for _, word := range c.shown {
 			assert.Contains(t, words, word, name)

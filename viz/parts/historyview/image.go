@@ -142,7 +142,7 @@ func (p *page) table() {
 		columns = max(columns, len(section.Head))
 	}
 	notes, rows := imageNotesMax, min(max(imageCellsMax/columns, 1), imageRowsMax)
-	if p.hasHeadline() && p.Verdict.Tone != "" { // it names the harm, and the table only bears it out
+	if p.hasHeadline() && p.Verdict.Tone != "" { // the table only bears out its harm
 		notes, rows = notes/2, (rows+1)/2
 	}
 	table, rest := p.shortTable(notes, rows)

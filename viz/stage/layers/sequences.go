@@ -44,7 +44,7 @@ func (b *draft) addRecognised() {
 	hasAny := false
 	for _, p := range w.Producers {
 		for _, seen := range w.Retries(p).Recognised {
-			isHere := b.log.Leads && seen.TP == b.tp()
+			isHere := b.log.Leads && seen.TP == b.tp() && seen.Cluster == b.at
 			hasAny = hasAny || isHere
 			if isHere && b.columns != nil && b.lane.Has.At(seen.From) != nil {
 				word := b.in.Say("requests.seen")

@@ -22,12 +22,15 @@ func SiteRows(in *view.Input, node api.NodeID, tp api.TP, axis *stage.Axis) []st
 	if i < 0 {
 		return nil
 	}
+	s.lanes = s.lanes[i : i+1] // so it has room for the transactions of several producers
 	s.cast = &cast{seats: []seat{{nodes: []api.NodeID{node}}}, hasLevels: s.isolated}
 	s.columns, s.isOneOfMany = axis, true
-	b := &draft{partition: s, seat: &s.seats[0], lane: &s.lanes[i], row: s.rowOf(&s.lanes[i]),
-		host: new(stage.Host), log: &stage.Log{Leads: s.lanes[i].state == leads}}
+	b := &draft{partition: s, seat: &s.seats[0], lane: &s.lanes[0], row: s.rowOf(&s.lanes[0]),
+		host: new(stage.Host), log: &stage.Log{Leads: s.lanes[0].state == leads}}
 	for _, l := range named {
 		l.onSite(b)
 	}
-	return b.log.Rows
+	// Each cluster numbers its own producers, so an ID in a copy names no client.
+	return slices.DeleteFunc(b.log.Rows,
+		func(r stage.Row) bool { return r.Name == writersRow.Name })
 }

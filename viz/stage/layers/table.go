@@ -159,7 +159,8 @@ func (s *partition) keyed(l *lane) []*view.Record {
 		seen := map[view.Record]bool{}
 		for _, r := range l.Has {
 			id := view.Record{Key: r.Key, Kind: r.Kind}
-			if !r.NoKey && r.Kind <= view.KindTombstone && !seen[id] {
+			if !r.NoKey && r.Kind <= view.KindTombstone && !seen[id] &&
+				r.Offset >= l.After.LogStart {
 				list, seen[id] = append(list, r), true
 			}
 		}

@@ -78,12 +78,17 @@ func (b *draft) file(index int, from, to int64) stage.Span {
 		Base: stage.Deleted, Tone: stage.Waiting,
 		Labels: []string{b.in.Say("flow.expired-files"), b.in.Say("flow.expired")}}
 	if index == deletedFiles {
+		isOnRequest := b.in.Overview != nil &&
+			b.in.Overview.DeletedBelowStart(b.lane.Node, b.tp(), l.LogStart)
+		if isOnRequest || l.Config.RetentionBytes >= 0 {
+			file.Labels = []string{b.in.Say("disk.deleted")}
+		}
 		return file
 	}
 	file.Base, file.Tone = l.Segments[index].BaseOffset, stage.Muted
 	// While the clock runs, nothing but the age shows that a wait has passed.
 	file.Labels = segmentLabels(b.in, l, index,
-		b.flow != nil && b.flow.live != nil || l.Config.Delete)
+		b.flow == nil || b.flow.live != nil || l.Config.Delete)
 	file.ID = "segment-" + number(file.Base)
 	if index == len(l.Segments)-1 {
 		file.Tone, file.IsSolid = stage.Plain, true
@@ -92,6 +97,7 @@ func (b *draft) file(index int, from, to int64) stage.Span {
 		middle := stage.At(c.From).Toward(c.To, 0.5)
 		switch {
 		case c.Single() || b.fileOf(c) != noFile:
+		case b.flow == nil && c.From >= l.EndOffset:
 		case b.flow != nil && b.flow.live == nil: // there a pile is only words
 		case c.To <= from && l.SegmentIndex(c.To-1) == index:
 			file.From = middle
