@@ -82,7 +82,11 @@ func checkOneActiveSegment(t *testing.T, w watchedStep, texts []draw.Op) {
 	active := slices.DeleteFunc(slices.Clone(texts), func(op draw.Op) bool {
 		return op.Text != "active" && op.Text != "active segment"
 	})
-	assert.LessOrEqual(t, len(active), 1, "%s: active segments", w.where)
+	logs := 1
+	if r := w.run(); lesson.ScreenParts(r.ScreenAt(w.stop)).Hidden != nil { // one for each topic
+		logs = max(len(r.Stops[w.stop].Scene.Cast.Topics), 1)
+	}
+	assert.LessOrEqual(t, len(active), logs, "%s: active segments", w.where)
 }
 
 // A record that a replica fetches travels there. It does not fade in.

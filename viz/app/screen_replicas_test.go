@@ -51,12 +51,12 @@ func TestAnOutcomeStandsInItsOwner(t *testing.T) {
 		owner := s.run().Stops[s.run().FindStop(c.stop)].Picture.Owner
 		for _, size := range []draw.Pt{{X: 1440, Y: 644}, {X: 390, Y: 460}} {
 			f := s.Frame(size.X, size.Y)
-			card := slices.IndexFunc(f.Hits,
-				func(h draw.Hit) bool { return h.Line == "select "+owner })
 			text := slices.IndexFunc(f.Ops,
 				func(op draw.Op) bool { return op.Text == c.outcome })
-			require.True(t, card >= 0 && text >= 0, "%v at %v", c, size)
-			assert.True(t, f.Hits[card].Box.Holds(f.Ops[text].Box(), 0), "%v at %v", c, size)
+			require.GreaterOrEqual(t, text, 0, "%v at %v", c, size)
+			assert.True(t, slices.ContainsFunc(f.Hits, func(h draw.Hit) bool {
+				return h.Line == "select "+owner && h.Box.Holds(f.Ops[text].Box(), 0)
+			}), "%v at %v", c, size)
 		}
 	}
 }

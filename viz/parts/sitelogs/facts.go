@@ -22,6 +22,7 @@ type Run struct {
 	SourceOffset int64
 }
 
+// Partition is the one whose log it has.
 func (l *Lane) Partition() api.TP { return api.TP{Topic: l.Topic, Partition: l.Part} }
 
 // RunsOf divides a lane's log, as it is in a world.
@@ -58,6 +59,7 @@ type Account struct {
 	Risks       []world.Risk // by site
 }
 
+// Account is that of the world whose numbers are written.
 func (s *Sites) Account() Account {
 	type key struct{ world *world.World }
 	w := s.Told()

@@ -181,8 +181,10 @@ func (s *Sites) LogsIn(site int) (list []*Lane) {
 	return list
 }
 
+// IsCompacted is false for a log that does not exist.
 func (l *Lane) IsCompacted() bool { return l.After.Config != nil && l.After.Config.Compact }
 
+// IsReadOnly reports whether a mirror still writes it.
 func (l *Lane) IsReadOnly() bool { return l.Copy != nil && !l.Copy.Ended() }
 
 // SourceOf is the log that a lane copies, or nil.

@@ -114,6 +114,7 @@ func (s *Sites) linkOf() *cluster.Mirror {
 // IsLive reports whether the clock runs by itself, so that only the present is known.
 func (s *Sites) IsLive() bool { return s.In.Mirrors == nil }
 
+// ClusterName is that of a site, in the reader's language.
 func (s *Sites) ClusterName(index int) string {
 	return s.In.Say("mirror.cluster", "n", cluster.Letter(index))
 }
@@ -124,6 +125,7 @@ func ClusterObject(index int) string { return fmt.Sprint("cluster:", index+1) }
 // IsDark reports whether no broker of a site runs.
 func (s *Sites) IsDark(site int) bool { return actor.ClusterIsDown(s.In.Current(), site) }
 
+// ComparesTools reports whether a lesson has both a mirror and MirrorMaker 2.
 func (s *Sites) ComparesTools() bool { return s.Link != nil && s.Relays != nil && !s.IsLive() }
 
 // ShownEpoch is the number that all labels give for a site's epoch. It leaps, so it has no value in

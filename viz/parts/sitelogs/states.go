@@ -38,6 +38,7 @@ func (s *Sites) Notes(m *cluster.Mirror) []Note {
 	return out
 }
 
+// Failed reports whether it is a change to FAILED.
 func (n Note) Failed() bool {
 	return n.Kind == event.MirrorState && mirror.State(n.To) == mirror.Failed
 }

@@ -41,12 +41,14 @@ func readersCast(stops []moment, hasTiers bool) planner.Cast {
 	var cards []planner.Client
 	for _, m := range stops {
 		cast.Outcomes = append(cast.Outcomes, m[0].in.Outcomes...)
+		cast.RecordLeast.X = max(cast.RecordLeast.X, m.readCellWidth())
 		for _, s := range m {
 			for i := 0; s.lanes != nil && i < len(s.lanes[0].files.Readings()); i++ {
 				cards = withReader(cards, s.lanes[0].files, s.lanes[0].files.Readings()[i])
 			}
 		}
 	}
+	cast.Record.X = max(cast.Record.X, cast.RecordLeast.X)
 	cards = cards[max(len(cards)-readersMost, 0):]
 	if hasTiers {
 		cast.Producers = cards
@@ -54,6 +56,23 @@ func readersCast(stops []moment, hasTiers bool) planner.Cast {
 		cast.Consumers = cards
 	}
 	return cast
+}
+
+// readCellWidth is the least in which the keys that the consumers hold can be read.
+func (m moment) readCellWidth() float32 {
+	const widest, spare = 120, 5.5 // of the margins of a cell
+	width := float32(readCellLeast)
+	for _, s := range m {
+		for i := 0; s.lanes != nil && i < len(s.lanes[0].files.Readings()); i++ {
+			files, r := s.lanes[0].files, s.lanes[0].files.Readings()[i]
+			rows, _ := heldBy(files, r, r.To, readCellsMost)
+			for _, row := range rows {
+				cell := logview.Cell{Key: row.Key}
+				width = max(width, cell.Width(s.in.Theme, theme.Body)-spare)
+			}
+		}
+	}
+	return min(width, widest)
 }
 
 // withReader makes a consumer's card ready for a read.
@@ -98,7 +117,7 @@ func (m moment) addReaders(model *stage.Model, p *plan) {
 		c := stage.Client{Actor: a.Model(), Name: name, Lines: make([]stage.Text, 1)}
 		for _, s := range m {
 			if s.lanes != nil {
-				fillReader(&c, s.lanes[0].files, int(place.Records.W/readCellLeast))
+				fillReader(&c, s.lanes[0].files, int((place.Records.W+1)/m.readCellWidth()))
 			}
 		}
 		model.Clients = append(model.Clients, c)

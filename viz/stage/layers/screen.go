@@ -15,8 +15,9 @@ import (
 
 // The sizes of the picture, in points.
 const (
-	besideLeast = 300 // the height in which two runs can stand above each other
-	wideLeast   = 600 // from this width on, the picture has its usual margins
+	// The heights in which two runs can stand above each other: of several replicas, and of one.
+	besideLeast, besideLeastAlone = 300, 260
+	wideLeast                     = 600 // from this width on, the picture has its usual margins
 	// wireLane is the room beside the brokers in which the messages of the steps travel.
 	wireLane, wireLaneLeast = 20, 16
 )
@@ -44,7 +45,11 @@ func DrawRuns(k ui.Kit, in *view.Input, area draw.Box, f view.Form,
 		area.X, area.W = area.X-narrowMargin, area.W+2*narrowMargin-wireLane
 	}
 	view.WithLegend(k, in, area, func(area draw.Box) {
-		first, second := view.Halves(k, in, area, besideLeast)
+		least := float32(besideLeast)
+		if in.Cue.Parts.HidesFollowers() {
+			least = besideLeastAlone
+		}
+		first, second := view.Halves(k, in, area, least)
 		one := drawOne(in, view.Named(k, in, first))
 		if second.Empty() {
 			return

@@ -105,22 +105,33 @@ func (s *partition) troubles() (list []stage.Text) {
 		if id == s.lanes[0].Node || !cluster.HasBroker(s.in.Current(), id) {
 			continue
 		}
-		text := stage.Text{Tone: stage.Bad, IsBold: true}
-		state := node.ReplicaOf(s.in.Current(), id, s.topic, s.part).State()
-		switch state {
-		case node.Leader, node.InSync:
-			continue
-		case node.OutOfSync:
-			text.Tone = stage.Waiting
+		name := s.in.Say("stage.broker", "n", cluster.Number(id)) + ": "
+		for _, state := range unusualStates(node.ReplicaOf(s.in.Current(), id, s.topic, s.part)) {
+			text := stage.Text{Tone: stage.Waiting, IsBold: true,
+				Forms: []string{name + state.Text(s.in, draw.Words{}).Forms[0]}}
+			if s.lanes[0].state.Halted() { // on its dark ground, they would be too pale
+				text.Tone = stage.Plain
+			} else if state == node.Deposed || state == node.Offline {
+				text.Tone = stage.Bad
+			}
+			list, name = append(list, text), ""
 		}
-		if s.lanes[0].state.Halted() { // on its dark ground, they would be too pale
-			text.Tone = stage.Plain
-		}
-		text.Forms = []string{s.in.Say("stage.broker", "n", cluster.Number(id)) + ": " +
-			state.Text(s.in, draw.Words{}).Forms[0]}
-		list = append(list, text)
 	}
 	return list
+}
+
+func unusualStates(r node.Replica) (states []node.State) {
+	if r.Condition != node.Online {
+		states = append(states, r.Condition)
+	}
+	switch {
+	case r.Condition.Halted():
+	case r.Deposed:
+		states = append(states, node.Deposed)
+	case r.Role == node.OutOfSync:
+		states = append(states, node.OutOfSync)
+	}
+	return states
 }
 
 // withFileConfigs begins with the configs that replicas are compared by, if a stop shows those.
