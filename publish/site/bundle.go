@@ -20,7 +20,8 @@ const NoticesFile = "THIRD-PARTY-NOTICES.txt"
 // bundled are the files of a checkout that readSources needs.
 var bundled = []string{"web/*.html", "web/*.js", "web/*/*.*", "docs/*.md", "docs/article.*",
 	"assets/fonts/*.ttf", "assets/lessons/*.*", "assets/texts/*.txt",
-	referenceDir + "/*.md", searchSource, mirroringSource, changelogSource}
+	referenceDir + "/*.md", searchSource, mirroringSource, changelogSource,
+	layerPictures + "*.png"}
 
 // MakeBundle compiles the web modules of the current checkout and returns a reproducible zip file
 // with everything needed to build the site without Go.

@@ -107,6 +107,9 @@ var plainFiles = map[string]string{
 	figureStyles:        "web/embed/figure.css",
 }
 
+// layerPictures is the folder of the pictures in the manual's table of layers.
+const layerPictures = "docs/layers/"
+
 // fileReader remembers its first error, so that a series of reads needs one check.
 type fileReader struct {
 	fs.FS
@@ -142,6 +145,9 @@ func readSources(files fs.FS) (src sources, err error) {
 	}
 	for to, from := range plainFiles {
 		src.plain[to] = r.file(from)
+	}
+	for name, body := range r.glob(layerPictures + "*.png") {
+		src.plain[layerPictures+name] = body
 	}
 	if _, err := fs.Stat(files, NoticesFile); err == nil { // only a bundle has it
 		src.plain[NoticesFile] = r.file(NoticesFile)

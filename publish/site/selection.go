@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -126,8 +127,8 @@ func (src *sources) choose(c Content) error {
 	src.lessons = slices.DeleteFunc(src.lessons, func(l app.Source) bool {
 		return !slices.Contains(names, idOf(l))
 	})
-	delete(src.plain, "docs/article.html")
-	delete(src.plain, "docs/article.css")
+	maps.DeleteFunc(src.plain,
+		func(name string, _ []byte) bool { return strings.HasPrefix(name, guidesDir+"/") })
 	var problems []error
 	for _, file := range c.Files {
 		problems = append(problems, src.addLessonFile(file))
