@@ -70,7 +70,9 @@ func (r *Run) partsOfTry(in subject.Arrangement) []string {
 	known := r.Home().World(r.Home().Timeline.Len()).Damage()
 	for _, harm := range r.World(r.Timeline.Len()).Damage() {
 		if !slices.ContainsFunc(known, func(d world.Damage) bool { return d.Kind == harm.Kind }) {
-			return choice.Parts(in, choice.OfHarm(&harm))
+			// The result says what a consumer would read, and a phone has no room for both.
+			return slices.DeleteFunc(choice.Parts(in, choice.OfHarm(&harm)),
+				func(name string) bool { return name == "table" })
 		}
 	}
 	return nil
