@@ -209,3 +209,32 @@ func TestASegmentsLabelAndItsOffsetsStandAboveItsRecords(t *testing.T) {
 	}
 	assert.IsIncreasing(t, []float32{y("rolled segment"), y("0"), y("alice")})
 }
+
+func TestFilesInBytesHaveOneScaleWhateverTheyHold(t *testing.T) {
+	const lesson = `lesson id=pair screen=stage
+en: One scale
+
+scene both
+en: Both
+
+cluster
+topic t segment.bytes=1048576
+producer p
+produce p t key=k%%d count=%d size=%d
+
+say at=open subject=all show=(byte-scale) why=none
+en: Written.
+`
+	var scales []float32
+	for size, count := range map[int]int{150_000: 8, 300_000: 5} {
+		s := open(t, fmt.Sprintf(lesson, count, size), "lang=en")
+		require.NoError(t, s.Do("seek stop=open"))
+		for _, g := range s.Frame(720, s.FigureHeight(720)).Groups {
+			if g.Role == draw.RoleRecord {
+				scales = append(scales, g.Box.W/float32(size))
+			}
+		}
+	}
+	require.Len(t, scales, 13, "every record of both files, in both runs")
+	assert.InEpsilon(t, slices.Min(scales), slices.Max(scales), 0.05, "but for the cells' margins")
+}
